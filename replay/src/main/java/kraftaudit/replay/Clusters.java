@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
@@ -21,6 +22,7 @@ import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.replay.copy.CopyId;
@@ -47,6 +49,8 @@ final class Clusters {
             // There is nothing to compare a single log with.
             known.add(logs.size() == 1 ? Map.of() : batches(log));
         }
+        // A node with two logs can have kept one from an earlier setup, which is told by comparing them as branches.
+        boolean oneLogEach = logs.stream().map(Clusters::nodeId).distinct().count() == logs.size();
         Kinship[][] kinship = new Kinship[logs.size()][logs.size()];
         int[] group = new int[logs.size()];
         for (int i = 0; i < logs.size(); i++) {
@@ -56,6 +60,7 @@ final class Clusters {
                     && !clusterId(logs.get(i)).equals(clusterId(logs.get(j)));
                 kinship[i][j] = kinship(known.get(i), known.get(j), twoIds);
                 if (kinship[i][j] == Kinship.NO_COMMON_OFFSET && (beganApart(logs.get(i), logs.get(j))
+                    || oneLogEach && hadOtherFounders(logs.get(i), logs.get(j))
                     || cannotFollow(logs.get(i), logs.get(j)) || cannotFollow(logs.get(j), logs.get(i)))) {
                     kinship[i][j] = Kinship.DIFFERENT;
                 }
@@ -90,6 +95,19 @@ final class Clusters {
      */
     private static boolean beganApart(DirectoryScan one, DirectoryScan other) {
         return areStrangers(firstVoters(one), firstVoters(other));
+    }
+
+    /** Static voters have no directory ids, so for them it is enough that two logs were begun with different lists. */
+    private static boolean hadOtherFounders(DirectoryScan one, DirectoryScan other) {
+        return Stream.of(one, other).flatMap(log -> founders(log).stream()).distinct().count() > 1;
+    }
+
+    /** The voters by which the first leader of a log was elected, if it went on to write data, and so had a majority of them. */
+    private static Optional<Set<Integer>> founders(DirectoryScan log) {
+        return log.segments().stream().limit(1).filter(segment -> segment.regions().stream()
+                .anyMatch(region -> region instanceof Run run && run.baseOffset() == 0 && run.firstData().isPresent()))
+            .flatMap(segment -> segment.events().stream()).filter(Event.LeaderChange.class::isInstance).findFirst()
+            .map(event -> ((Event.LeaderChange) event).voters().stream().map(VoterKey::id).collect(Collectors.toSet()));
     }
 
     /**

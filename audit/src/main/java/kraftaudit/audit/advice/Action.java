@@ -3,6 +3,8 @@ package kraftaudit.audit.advice;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import kraftaudit.audit.tools.KafkaCommand;
+import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.replay.crash.Step;
 
 /**
@@ -24,17 +26,10 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
     /** The command that gathers the files of a node. */
     public static final String COLLECT = PROGRAM + " collect LOG_DIRECTORY... server.properties > NODE.tar";
     /** The step before the start of voters that have forgotten what they acknowledged. */
-    public static final Action WAIT_FOR_LEADER = of(Type.WAIT, "Wait until the quorum has a leader, which "
-        + "`kafka-metadata-quorum.sh describe --status` shows.");
+    public static final Action WAIT_FOR_LEADER = of(Type.WAIT, "Wait until the quorum has a leader.");
     /** The way out for a node that is held for its faulty metadata log. */
     public static final Action REFETCH = of(Type.REFETCH_METADATA, "Once the other voters have a leader, move "
         + "__cluster_metadata-0 out of the log directory. Then repeat the audit, which says how to bring the node back.");
-    /** The step after a loss of messages, which can have taken the end of a transaction. */
-    public static final Action FIND_HANGING = of(Type.FOLLOW_UP, "Once the cluster runs, look for hanging transactions on each "
-        + "broker. The tool only lists those that are older than 15 minutes. It misses one that the coordinator is trying in "
-        + "vain to end, so if a consumer still gets nothing, look for an open transaction from before the crash with "
-        + "`kafka-transactions.sh describe-producers`. End each with `kafka-transactions.sh abort`.")
-        .run("kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --broker-id ID");
 
     public Action {
         nodes = nodes.stream().filter(node -> node >= 0).distinct().sorted().toList();
@@ -145,6 +140,20 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
             .run(COLLECT);
     }
 
+    /** The step after a loss of messages, which can have taken the end of a transaction. */
+    @SuppressWarnings("exports")
+    public static Action findHanging(KafkaTools tools) {
+        KafkaCommand tool = tools.viaBroker("kafka-transactions.sh");
+        UnaryOperator<KafkaCommand> ofPartition = command -> command.with("--topic", KafkaCommand.Variable.TOPIC)
+            .with("--partition", KafkaCommand.Variable.PARTITION);
+        return of(Type.FOLLOW_UP, "Once the cluster runs, look for hanging transactions on each broker. The first command only "
+            + "lists those that are older than 15 minutes, and misses one that the coordinator is trying in vain to end. If a "
+            + "consumer still gets nothing, look for one from before the crash with the second. The third ends one.")
+            .run(List.of(tool.then("find-hanging").with("--broker-id", KafkaCommand.Variable.BROKER_ID),
+                ofPartition.apply(tool.then("describe-producers")),
+                ofPartition.apply(tool.then("abort")).with("--start-offset", KafkaCommand.Variable.OFFSET)));
+    }
+
     public static Action keepDown(List<Integer> nodes) {
         return of(Type.KEEP_DOWN, nodes, "");
     }
@@ -187,6 +196,23 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
     public Action run(String command) {
         return new Action(type, purpose, nodes, text, Stream.concat(commands.stream(), Stream.of(command)).toList(), tasks,
             separate);
+    }
+
+    @SuppressWarnings("exports")
+    public Action run(KafkaCommand command) {
+        return run(List.of(command));
+    }
+
+    /** With commands, and with a sentence that names their variables. */
+    @SuppressWarnings("exports")
+    public Action run(List<KafkaCommand> more) {
+        return new Action(type, purpose, nodes, text + KafkaCommand.legend(more),
+            Stream.concat(commands.stream(), more.stream().map(KafkaCommand::line)).toList(), tasks, separate);
+    }
+
+    /** Whether it is one of the ordered steps that change the quorum's members. */
+    public boolean isOfRoute() {
+        return purpose instanceof Purpose.Membership;
     }
 
     /** With a command of this program on the audited PATHs, such as {@code tool("recover", "--voters 1 --plan")}. */

@@ -31,6 +31,14 @@ public sealed interface Purpose {
     }
 
     /**
+     * One of the ordered steps that change the quorum's members. Its text names its nodes itself.
+     *
+     * @param slot it stands before the other actions of this type
+     */
+    record Membership(Action.Type slot) implements Purpose {
+    }
+
+    /**
      * A recovery that needs no choice between histories.
      *
      * @param voters empty if the operator has to name them

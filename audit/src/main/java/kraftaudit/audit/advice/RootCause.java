@@ -14,6 +14,10 @@ public sealed interface RootCause {
         NODES_DOWN,
         FAILED_ELECTIONS,
         VOTER_WITH_NEW_DISK,
+        /** The diagnosis that the model of the quorum's members gives. */
+        MEMBERS,
+        /** What that diagnosis takes in. */
+        MEMBER_SYMPTOM,
         SPLIT,
         BEGUN_RECOVERY,
         BLOCKED_BY_REPAIR,

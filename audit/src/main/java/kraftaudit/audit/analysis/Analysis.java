@@ -193,6 +193,11 @@ public final class Analysis {
         return recovery.filter(AssumedRecovery::wentBack).isPresent() ? nodes.withOtherHistories(cluster) : nodes.newest(cluster);
     }
 
+    /** Every copy of every node, also where several have one node id. */
+    public List<NodeCopy> copiesOfNodes() {
+        return nodes.all(cluster);
+    }
+
     /** The settings of this cluster's nodes, also of those without a copy: from a file, or else from the text log. */
     public SortedMap<Integer, ServerSettings> settings() {
         return nodes.settings(cluster);

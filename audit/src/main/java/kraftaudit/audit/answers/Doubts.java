@@ -4,15 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.start.NextStart;
@@ -61,6 +62,7 @@ final class Doubts {
             && !recovery.missing().isEmpty()) {
             doubts.add(missingVoters(report.analysis(), recovery));
         }
+        MemberAdvice.ofAbsence(report.analysis()).ifPresent(doubts::add);
         return doubts;
     }
 
@@ -91,8 +93,8 @@ final class Doubts {
             return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs a majority of the voters, but has no metadata log "
                 + "that it can match to " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing);
         }
-        String voters = Stream.concat(recovery.present().stream().map(Voter::id), missing.stream()).distinct().sorted()
-            .map(String::valueOf).collect(Collectors.joining(","));
+        String voters = new Purpose.Recovery(Stream.concat(recovery.present().stream().map(Voter::id), missing.stream())
+            .distinct().sorted().toList()).ids();
         List<Action> copyOrRecover = List.of(
             Action.collect(missing),
             Action.of(Action.Type.CHECK, "If a majority of the controllers have lost their disks, plan a recovery of the quorum "

@@ -15,6 +15,7 @@ import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.diagnosis.Repairs;
+import kraftaudit.audit.diagnosis.VoterPlan;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.partitions.PlanSteps;
@@ -45,10 +46,14 @@ import picocli.CommandLine.Option;
         "could lose messages, you are told to keep the nodes stopped instead.",
         "--output writes the folder that the steps need on the nodes.", ""},
     footer = {"", "Examples:", "  kraft-audit plan /captures/incident-42",
+        "  kraft-audit plan /captures/today --voters 1,2,4",
         "  kraft-audit plan --output fix node1.tar node2.tar node3.tar"})
 final class PlanCommand extends CaptureCommand {
     @Mixin
     private FormatOption format;
+
+    @Mixin
+    private VoterOptions voters;
 
     @Option(names = {"-o", "--output"}, paramLabel = "DIR",
         description = "write the plan and the repair into this new or empty folder")
@@ -70,6 +75,10 @@ final class PlanCommand extends CaptureCommand {
 
     @Override
     void check() throws WrongUsage {
+        voters.wanted();
+        if (voters.areGiven() && folder.isPresent()) {
+            throw new WrongUsage("--output writes a repair, and a change of the voters needs none; leave it out");
+        }
         AcceptedLoss.of(acceptLoss);
         if (folder.isPresent()) {
             InputOptions.named("--output", folder.get().toString());
@@ -81,6 +90,9 @@ final class PlanCommand extends CaptureCommand {
         AcceptedLoss accepted = AcceptedLoss.of(acceptLoss);
         AuditReport report = Rules.check(capture);
         Answers answers = answers(report);
+        if (voters.areGiven() && !report.hasDefect()) {
+            return changeVoters(answers, voters.plan(report));
+        }
         Optional<Request> recovery = report.hasDefect() ? Optional.empty() : recovery(report, answers.triage());
         if (recovery.isPresent() && folder.isPresent() && !untried) {
             PlanFolder.mustBeTried(report.clusters().get(0));
@@ -109,6 +121,19 @@ final class PlanCommand extends CaptureCommand {
         print(answers, folder.map(written -> PlanFolder.written(written, report, answers))
             .map(words -> "\n" + new Page(output().style()).line(0, 2, words)).orElse(""));
         return report.hasDefect() ? ExitCode.FAULT : ExitCode.NOTHING;
+    }
+
+    private int changeVoters(Answers usual, VoterPlan plan) throws WrongUsage {
+        Triage triage = new Triage(usual.triage().diagnoses(), plan.steps(), usual.triage().examined(), List.of(),
+            Optional.empty());
+        if (format.format() == FormatOption.Format.TEXT) {
+            Page page = new Page(output().style()).line(0, 0, String.join(" ", plan.outlook()));
+            TriageText.plan(page, triage, NextCommand.paths(input().paths(), readingOptions()));
+            print(page.toString());
+        } else {
+            print(new Answers(usual.headline(), usual.worst(), usual.clusters(), usual.shared(), usual.told(), triage), "");
+        }
+        return plan.isPossible() ? ExitCode.NOTHING : ExitCode.FINDINGS;
     }
 
     /** Empty unless the plan ends in a recovery that leaves nothing to choose. */

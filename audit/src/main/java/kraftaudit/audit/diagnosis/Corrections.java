@@ -4,13 +4,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.audit.Finding;
+import kraftaudit.audit.members.Members;
+import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.members.Quorum;
 
 /** Finds the later record that has put right what a finding is about. The finding stands, but its trouble is over. */
 final class Corrections {
     /** Each list of voters replaces the one before, and these rules judge every list by itself. */
-    private static final Set<String> OF_VOTER_LISTS = Set.of("V11", "V12", "V13");
+    private static final Set<String> OF_VOTER_LISTS = Set.of("V01", "V11", "V12", "V13");
 
     private Corrections() {
     }
@@ -28,10 +31,20 @@ final class Corrections {
         }
         long offset = last.get().record().offset();
         // A finding that stands for several has only the offset of the first.
-        boolean allEarlier = scene.cluster().get().findings().stream().filter(other -> other.ruleId().equals(finding.ruleId()))
+        boolean isSound = finding.ruleId().equals("V01") && main.get().lastVoters().filter(set -> set.voters().size()
+            == Math.min(set.ids().size(), set.voters().stream().map(Voter::directoryId).distinct().count())).isPresent();
+        boolean allEarlier = isSound || scene.cluster().get().findings().stream().filter(other -> other.ruleId()
+            .equals(finding.ruleId()))
             .filter(other -> other.count() > 1 || other.nodes().equals(finding.nodes()))
             .allMatch(other -> other.count() == 1 && other.where().offset().orElse(offset) < offset);
         return allEarlier ? OptionalLong.of(offset) : OptionalLong.empty();
+    }
+
+    /** The voters that a node was formatted with only count until it has fetched the log, and a recovery ends once all follow. */
+    static boolean isOutlived(Scene scene) {
+        return Set.of("C12", "V22").contains(scene.finding().ruleId())
+            && scene.cluster().flatMap(report -> Members.of(report.analysis()).quorum())
+            .filter(quorum -> quorum.phase() == Quorum.Phase.LED && quorum.working().equals(quorum.voters())).isPresent();
     }
 
     private static Optional<Step<?>> lastStep(String rule, Branch main) {

@@ -34,6 +34,7 @@ import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.settings.Releases;
+import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.crash.Step;
@@ -91,7 +92,8 @@ public final class Diagnoser {
         clusters.forEach((id, cluster) -> plan(cluster, clusters.size() > 1, groups.stream()
             .filter(group -> group.cluster().map(ClusterReport::clusterId).orElse(first).equals(id))
             .flatMap(group -> Stream.concat(actions(group, emergency).map(action -> labelled(action, group, groups.get(0))),
-                mayLeaveTransactionOpen(group) ? Stream.of(Action.FIND_HANGING) : Stream.empty())).toList()));
+                mayLeaveTransactionOpen(group) ? Stream.of(Action.findHanging(new KafkaTools(cluster.analysis())))
+                    : Stream.empty())).toList()));
         List<Diagnosis> diagnoses = groups.stream().map(group -> group.diagnosis(ids -> group.cluster()
             .map(cluster -> Nodes.of(cluster.analysis()).name(ids)).orElseGet(() -> Names.nodes("node", ids)))).toList();
         List<Examined> examined = report.clusters().stream()

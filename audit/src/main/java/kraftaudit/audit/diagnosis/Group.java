@@ -102,7 +102,12 @@ final class Group {
     /** Whether it is about a quorum that has no leader at the end. Nothing else can recover before that does. */
     boolean stopsQuorum() {
         return members.stream().filter(member -> member.assessment().urgency() == Urgency.DOWN)
-            .flatMap(member -> member.finding().stream()).anyMatch(finding -> finding.ruleId().equals("E13"));
+            .flatMap(member -> member.finding().stream()).anyMatch(finding -> List.of("E13", "H14").contains(finding.ruleId()));
+    }
+
+    /** Whether it is about a voter whose log ends early, so that the quorum may be weaker than it seems. */
+    boolean doubtsVoter() {
+        return lead().urgency() == Urgency.UNCERTAIN && leadingRule().equals(Optional.of("H08"));
     }
 
     /** Such errors can be about another node, which is down. */
@@ -115,6 +120,15 @@ final class Group {
 
     Optional<Incident> incident() {
         return members.stream().flatMap(member -> member.assessment().incident().stream()).findFirst();
+    }
+
+    /** The rule of the finding that gives the headline, or else of its first finding. */
+    Optional<String> leadingRule() {
+        return findings().stream().findFirst().map(Finding::ruleId);
+    }
+
+    List<Integer> nodes() {
+        return members.stream().flatMap(member -> member.assessment().nodes().stream()).distinct().sorted().toList();
     }
 
     List<Action> actions() {
@@ -139,7 +153,7 @@ final class Group {
             all.stream().flatMap(one -> one.evidence().stream())).filter(place -> !place.isEmpty()).distinct().toList();
         Blame blame = blame();
         return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), Reasons.of(ranked), lead.time(),
-            all.stream().flatMap(one -> one.nodes().stream()).distinct().sorted().toList(), partitions, evidence, findings,
+            nodes(), partitions, evidence, findings,
             incident(), blame.kind().name(), blame.nodes(), Reasons.inShort(ranked), Reasons.related(ranked));
     }
 

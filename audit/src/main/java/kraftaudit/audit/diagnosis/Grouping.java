@@ -168,11 +168,12 @@ final class Grouping {
     }
 
     /**
-     * The most urgent first. Among equals a lost quorum comes first, then the worse incident, and otherwise the graver finding.
+     * The most urgent first, but a voter that may be down before what is over.
+     * Among equals a lost quorum comes first, then the worse incident, and otherwise the graver finding.
      * Of what is over, the causes stand before their consequences.
      */
     List<Group> ranked() {
-        List<Group> all = groups.values().stream().distinct().toList();
+        List<Group> all = MemberGroups.folded(groups.values().stream().distinct().toList());
         List<Group> ranked = new ArrayList<>(all);
         for (Group cause : all) {
             if (cause.lead().role() == Role.CAUSE_OF_ALL && ranked.contains(cause)) {
@@ -191,7 +192,8 @@ final class Grouping {
             urgencies.put(group, urgency);
             order.put(group, group.incident().map(places::get).orElse(urgency == Urgency.OVER ? Integer.MAX_VALUE : -1));
         }
-        ranked.sort(Comparator.<Group, Urgency>comparing(urgencies::get)
+        ranked.sort(Comparator.comparing((Group group) -> !urgencies.get(group).isPressing() && !group.doubtsVoter())
+            .thenComparing(urgencies::get)
             .thenComparing(group -> urgencies.get(group) == Urgency.OVER && group.lead().role() == Role.CONSEQUENCE)
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && !group.stopsQuorum())
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && group.isOnlyLoggedByNodesThatAreUp())

@@ -27,12 +27,16 @@ final class Planner {
     /** The nodes that the plan must not start. */
     private final Set<Integer> held;
     private final boolean quorumWorks;
+    private final RoutePlaces route;
 
     private Planner(Nodes nodes, List<Action> actions) {
         this.nodes = nodes;
-        this.actions = actions;
+        route = new RoutePlaces(actions);
+        this.actions = Stream.concat(actions.stream().filter(action -> !action.isOfRoute()),
+            Stream.of(Action.start(route.electors())).filter(start -> !start.nodes().isEmpty())).toList();
         held = Plan.heldBack(nodes, actions);
-        quorumWorks = has(Type.RECOVER_QUORUM) || nodes.quorum().worksWithout(held) && !nodes.quorum().electionsFail();
+        quorumWorks = has(Type.RECOVER_QUORUM)
+            || nodes.quorum().worksWithout(held) && (route.elects() || !nodes.quorum().electionsFail());
     }
 
     /** @param actions those of the most urgent diagnosis first */
@@ -83,7 +87,7 @@ final class Planner {
         }
         plan.sort(Comparator.comparing(Action::type));
         restartForSettings(plan).ifPresent(restart -> plan.add(placeOf(restart, plan), restart));
-        return plan;
+        return route.into(plan, held);
     }
 
     /** A changed setting only applies from the next start on. */
@@ -181,12 +185,13 @@ final class Planner {
     }
 
     private boolean mayStart(Action action, int node) {
-        if (held.contains(node) || !quorumWorks && !isVoterOfPossibleQuorum(node)) {
+        if (held.contains(node) || route.reserves(node) || !quorumWorks && !isVoterOfPossibleQuorum(node)) {
             return false;
         }
         boolean last = nodesOf(Type.START_LAST).anyMatch(id -> id == node);
         if (action.type() == Type.START) {
-            return !last && (nodes.liveness(node) != Liveness.RUNNING || nodesOf(Type.KEEP_DOWN).anyMatch(id -> id == node));
+            boolean isStoppedFirst = route.electors().contains(node) || nodesOf(Type.KEEP_DOWN).anyMatch(id -> id == node);
+            return !last && (nodes.liveness(node) != Liveness.RUNNING || isStoppedFirst);
         }
         if (action.type() == Type.RESTART) {
             boolean restartsAnyway = action.purpose() == Purpose.Simple.PLAIN && actions.stream()

@@ -12,6 +12,7 @@ import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.words.Names;
 
 /** What it means for an operator that a rule about the quorum or the cluster id is broken: what happened, why, and what to do. */
@@ -19,11 +20,6 @@ final class QuorumFaults {
     private static final String CHECK_FAILS = "The cluster id check fails: ";
     private static final String NOT_KAFKA = "Kafka does not write this by itself. The record was edited, written by another "
         + "program, or copied in from another log.";
-    private static final String REJOIN = "Once the quorum has a leader, remove %s with `kafka-metadata-quorum.sh "
-        + "remove-controller` and add it again with `add-controller`, one voter at a time.";
-    private static final String FORMAT_AGAIN = "%s again, but only if a majority of the other voters holds every "
-        + "committed record. Stop it first, and move meta.properties and __cluster_metadata-0 out of its log directory. Leave "
-        + "partition folders where they are.";
 
     private QuorumFaults() {
     }
@@ -51,6 +47,13 @@ final class QuorumFaults {
         Finding finding = scene.finding();
         if (finding.severity() == Severity.NOTE) {
             return finding.ruleId().equals("R07") ? Optional.of(observerIsAhead(scene)) : Optional.empty();
+        }
+        if (Corrections.isOutlived(scene)) {
+            Fault fault = ofElections(scene);
+            return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), fault.what())
+                .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.why())
+                .because(scene.evidence())
+                .because("All voters now follow one leader.").needs(finding.ruleId().equals("V22") ? fault.steps() : List.of()));
         }
         OptionalLong corrected = Corrections.offset(scene);
         if (corrected.isPresent()) {
@@ -136,17 +139,18 @@ final class QuorumFaults {
             case "V01" -> new Fault("The list of voters " + scene.place() + " has the node id or the disk of "
                 + scene.concernedName() + " twice.",
                 "Two controllers were formatted with the same id, a volume was cloned, or the record was written by hand.",
-                scene.onConcerned(Type.ADMINISTER, "Compare directory.id in meta.properties with the list of voters, and remove "
-                    + "the wrong entry with `kafka-metadata-quorum.sh remove-controller`."));
+                scene.askPlanner());
             case "V02" -> new Fault("The list of voters " + scene.place() + " has no directory id for "
                 + scene.concernedName() + ", so it could vote with an empty disk.", NOT_KAFKA,
-                Action.of(Type.ADMINISTER, REJOIN.formatted(scene.concernedName())));
+                scene.askPlanner());
             case "V03" -> new Fault("The list of voters " + scene.place() + " is empty, and nobody can lead with it.", NOT_KAFKA,
                 scene.recoverBefore());
-            case "V06" -> new Fault("The log has kraft.version as an ordinary feature " + scene.place() + ", where Kafka ignores "
-                + "it.", "Early versions of dynamic quorums wrote it that way.",
-                Action.of(Type.FOLLOW_UP, "Check with `kafka-features.sh describe` that the kraft.version of "
-                    + scene.votersName() + " is the one that you expect."));
+            case "V06" -> new Fault("The upgrade of kraft.version " + scene.place() + " had no effect on the quorum.",
+                "Kafka 3.9 writes it as an ordinary feature and reports success, and kafka-features.sh then shows the new level. "
+                    + "A static quorum stays static all the same.",
+                Action.of(Type.FOLLOW_UP, "To make the quorum dynamic, upgrade " + scene.votersName() + " and the brokers to "
+                    + "Kafka 4.1 or later. Then take new copies, and get the steps with this command.").tool("plan",
+                    "--dynamic"));
             case "V08" -> new Fault("The voters and kraft.version 1 are not recorded together " + scene.place() + ".", NOT_KAFKA,
                 scene.compare(Type.FOLLOW_UP), scene.dump());
             case "V09" -> new Fault("kraft.version is set to a lower or unknown level " + scene.place() + ".",
@@ -156,17 +160,15 @@ final class QuorumFaults {
             case "V11" -> new Fault("The list of voters " + scene.place() + " has no address at which the others can reach "
                 + scene.concernedName() + ".",
                 "Its controller.listener.names differs from theirs, in the names or in their order.",
-                scene.onConcerned(Type.CHANGE_SETTING, "Set controller.listener.names as on the other voters. The node "
-                    + "updates its address at its next start."));
+                scene.askPlanner());
             case "V12" -> new Fault("The list of voters " + scene.place() + " gives " + scene.concernedName()
                 + " an address that nobody can connect to.",
                 "Its listeners have a wildcard host or port 0, and advertised.listeners is not set.",
-                scene.onConcerned(Type.CHANGE_SETTING, "Set advertised.listeners to a host and port that the other nodes can "
-                    + "reach."));
+                scene.askPlanner());
             case "V13" -> new Fault("The list of voters " + scene.place() + " gives " + scene.concernedName()
                 + " the same address.",
                 "They advertise a loopback address, or that of a load balancer.",
-                scene.onConcerned(Type.CHANGE_SETTING, "Set advertised.listeners to the node's own address."));
+                scene.askPlanner());
             case "V14" -> new Fault("According to the list of voters " + scene.place() + ", " + scene.concernedName()
                 + " does not support the kraft.version in force.",
                 "The node was downgraded to an older release of Kafka, or the record was written by hand. It still counts in "
@@ -183,8 +185,8 @@ final class QuorumFaults {
     }
 
     private static Fault ofChanges(Scene scene) {
-        Action review = Action.of(Type.FOLLOW_UP, "Check that you want " + scene.votersName() + " to vote, and repeat any change "
-            + "that is missing.").tool("voters", "");
+        Action review = Action.of(Type.FOLLOW_UP, "Check that you want " + scene.votersName() + " to vote.")
+            .tool("voters", "");
         return switch (scene.finding().ruleId()) {
             case "V04" -> new Fault("Several voters were changed at once " + scene.place() + ", although Kafka changes one at a "
                 + "time.", "Somebody forced the change, a second change was queued behind the first (KAFKA-20740), or records "
@@ -211,14 +213,12 @@ final class QuorumFaults {
             case "C05" -> new Fault("The name of a checkpoint of " + scene.nodeName() + " has another epoch than the log.",
                 "The file was renamed, or it is from another branch of the log.", scene.compare(Type.FOLLOW_UP));
             case "C12" -> new Fault("The controllers were formatted with different lists of voters.",
-                "`kafka-storage.sh format` got different options on " + scene.nodeName() + " than on another controller. If two "
+                "The format had other options on " + scene.nodeName() + " than on another controller. If two "
                     + "lists each have a majority of their own, two quorums form (KAFKA-19489).",
-                Action.of(Type.FOLLOW_UP, scene.node(), "If the cluster has never run, move the log directory aside and format "
-                    + "a new one with the same --initial-controllers as the others."), scene.compare(Type.FOLLOW_UP));
+                scene.askPlanner(), scene.compare(Type.FOLLOW_UP));
             case "I08" -> new Fault("The controllers disagree about who the voters are, so they can elect two leaders.",
                 "controller.quorum.voters is different on " + scene.nodeName() + " than on another node.",
-                Action.of(Type.HOLD, "Do not start any node until controller.quorum.voters is the same on " + scene.nodeName()
-                    + " and all the others."));
+                MemberAdvice.REFERRAL);
             default -> ofVersions(scene);
         };
     }
@@ -267,9 +267,8 @@ final class QuorumFaults {
 
     private static Fault ofClusterId(Scene scene) {
         Action build = checkBuild(scene);
-        Action keepId = Action.of(Type.FOLLOW_UP, "Keep cluster.id in the meta.properties of " + scene.votersName() + ", and "
-            + "format every new node with --cluster-id. Without the cluster id record, a new node cannot learn the id from the "
-            + "quorum.");
+        Action keepId = Action.of(Type.FOLLOW_UP, "Keep cluster.id in the meta.properties of " + scene.votersName() + ". "
+            + "Without the cluster id record, a node cannot learn the id from the quorum, so a new one has to be given it.");
         return switch (scene.finding().ruleId()) {
             case "M10" -> checkFails(scene, "the metadata log has no cluster id record, but its metadata.version requires one.",
                 "One known cause is running Kafka 4.4 with unstable feature versions enabled. Kafka then accepts this "
@@ -281,8 +280,7 @@ final class QuorumFaults {
             case "M12" -> checkFails(scene, "a second, different cluster id is recorded " + scene.place() + ".",
                 "The controllers were formatted with different ids, or these are the files of two clusters.",
                 Action.of(Type.FOLLOW_UP, scene.voters(), "Compare cluster.id in meta.properties with the id that the brokers "
-                    + "use."), Action.of(Type.FOLLOW_UP,
-                        FORMAT_AGAIN.formatted("If a controller has another id, format it")));
+                    + "use."));
             case "M13" -> checkFails(scene, "the cluster id was recorded " + scene.place() + ", before metadata.version allowed "
                 + "it.", "An upgrade wrote its records in the wrong order, or this build of Kafka uses that record key for "
                 + "something else.", build);
@@ -304,9 +302,7 @@ final class QuorumFaults {
                 "The id of " + scene.nodeName() + " differs from that of other nodes. Its volume is from another cluster, or "
                     + "`kafka-storage.sh format` got a new random id on each node.",
                 Action.of(Type.FOLLOW_UP, "Find out which cluster id the clients and brokers use, and whether " + scene.nodeName()
-                    + " has it."), Action.of(Type.FOLLOW_UP, "On a node that has another id and has never run, move the log "
-                    + "directory aside and format a new one with the right id. If it has run, keep a copy of meta.properties and "
-                    + "correct the id, but never where the log belongs to another cluster."));
+                    + " has it."), scene.askPlanner());
             case "M17" -> checkFails(scene, "a checkpoint of " + scene.nodeName()
                 + " does not have exactly one cluster id record.",
                 "The release of Kafka that wrote the checkpoint does not know the record, or the file was edited.", build,
@@ -319,9 +315,7 @@ final class QuorumFaults {
         return switch (scene.finding().ruleId()) {
             case "I07" -> new Fault("The disk of " + scene.nodeName() + " has the same directory id as that of another node.",
                 "A volume was cloned, or a log directory was copied from one node to the other.",
-                Action.of(Type.FOLLOW_UP, "See which of " + scene.name(scene.withSameDirectoryId())
-                    + " the list of voters has with that directory id.").tool("voters", "--details"),
-                Action.of(Type.FOLLOW_UP, FORMAT_AGAIN.formatted("Format the node that only has a clone of the disk")));
+                scene.askPlanner());
             case "R03" -> new Fault("Two unrelated metadata logs have the same cluster id.",
                 "Controllers were formatted again with the old id, or two quorums were formatted at once (KAFKA-19489). Test "
                     + "clusters with a fixed id look the same.",
@@ -332,8 +326,8 @@ final class QuorumFaults {
                     .tool("compare", ""));
             case "R04" -> new Fault("Two different disks claim to be " + scene.nodeName() + ".",
                 "The copies include an old disk or a backup, or two nodes have the same node.id.",
-                Action.of(Type.FOLLOW_UP, scene.node(), "If two machines run with this id, stop the one whose directory id is "
-                    + "not in the list of voters. Otherwise leave the old disk out of the audit.").tool("voters", "--details"));
+                Action.of(Type.FOLLOW_UP, scene.node(), "If two machines run with this id, add the server.properties of both "
+                    + "to the audit. Otherwise leave the old disk out of the audit.").tool("voters", "--details"));
             case "R05" -> new Fault("The metadata log of " + scene.nodeName() + " has other records than another copy, in the "
                 + "same epoch.", "A controller was restored from an older disk and led that epoch again, or a log was edited.",
                 scene.holdAll(), scene.compare(Type.CHECK)).as(Urgency.ACT_NOW);

@@ -25,7 +25,7 @@ final class Repeats {
     static List<Action> folded(List<Action> plan) {
         Map<Object, Action> steps = new LinkedHashMap<>();
         for (Action action : plan) {
-            if (!action.isOnlyWords()) {
+            if (!action.isOnlyWords() || action.isOfRoute()) {
                 steps.put(steps.size(), action);
                 continue;
             }

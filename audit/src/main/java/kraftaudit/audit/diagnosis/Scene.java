@@ -14,7 +14,6 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
-import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.CopyHistory;
 
 /** The nodes that have to do with a finding, and the steps that many diagnoses share. */
@@ -32,14 +31,6 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
     /** The nodes that the finding names, or else the one whose files show it. */
     List<Integer> concerned() {
         return finding.nodes().isEmpty() ? node() : finding.nodes();
-    }
-
-    /** The nodes that have a copy with the same directory id as the one that shows the finding. */
-    List<Integer> withSameDirectoryId() {
-        Optional<DirectoryId> id = copy().flatMap(copy -> copy.id().directoryId());
-        return cluster.stream().flatMap(report -> report.cluster().copies().stream())
-            .filter(other -> id.isPresent() && other.id().directoryId().equals(id))
-            .flatMapToInt(other -> other.id().nodeId().stream()).distinct().sorted().boxed().toList();
     }
 
     List<Integer> voters() {
@@ -128,6 +119,13 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
         return Action.of(Type.FOLLOW_UP, "If the quorum has no leader, plan a recovery from the log of " + nodeName()
             + " without that record.").tool("recover",
             before + "--voters " + (node().isEmpty() ? "IDS" : node().get(0)) + " --plan");
+    }
+
+    /** Only the planner says how to change a voter. */
+    Action askPlanner() {
+        return Action.of(Type.FOLLOW_UP, "Repeat the audit with the log directory and server.properties of " + votersName()
+            + " and of any other controller. To take a voter out, add one or give one another address, `kraft-audit plan "
+            + "--voters` has the safe steps.");
     }
 
     Action onConcerned(Type type, String words) {

@@ -18,7 +18,7 @@ final class StartsUnderWay {
         Set<Integer> untouched = new HashSet<>(starting);
         List<Action> steps = new ArrayList<>();
         for (Action action : plan) {
-            if (action.type() != Action.Type.START) {
+            if (action.type() != Action.Type.START || action.isOfRoute()) {
                 untouched.removeAll(action.nodes());
                 steps.add(action);
                 continue;

@@ -95,7 +95,7 @@ final class StepWords {
         }
         // The script starts all pods that it has stopped, so it is no use while one is held back or has to wait.
         boolean all = plan.stream().noneMatch(other -> other.type().holdsBack() || other.type() == Type.START_LAST);
-        return action.type() == Type.START && all ? List.of(known.command("start", List.of())) : List.of();
+        return action.type() == Type.START && all && !action.isOfRoute() ? List.of(known.command("start", List.of())) : List.of();
     }
 
     /** Only an audit for the same release has the steps of an upgrade, and so the same numbers. */
@@ -122,6 +122,9 @@ final class StepWords {
     }
 
     private String text(Action action) {
+        if (action.isOfRoute()) {
+            return action.text();
+        }
         String who = action.nodes().isEmpty() ? "" : nodes.name(action.nodes());
         return switch (action.type()) {
             case KEEP_DOWN -> "Keep " + who + " stopped" + untilStart(action) + ". " + action.text();

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.members.MemberRows;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.nodes.NodeEnd;
@@ -35,6 +37,7 @@ public final class NodeTable {
     private final boolean isLeaderless;
     private final boolean isSeenRunning;
     private final long endTime;
+    private final MemberRows line;
 
     /** @param name such as {@code Brokers 11 and 12} */
     public record Row(String name, String words) {
@@ -58,6 +61,7 @@ public final class NodeTable {
         isLeaderless = !end.mayHaveLeader();
         isSeenRunning = Histories.of(analysis).isAnySeenRunning();
         endTime = analysis.last().timestamp();
+        line = new MemberRows(Members.of(analysis));
     }
 
     public List<Row> rows() {
@@ -65,8 +69,10 @@ public final class NodeTable {
         end.nodes().stream().sorted(Comparator.comparing((NodeEnd node) -> node.vote() == NodeEnd.Vote.NONE)
                 .thenComparing(node -> node.vote() != NodeEnd.Vote.LEADS))
             .forEach(node -> alike.computeIfAbsent(List.of(node.state(), node.cause(), node.vote(), node.broker(),
-                node.startup().map(Startup::phase), reservations(node)), any -> new ArrayList<>()).add(node));
-        Optional<Row> quorum = quorum().map(words -> new Row("Quorum", isSeenRunning || isLeaderless ? words
+                node.startup().map(Startup::phase), reservations(node), line.note(node.id())),
+                any -> new ArrayList<>()).add(node));
+        Optional<Row> quorum = quorum().map(words -> new Row("Quorum", isSeenRunning || isLeaderless || line.isLeaderless()
+            ? words
             : words + "; nothing shows whether it is still running"));
         return Stream.concat(quorum.stream(), alike.values().stream().map(this::row)).toList();
     }
@@ -98,8 +104,8 @@ public final class NodeTable {
         } else if (times.getMax() - times.getMin() > TOGETHER_MS) {
             since = ", the last" + since;
         }
-        return NodeWords.of(slowest, since, end.term().map(term -> since(term.elected())).orElse(""), !isLeaderless)
-            + reservations(slowest);
+        String leadsSince = end.term().map(term -> since(term.elected())).orElse("");
+        return NodeWords.of(slowest, since, leadsSince, !isLeaderless, line.note(slowest.id())) + reservations(slowest);
     }
 
     private String reservations(NodeEnd node) {
@@ -111,6 +117,14 @@ public final class NodeTable {
         return TimeWords.isTime(time) ? " since " + TimeWords.second(time, endTime) : "";
     }
 
+    private static String needed(int voters) {
+        return switch (voters) {
+            case 1 -> "the only voter";
+            case 2 -> "both voters";
+            default -> voters / 2 + 1 + " of the " + voters + " voters";
+        };
+    }
+
     private Optional<String> quorum() {
         List<NodeEnd> voters = end.voters();
         if (voters.isEmpty()) {
@@ -119,21 +133,12 @@ public final class NodeTable {
         if (voters.stream().anyMatch(voter -> voter.vote() == NodeEnd.Vote.OTHER_SIDE)) {
             return Optional.of("split");
         }
-        if (isLeaderless) {
+        if (isLeaderless || line.isLeaderless()) {
             boolean perhaps = voters.stream().anyMatch(voter -> voter.state() == NodeEnd.State.PERHAPS_DOWN);
             return Optional.of((perhaps ? "perhaps " : "") + "without a leader; an election needs "
-                + (voters.size() == 1 ? "the only voter" : voters.size() / 2 + 1 + " of the " + voters.size() + " voters"));
+                + needed(voters.size())
+                + line.missing());
         }
-        if (voters.stream().noneMatch(voter -> voter.vote() == NodeEnd.Vote.LEADS)) {
-            return Optional.of("not shown to have a leader");
-        }
-        boolean hasLostAny = voters.stream().anyMatch(NodeEnd::isLostVote);
-        if (end.spareVoters() == 0) {
-            return Optional.of(hasLostAny ? "cannot lose another voter" : "cannot lose any voter");
-        }
-        boolean allShown = voters.stream().noneMatch(voter -> voter.vote() == NodeEnd.Vote.NOT_SHOWN
-            || voter.vote() == NodeEnd.Vote.NO_LEADER);
-        String spare = hasLostAny ? end.spareVoters() + " more" : Integer.toString(end.spareVoters());
-        return Optional.of((allShown ? "can lose " : "can lose at most ") + spare + " of its " + voters.size() + " voters");
+        return Optional.of(line.strength());
     }
 }

@@ -14,10 +14,13 @@ public final class NodeWords {
     private NodeWords() {
     }
 
-    /** @param since the words for the time, such as {@code " since 10:00:00Z"} */
-    static String of(NodeEnd node, String since, String leadsSince, boolean quorumWorks) {
+    /**
+     * @param since    the words for the time, such as {@code " since 10:00:00Z"}
+     * @param asMember what only the model of the quorum's members shows; may be empty
+     */
+    static String of(NodeEnd node, String since, String leadsSince, boolean quorumWorks, String asMember) {
         return switch (node.state()) {
-            case UP -> up(node, leadsSince, quorumWorks);
+            case UP -> up(node, leadsSince, quorumWorks, asMember);
             case STARTING -> "starting" + since + ": " + node.startup().map(LogWords::startup).orElse(REGISTERED)
                 + (node.vote() == NodeEnd.Vote.STUCK ? "; " + vote(node, "") : "");
             case PERHAPS_STARTING -> "starting" + since + ", or down again: "
@@ -31,12 +34,13 @@ public final class NodeWords {
             case FAILED_START -> "down" + since + ", after a failed start";
             case HALTED -> "down" + since + ", after a fatal error";
             case DOWN -> down(node) + since;
-            case NOT_SHOWN -> "not shown by these files";
+            case NOT_SHOWN -> asMember.isEmpty() ? "not shown by these files" : asMember;
         };
     }
 
-    private static String up(NodeEnd node, String leadsSince, boolean quorumWorks) {
-        String online = node.vote() == NodeEnd.Vote.NONE ? "online" : "broker online";
+    private static String up(NodeEnd node, String leadsSince, boolean quorumWorks, String asMember) {
+        boolean isOnlyBroker = node.vote() == NodeEnd.Vote.NONE && asMember.isEmpty();
+        String online = isOnlyBroker ? "online" : "broker online";
         String broker = switch (node.broker()) {
             // Without a leader, nobody would have fenced it.
             case ONLINE -> quorumWorks ? online : online + " when the quorum last had a leader";
@@ -44,9 +48,10 @@ public final class NodeWords {
             case SHUTTING_DOWN -> "shutting down";
             case SHUT_DOWN, FENCED -> "running, but fenced as a broker";
             case UNKNOWN -> "registered as a broker";
-            case UNREGISTERED -> node.vote() == NodeEnd.Vote.NONE ? "neither a voter nor a registered broker" : "";
+            case UNREGISTERED -> isOnlyBroker ? "observer" : "";
         };
-        return Stream.of(vote(node, leadsSince), broker).filter(words -> !words.isEmpty()).collect(Collectors.joining("; "));
+        return Stream.of(node.vote() == NodeEnd.Vote.LEADS || asMember.isEmpty() ? vote(node, leadsSince) : "", asMember, broker)
+            .filter(words -> !words.isEmpty()).collect(Collectors.joining("; "));
     }
 
     private static String vote(NodeEnd node, String leadsSince) {

@@ -28,7 +28,7 @@ import kraftaudit.replay.state.Kind;
  * @param all      the voters, the brokers and every node with a copy
  * @param shutDown the brokers that a planned shutdown has left down, and the controllers whose text logs end with one
  * @param examined the brokers whose partition folders were examined
- * @param controllers the registered ones, which need not be voters
+ * @param controllers those that are registered or have that role, and need not be voters
  * @param unconfirmed the brokers that only count as running because nothing shows otherwise
  */
 public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all, Map<Integer, Liveness> states,
@@ -55,7 +55,15 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
             .filter(id -> analysis.replicas().liveness(id) != Liveness.RUNNING && Histories.of(analysis).node(id).isLeftStopped())
             .toList();
         return new Nodes(quorum, brokers, all, states(all, analysis.replicas()::liveness), union(List.of(shutDown, controllers)),
-            examined, registered(analysis, Kind.CONTROLLER), analysis.replicas().states().unconfirmed());
+            examined, union(List.of(registered(analysis, Kind.CONTROLLER), unregistered(analysis))),
+            analysis.replicas().states().unconfirmed());
+    }
+
+    /** Controllers cannot register before 3.7, or without a leader. */
+    private static List<Integer> unregistered(Analysis analysis) {
+        return analysis.nodes().stream()
+            .filter(node -> node.settings().filter(own -> own.isController() && !own.isBroker()).isPresent())
+            .map(NodeCopy::id).toList();
     }
 
     private static List<Integer> registered(Analysis analysis, Kind kind) {

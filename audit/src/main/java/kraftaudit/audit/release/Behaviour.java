@@ -20,6 +20,11 @@ public enum Behaviour {
         + "address."),
     HAS_DYNAMIC_QUORUM("3.9", "", "`controller.quorum.bootstrap.servers` can replace `controller.quorum.voters`, and a "
         + "controller's listener may be advertised."),
+    IGNORES_STORED_VOTERS("3.8", "", "A node starts although its `quorum-state` has other voters than its settings."),
+    UPDATES_VOTER_ADDRESSES("4.1", "", "The voters record follows when a voter comes back at another address. On 3.9 it does "
+        + "not, and 4.0 is treated like 3.9."),
+    MAKES_QUORUM_DYNAMIC("4.1", "", "`kraft.version` can be raised on a static quorum. 3.9 reports success, and stays static."),
+    JOINS_BY_ITSELF("4.2", "", "With `controller.quorum.auto.join.enable`, a controller adds itself to the voters."),
     HAS_ZOOKEEPER_MODE("3.3", "3.9", "A node without `process.roles` uses ZooKeeper, and a migration is possible."),
     DROPS_OLD_LEVELS("4.0", "", "A `metadata.version` below 3.3-IV3 cannot be read."),
     RESERVES_CONTROLLER_LISTENERS("4.0", "", "`inter.broker.listener.name` must not name a controller's listener, even on a node "

@@ -90,7 +90,8 @@ public final class TriageText {
         paragraphs.stream().skip(1).forEach(next -> page.line(WHY, WHY, next));
     }
 
-    private static void plan(Page page, Triage triage, String paths) {
+    /** The numbered steps with their commands. */
+    public static void plan(Page page, Triage triage, String paths) {
         if (triage.plan().isEmpty()) {
             if (triage.urgency().equals(Optional.of(Urgency.OVER))) {
                 boolean allOver = triage.diagnoses().stream().allMatch(one -> one.urgency() == Urgency.OVER);

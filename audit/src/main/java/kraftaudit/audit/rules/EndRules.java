@@ -24,6 +24,8 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
+import kraftaudit.audit.tools.KafkaCommand;
+import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
@@ -91,8 +93,10 @@ final class EndRules {
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.AT_RISK, EndRules.class, IncidentWords.sentence(found)).joining(stuck).as(Assessment.Role.CAUSE)
                 .affecting(throttled.partitions()).blaming(new Blame(CauseKind.ADMIN_ACTION, List.of()))
-                .needs(Action.of(Action.Type.ADMINISTER, "Raise the throttle: repeat `kafka-reassign-partitions.sh --execute` "
-                    + "with --additional and a higher --throttle."))));
+                .needs(Action.of(Action.Type.ADMINISTER, "Raise the throttle.")
+                    .run(new KafkaTools(analysis).viaBroker("kafka-reassign-partitions.sh").then("--execute --additional")
+                        .with("--reassignment-json-file", KafkaCommand.Variable.REASSIGNMENT)
+                        .with("--throttle", KafkaCommand.Variable.RATE)))));
     }
 
     static void nodesAnswer(ClusterInput input, Verdict verdict) {

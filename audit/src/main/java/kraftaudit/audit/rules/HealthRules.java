@@ -18,6 +18,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.CaptureHistory;
@@ -58,7 +59,10 @@ final class HealthRules {
         new Rule("H12", "Every node answers the others at the end", IRREGULAR, Set.of(), List.of(),
             (Check.OnCluster) EndRules::nodesAnswer),
         new Rule("H13", "The active controller neither freezes nor is cut off", NOTE, Set.of(), List.of(),
-            (Check.OnCluster) HealthRules::leadersStay));
+            (Check.OnCluster) HealthRules::leadersStay),
+        new Rule("H14", "The disks, addresses and settings of the controllers make a sound quorum", IRREGULAR, Set.of(),
+        List.of(),
+            (Check.OnCluster) MemberAdvice::check));
 
     private HealthRules() {
     }

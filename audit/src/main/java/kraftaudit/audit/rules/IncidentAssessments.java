@@ -18,6 +18,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
+import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
@@ -312,12 +313,15 @@ final class IncidentAssessments {
                 + "of replicas."));
         }
         if (incident.type() == Incident.Type.STUCK_REASSIGNMENT && needed.isEmpty()) {
-            actions.add(Action.of(Type.ADMINISTER, "See what is still moving with `kafka-reassign-partitions.sh --list`, and "
-                + "raise the replication throttle if one is set."));
+            actions.add(Action.of(Type.ADMINISTER, "See what is still moving, and raise the replication throttle if one is set.")
+                .run(new KafkaTools(analysis).viaBroker("kafka-reassign-partitions.sh").then("--list")));
         }
-        add(actions, Type.ADMINISTER, nodes(incident.of(Episode.Type.VOTER_ENDS_EARLY)),
-            "Check that Kafka is running and has caught up with the quorum's leader. "
-                + "`kafka-metadata-quorum.sh describe --replication` shows the lag.");
+        List<Integer> early = nodes(incident.of(Episode.Type.VOTER_ENDS_EARLY));
+        if (!early.isEmpty()) {
+            actions.add(Action.of(Type.ADMINISTER, early, "Check that Kafka is running and has caught up with the quorum's "
+                + "leader.")
+                .run(new KafkaTools(analysis).viaQuorum(KafkaTools.QUORUM).then("describe --replication")));
+        }
         return actions;
     }
 

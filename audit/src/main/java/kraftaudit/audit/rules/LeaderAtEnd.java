@@ -67,7 +67,7 @@ final class LeaderAtEnd {
         boolean neverElected = end == QuorumEnd.OPEN_ELECTION && isNeverElected(quorum);
         Severity severity = end.isLeaderless() || neverElected ? Severity.IRREGULAR : Severity.NOTE;
         List<Action> third = quorum.voters().size() != 2 ? List.of() : List.of(Action.of(Action.Type.FOLLOW_UP,
-            "Add a third voter. A quorum of two needs both, so it survives no failure."));
+            "A quorum of two needs both voters. `kraft-audit plan --voters` gives the steps to a third."));
         trouble.ifPresent(assessment -> report(verdict, severity, input, nodes, assessment.needs(third)));
     }
 

@@ -28,6 +28,8 @@ import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.logs.trouble.Troubles;
+import kraftaudit.audit.members.MemberSymptoms;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
@@ -116,6 +118,11 @@ final class LoggedTrouble {
         boolean outdated = LogTrouble.isOutdated(input.cluster(), trouble.node());
         if (trouble.isCampaign() && (nodes.quorum().hasLongCampaign() || QuorumEnd.of(input.analysis()).isLeaderless())) {
             // The log directories show the same, and E13 knows more about it.
+            broken(verdict, Severity.NOTE, trouble, List.of());
+            return;
+        }
+        if (trouble.kind() != Kind.FAILED_EARLIER
+            && MemberSymptoms.includes(Members.of(input.analysis()), trouble.node(), cause(trouble))) {
             broken(verdict, Severity.NOTE, trouble, List.of());
             return;
         }

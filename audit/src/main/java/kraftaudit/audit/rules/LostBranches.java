@@ -18,6 +18,7 @@ import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quote.Quote;
@@ -160,16 +161,7 @@ final class LostBranches {
                 + change.offset() + "). The files of " + Copies.owners(analysis, change.holders())
                 + " still contain the lost change, so do not use those files to recover the quorum. A node discards the lost "
                 + "change when it rejoins the quorum.");
-        return !open ? assessment : assessment.needs(Action.of(Action.Type.ADMINISTER, howToRepeat(change)));
-    }
-
-    private static String howToRepeat(Transition change) {
-        String repeat = "If you still want that voter change, repeat it with `kafka-metadata-quorum.sh";
-        if (!change.onlyAdded().isEmpty()) {
-            return repeat + " add-controller` on " + Names.nodes("controller", change.onlyAdded()) + ".";
-        }
-        return repeat + (change.onlyRemoved().isEmpty() ? "`."
-            : " remove-controller` for " + Names.nodes("controller", change.onlyRemoved()) + ".");
+        return !open ? assessment : assessment.needs(MemberAdvice.repeat(analysis, change.onlyAdded(), change.onlyRemoved()));
     }
 
     /** Controllers that were formatted again overwrite the old history on every node that follows them. */

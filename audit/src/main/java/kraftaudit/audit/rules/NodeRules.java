@@ -19,12 +19,11 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
-import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Describe;
-import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.rules.FormattedIds.Node;
 import kraftaudit.audit.words.IncidentWords;
@@ -155,18 +154,12 @@ final class NodeRules {
     }
 
     private static Assessment newDisk(ClusterInput input, int voter, DirectoryId old) {
-        List<Integer> others = QuorumSigns.atEnd(input.analysis()).voters().stream().filter(id -> id != voter).toList();
         String name = Nodes.of(input.analysis()).name(List.of(voter));
-        Action replace = Action.of(Action.Type.ADMINISTER, "Remove the old directory id of " + name + " from the voters with "
-            + "`kafka-metadata-quorum.sh remove-controller --controller-id " + voter + " --controller-directory-id=" + old
-            + "`. Then run the same tool with add-controller on " + name + ".");
-        Action findDisk = Action.of(Action.Type.CHECK, List.of(voter), "Look for the old disk, with directory id " + old
-            + ". Without it, the other voters cannot form a majority. If it is gone, use `kraft-audit recover`.");
         return Assessment.of(Urgency.AT_RISK, Shared.VOTER_WITH_NEW_DISK,
             IncidentWords.sentence(name + " has a new disk, so it can no longer vote"))
             .about(List.of(voter)).because("Its disk was replaced or formatted again. The quorum expects directory id " + old
                 + ", but its meta.properties has a different id. The old disk still counts as a voter, so a majority is harder "
                 + "to reach.")
-            .needs(others.size() > (others.size() + 1) / 2 ? replace : findDisk);
+            .needs(MemberAdvice.REFERRAL.on(List.of(voter)));
     }
 }

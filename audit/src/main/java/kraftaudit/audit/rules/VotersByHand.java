@@ -70,7 +70,8 @@ final class VotersByHand {
      */
     private static boolean isForged(Event.LeaderChange leader, Event.Voters voters, CopyHistory copy) {
         Optional<VoterSet> before = copy.state().voters().at(voters.at().baseOffset() - 1).value();
-        if (before.isEmpty() || voters.at().offset() >= leader.at().offset() + FIRST_RECORDS) {
+        // Before the first batch there are only the voters of the format, which can differ from node to node.
+        if (before.isEmpty() || leader.at().offset() == 0 || voters.at().offset() >= leader.at().offset() + FIRST_RECORDS) {
             return false;
         }
         VoterChange change = before.get().changeTo(new VoterSet(voters.voters()));

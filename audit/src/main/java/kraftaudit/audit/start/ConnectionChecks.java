@@ -9,10 +9,12 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.tools.KafkaCommand;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.TimeWords;
@@ -225,17 +227,23 @@ final class ConnectionChecks {
             .reduce((earlier, later) -> later);
         Optional<String> removed = removal.map(change -> "the credential of the user named " + change.entity().name()
             + " was removed at " + TimeWords.second(change.at().timestamp()) + " (metadata offset " + change.at().offset() + ")");
-        String create = "Create " + whom + " with `kafka-configs.sh --alter --add-config " + mechanisms.get(0)
-            + "=[password=...]`. For that, connect to a listener that needs no SCRAM login, or add such a listener temporarily."
-            + (removal.isEmpty() ? " For a new cluster, format the controllers with --add-scram." : "");
+        String create = "Create " + whom + ", through a listener that needs no SCRAM login. If there is none, add one "
+            + "temporarily." + (removal.isEmpty() ? " A new cluster gets its first user from the format option --add-scram."
+                : "");
+        List<KafkaCommand> commands = new ArrayList<>(List.of(KafkaCommand.of("kafka-configs.sh")
+            .with("--bootstrap-server", KafkaCommand.Variable.BROKER).then("--alter --entity-type users")
+            .with("--entity-name", KafkaCommand.Variable.PRINCIPAL)
+            .then("--add-config " + Quote.shell(mechanisms.get(0)) + "\"=[password=$PASSWORD]\"",
+            KafkaCommand.Variable.PASSWORD)));
         if (Releases.levels(analysis).getOrDefault(LogState.METADATA_VERSION, FIRST_WITH_SCRAM) < FIRST_WITH_SCRAM) {
-            create = "Raise metadata.version to 3.5-IV2 or above with `kafka-features.sh upgrade`, because lower ones cannot "
-                + "store SCRAM credentials. " + create;
+            create = "Raise metadata.version to 3.5-IV2 or above, because lower ones cannot store SCRAM credentials. " + create;
+            commands.add(0, KafkaCommand.of("kafka-features.sh").with("--bootstrap-server", KafkaCommand.Variable.BROKER)
+                .then("upgrade --metadata 3.5"));
         }
         List<String> later = removed.stream().map(IncidentWords::sentence)
             .map(sentence -> sentence + " Connections that were already open keep working until they are closed.").toList();
         return Problem.ofNodes(RULE, effect, List.of(node.id()), what + removed.map(clause -> "; " + clause).orElse(""),
-            Action.of(Type.ADMINISTER, create))
+            Action.of(Type.ADMINISTER, create).run(commands))
             .assessed(one -> one.saying(IncidentWords.sentence(what))
                 .blaming(new Blame(CauseKind.CREDENTIAL, List.of())).because(later)
                 .at(removal.map(change -> change.at().timestamp()).orElse(-1L)));

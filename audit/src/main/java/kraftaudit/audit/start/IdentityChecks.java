@@ -15,9 +15,13 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.members.MemberAdvice;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.tools.KafkaCommand;
+import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.identity.CopyNotes;
@@ -31,6 +35,7 @@ import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.state.Kind;
 
 /** N01: Kafka compares the meta.properties of all log directories with each other, with its settings and with the quorum. */
@@ -158,6 +163,8 @@ final class IdentityChecks {
                 + (inImage ? "the container image" : "a broker with KIP-1262") + " will format it at the next start",
                 Action.of(Type.CHECK, "The log directory is empty, so its volume may not be mounted. Check the mount before you "
                     + "start the " + (inImage ? "container." : "broker."))));
+        } else if (Members.of(analysis).concerned(Concern.Type.EMPTY_VOTER).contains(node.id())) {
+            found.add(Problem.of("N01", Effect.REFUSES, node, what, MemberAdvice.REFERRAL).ofMembers());
         } else {
             refuses(what, format(""));
         }
@@ -167,11 +174,11 @@ final class IdentityChecks {
     private Action format(String first) {
         boolean joins = !QuorumChecks.voters(analysis).isEmpty() && node.node().settings().map(ServerSettings::isController)
             .orElse(QuorumSigns.atEnd(analysis).voters().contains(node.id()));
+        KafkaCommand format = KafkaTools.format(clusterId());
         return Action.of(Type.REPAIR_FILES, first + "If a log directory's disk is not mounted, mount it. If it is a new disk, "
             + "format it with this command, which leaves the other directories as they are."
             + (joins ? " Do not add --standalone, which would begin a second quorum." : ""))
-            .run("kafka-storage.sh format --config server.properties --ignore-formatted --cluster-id="
-                + Quote.shell(clusterId().orElse("ID")) + (joins ? " --no-initial-controllers" : ""));
+            .run(joins ? format.then("--no-initial-controllers") : format);
     }
 
     /** Kafka does not create the directory, and treats it like one that is not formatted. */
@@ -238,15 +245,33 @@ final class IdentityChecks {
 
     private void settings(ServerSettings settings) {
         if (settings.nodeId().isPresent() && settings.nodeId().getAsInt() != node.id()) {
-            refuses("its settings have the node id " + settings.nodeId().getAsInt() + ", but meta.properties has " + node.id(),
-                Action.of(Type.CHANGE_SETTING, "Set node.id=" + node.id()
-                    + " in its settings. If you meant to change the id, give the node empty disks instead. Do not change "
+            String what = "its settings have the node id " + settings.nodeId().getAsInt() + ", but meta.properties has "
+                + node.id();
+            if (settings.isController()) {
+                found.add(Problem.of("N01", Effect.REFUSES, node, what, MemberAdvice.REFERRAL).ofMembers());
+            } else {
+                refuses(what, Action.of(Type.CHANGE_SETTING, "Set node.id=" + node.id() + " in its settings, unless another "
+                    + "machine has that id. If you meant to change the id, give the node empty disks instead. Do not change "
                     + "meta.properties, because the broker would then abandon its partition folders."));
+            }
         }
+        ignoredClusterId(settings);
         List<String> configured = node.node().configured();
         node.node().path(disks.get(0)).filter(path -> disks.get(0).hasMetadataLog() && configured.indexOf(path) > 0)
             .ifPresent(path -> refuses("its metadata log is in " + path + ", but its settings expect it in " + configured.get(0),
                 Action.of(Type.CHANGE_SETTING, "Set metadata.log.dir=" + Quote.property(path) + " in its settings.")));
+    }
+
+    /** Container images format with such a variable, but Kafka itself has no such setting. */
+    private void ignoredClusterId(ServerSettings settings) {
+        Optional<String> stored = disks.get(0).clusterId();
+        Optional<String> set = settings.wholeValue("cluster.id").filter(id -> id.matches("[\\w-]{1,64}"));
+        if (settings.launch().isEmpty() && set.isPresent() && stored.isPresent() && !set.equals(stored)) {
+            found.add(Problem.of("N01", Effect.AT_RISK, node, "Kafka ignores cluster.id=" + set.get()
+                + " in its settings, and uses " + stored.get() + " from meta.properties", Action.of(Type.FOLLOW_UP,
+                "Keep the id of the disk, and use that for "
+                + "every new node. Take the line out of the settings, so that nobody goes by it.")));
+        }
     }
 
     /** Kafka does not look into a directory that log.dirs leaves out, and creates its partitions again, empty. */

@@ -24,6 +24,7 @@ import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.replicas.Elections;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
@@ -274,7 +275,7 @@ final class MissingMessages {
             .affecting(names)
             .because("If the coordinator has lost the commit too, Kafka aborts the transaction, and consumers with "
                 + "read_committed skip its messages. Otherwise it hangs, and they get nothing more from the partition.")
-            .needs(Action.FIND_HANGING);
+            .needs(Action.findHanging(new KafkaTools(analysis)));
         return Optional.of(new Problem(LostMessages.RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what + ": " + offsets,
             List.of(), Optional.of(assessment)));
     }

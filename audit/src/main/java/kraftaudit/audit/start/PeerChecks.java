@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.Problem.Effect;
@@ -108,9 +109,9 @@ final class PeerChecks {
             .filter(nodes -> nodes.stream().anyMatch(node -> node.given().isController())).count();
         List<String> lists = new ArrayList<>();
         byVoters.forEach((voters, nodes) -> lists.add(English.and(voters) + " on " + Names.nodes("node", WorkChecks.ids(nodes))));
-        add("N02", amongControllers > 1 ? Effect.BROKEN : Effect.AT_RISK, List.copyOf(settings.byId().keySet()),
-            "the nodes disagree on the voters: " + QuorumChecks.VOTERS + " lists " + String.join(", but ", lists),
-            "Give all nodes the same " + QuorumChecks.VOTERS + ".");
+        found.add(Problem.ofNodes("N02", amongControllers > 1 ? Effect.BROKEN : Effect.AT_RISK,
+            List.copyOf(settings.byId().keySet()), "the nodes disagree on the voters: " + QuorumChecks.VOTERS + " lists "
+                + String.join(", but ", lists), MemberAdvice.LISTS_OF_NEW_CLUSTER));
     }
 
     private void clusterIds() {

@@ -128,6 +128,12 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
                 .needs(before).needs(actions)), what);
     }
 
+    /** The same, as something that the diagnosis of the quorum's members deals with, if there is one. */
+    Problem ofMembers() {
+        return assessed(one -> Assessment.of(one.urgency(), RootCause.Shared.MEMBER_SYMPTOM, one.summary()).about(one.nodes())
+            .needs(one.actions()));
+    }
+
     Problem at(Where other) {
         return new Problem(rule, effect, node, other, what, fix, assessment, clause);
     }

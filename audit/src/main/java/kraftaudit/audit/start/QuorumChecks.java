@@ -9,18 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.English;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
-import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.members.ControllerPorts;
+import kraftaudit.audit.members.MemberAdvice;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
@@ -37,11 +36,9 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.Kind;
 
 /** N02 and N03: a node has to find its quorum, and to replay its metadata log. */
@@ -79,10 +76,7 @@ final class QuorumChecks {
             return Optional.empty();
         }
         return Optional.of(Problem.ofNodes("N02", Effect.BROKEN, WorkChecks.ids(controllers), "no leader can be elected, because "
-            + "no copied controller was formatted with voters, and " + VOTERS + " is not set", Action.of(Type.REPAIR_FILES,
-                "If this is a new cluster, move the log directories of one controller aside, and format it again with "
-                    + "`kafka-storage.sh format --standalone` and the same cluster id. Add the others with "
-                    + "`kafka-metadata-quorum.sh add-controller` once it runs.")));
+            + "no copied controller was formatted with voters, and " + VOTERS + " is not set", MemberAdvice.REFERRAL));
     }
 
     /** Whether all voters are here, and have never run since they were formatted. */
@@ -106,12 +100,15 @@ final class QuorumChecks {
     static Optional<Problem> settings(Analysis analysis, BrokerCopy node, ServerSettings settings) {
         boolean refused = Optional.ofNullable(ClusterSettings.of(analysis).byId().get(node.id()))
             .filter(own -> !own.acceptance().refusals().isEmpty()).isPresent();
-        if (refused || !settings.isBroker() && !settings.isController() || !settings.has(VOTERS) && !settings.has(SERVERS)) {
+        if (refused || Members.of(analysis).isRetired(node.id())) {
+            return Optional.empty();
+        }
+        if (!settings.isBroker() && !settings.isController() || !settings.has(VOTERS) && !settings.has(SERVERS)) {
             return Optional.empty();
         }
         List<Integer> configured = settings.voterIds();
         List<Integer> known = staticVoters(analysis);
-        Action fix = rightControllers(analysis);
+        Action fix = MemberAdvice.REFERRAL;
         if (settings.isController() && !known.isEmpty() && !settings.has(VOTERS)) {
             return Optional.of(Problem.of("N02", Effect.BROKEN, node, Clause.it("does not vote, because the quorum is static and "
                 + VOTERS + " is not set"), fix));
@@ -121,48 +118,8 @@ final class QuorumChecks {
                 + (known.size() == 1 ? ", but the only voter is " : ", but the voters are ") + Names.nodes("node", known)
                 + (settings.isController() ? ". A node without the metadata could become the leader" : ""), fix));
         }
-        return ports(analysis, settings).filter(wrong -> !isForwarded(analysis, settings.controllers()))
-            .map(wrong -> Problem.of("N09", settings.isController() ? Effect.BROKEN : Effect.REFUSES, node, wrong, fix));
-    }
-
-    /**
-     * Whether the addresses have worked for any node: a broker that has them is online, votes arrive, or a process that had them
-     * has registered. A controller of Kafka 3 does not log its settings, so the evidence often comes from a broker.
-     */
-    private static boolean isForwarded(Analysis analysis, List<String> addresses) {
-        boolean brokerIsOnline = analysis.settings().entrySet().stream()
-            .filter(ofNode -> ofNode.getValue().controllers().equals(addresses))
-            .flatMap(ofNode -> analysis.replicas().node(ofNode.getKey()).stream())
-            .anyMatch(node -> node.changing() && node.phase() == Broker.Phase.ONLINE);
-        if (brokerIsOnline || QuorumSigns.atEnd(analysis).isTooSlow()) {
-            return true;
-        }
-        Set<String> registered = analysis.end().stream().flatMap(end -> Stream.of(Kind.CONTROLLER, Kind.BROKER)
-            .flatMap(end::entities))
-            .map(registration -> registration.value(Brokers.INCARNATION).toString()).collect(Collectors.toSet());
-        return analysis.textLogs().nodes().stream().flatMap(log -> log.processes().stream())
-            .filter(process -> process.incarnations().stream().anyMatch(registered::contains))
-            .anyMatch(process -> process.settings().map(ServerSettings::controllers).equals(Optional.of(addresses)));
-    }
-
-    /** Another host can be an alias or a load balancer, so only a wrong port on a controller's own host counts. */
-    private static Optional<Clause> ports(Analysis analysis, ServerSettings settings) {
-        List<String> right = Stream.concat(addresses(analysis).values().stream().flatMap(List::stream),
-            analysis.settings().values().stream().filter(ServerSettings::isController)
-                .flatMap(one -> one.list("listeners").stream()
-                .filter(listener -> one.list("controller.listener.names").contains(listener.split(":", 2)[0]))
-                .map(listener -> listener.replaceFirst(".*://", "")))).distinct().toList();
-        List<String> asked = settings.controllers();
-        boolean wrong = !asked.isEmpty() && asked.stream().allMatch(address ->
-            right.stream().anyMatch(one -> one.startsWith(address.replaceFirst("[0-9]+$", "")))
-                && right.stream().noneMatch(one -> one.endsWith(address.replaceFirst(".*:", ":"))));
-        if (!wrong) {
-            return Optional.empty();
-        }
-        boolean single = asked.size() == 1 && right.size() == 1;
-        return Optional.of(Clause.it("looks for the " + (single ? "controller" : "controllers") + " at "
-            + English.and(asked.stream().distinct().toList())
-            + (single ? ", but the controller listens at " : ", but they listen at ") + English.and(right)));
+        return ControllerPorts.missedBy(analysis, settings).map(wrong -> Problem.of("N09",
+            settings.isController() ? Effect.BROKEN : Effect.REFUSES, node, Clause.it(wrong.words()), fix).ofMembers());
     }
 
     private static Map<Integer, List<String>> addresses(Analysis analysis) {
@@ -171,21 +128,6 @@ final class QuorumChecks {
             AddressChecks.listeners(controller).stream().map(listener -> listener.replaceFirst(".*://", "")).toList())));
         byId.values().removeIf(List::isEmpty);
         return byId;
-    }
-
-    static Action rightControllers(Analysis analysis) {
-        return Action.of(Type.CHANGE_SETTING, rightControllers(analysis, staticVoters(analysis)));
-    }
-
-    private static String rightControllers(Analysis analysis, List<Integer> staticVoters) {
-        Map<Integer, List<String>> addresses = addresses(analysis);
-        List<Integer> ids = staticVoters.isEmpty() ? voters(analysis).stream().map(Voter::id).toList() : staticVoters;
-        if (ids.isEmpty() || !addresses.keySet().containsAll(ids)) {
-            return "Restore the controller.quorum settings with which the quorum last worked.";
-        }
-        return "Set " + (staticVoters.isEmpty() ? SERVERS : VOTERS) + "=" + Quote.property(ids.stream()
-            .map(id -> (staticVoters.isEmpty() ? "" : id + "@") + addresses.get(id).get(0)).collect(Collectors.joining(",")))
-            + " in its settings, and remove " + (staticVoters.isEmpty() ? VOTERS : SERVERS) + " if it is there.";
     }
 
     static List<Problem> log(Analysis analysis, BrokerCopy node, CopyHistory copy) {

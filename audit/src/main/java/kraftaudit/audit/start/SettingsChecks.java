@@ -6,6 +6,7 @@ import java.util.Optional;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
@@ -91,15 +92,15 @@ final class SettingsChecks {
 
     private static Action fix(Analysis analysis, int node, Refusal refusal) {
         String variables = analysis.settings().get(node).overriddenIn().get(refusal.key());
+        if (isAboutVoters(refusal)) {
+            return MemberAdvice.REFERRAL;
+        }
         if (refusal.kind() == Refusal.Kind.SCRIPT) {
             return Action.of(Type.CHANGE_SETTING, "Correct " + refusal.key() + " in its container's environment.");
         }
         if (variables != null) {
             return Action.of(Type.CHANGE_SETTING, "Correct the variable for " + refusal.key() + " in " + variables
                 + ", which overrides its settings file.");
-        }
-        if (isAboutVoters(refusal)) {
-            return QuorumChecks.rightControllers(analysis);
         }
         Optional<Action> asRegistered = AddressChecks.asLastRegistered(analysis, node).filter(any -> refusal.key()
             .equals(ADVERTISED));

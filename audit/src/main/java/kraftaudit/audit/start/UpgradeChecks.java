@@ -23,6 +23,7 @@ import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.audit.words.IncidentWords;
@@ -128,7 +129,8 @@ public final class UpgradeChecks {
                 + "records."));
         } else if (level > 0 && level < MetadataVersions.LEAST_READ && Behaviour.DROPS_OLD_LEVELS.isIn(release)) {
             blocks(now, Action.of(Type.FOLLOW_UP,
-                "Move to Kafka 3.9 first, and raise it there with `kafka-features.sh upgrade --metadata 3.9`."));
+                "Move to Kafka 3.9 first, and raise it there.")
+                .run(new KafkaTools(analysis).viaBroker("kafka-features.sh").then("upgrade --metadata 3.9")));
         }
         if (target() >= analysis.profile().firstLevel()) {
             ofClusterId(analysis.cluster()).forEach(obstacle -> blocks("KIP-1262 needs one cluster id, but " + obstacle,
@@ -314,8 +316,8 @@ public final class UpgradeChecks {
     }
 
     private Action unregister(int broker) {
-        return Action.of(Type.ADMINISTER, "Broker " + broker + " has no replicas. If it is gone for good, unregister it "
-            + "(kafka-cluster.sh unregister --id " + broker + "); otherwise it has to register on the new release first.")
+        return Action.of(Type.ADMINISTER, "Broker " + broker + " has no replicas. If it is gone for good, unregister it. "
+            + "Otherwise it has to register on the new release first.")
             .with(ClusterCommands.unregister(analysis.cluster().clusterIds().stream().findFirst().orElse(""), broker));
     }
 

@@ -116,8 +116,8 @@ class LoggedTroubleTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "voters-changed | ACT NOW | controller.quorum.voters lists nodes 1, 2 and 3 | N02 H10",
-        "voters-dropped | DOWN | controller.quorum.voters is not set | N02 H10",
+        "voters-changed | ACT NOW | a change of controller.quorum.voters is not finished | H14 N02",
+        "voters-dropped | DOWN | controller.quorum.voters is not set | H14 N02 H10",
         "untrusted-certificates | DOWN | a TLS certificate is not trusted | H10 E13",
         "zookeeper-authorizer | DOWN | AclAuthorizer | H10 N13",
         "no-private-key | DOWN | keystore has no private key | H10",

@@ -58,11 +58,11 @@ class MembershipTest {
     @Test
     void aMajorityOnNewPortsIsReported() throws IOException {
         move(1);
-        assertFalse(said("audit").contains("look for each other"), said("audit"));
+        assertTrue(said("audit").startsWith("AT RISK The voters record has an old address for node 1."), said("audit"));
         move(2);
-        assertTrue(said("audit").contains("because the voters look for each other"), said("audit"));
+        assertTrue(said("audit").startsWith("DOWN No leader can be elected, because the voters record"), said("audit"));
         move(3);
-        assertTrue(said("audit").contains("No leader can be elected, because the voters look for each other"), said("audit"));
+        assertTrue(said("audit").contains("has an old address for nodes 1, 2 and 3"), said("audit"));
     }
 
     @Test

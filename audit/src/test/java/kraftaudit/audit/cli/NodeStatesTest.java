@@ -234,6 +234,6 @@ class NodeStatesTest {
     void scramUserWaitsForAHigherMetadataVersion() throws Exception {
         String step = audit(archive("scram-old-level")).at("/plan/0/text").asText();
 
-        assertTrue(step.matches("Raise metadata.version to 3.5-IV2 .*Create a user .*"), step);
+        assertTrue(step.matches("Raise metadata.version to 3.5-IV2 .*Create a user\\b.*"), step);
     }
 }

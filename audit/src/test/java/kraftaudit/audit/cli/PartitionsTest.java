@@ -118,7 +118,7 @@ class PartitionsTest {
         jbod-removed | audit | orders-1 with an empty folder, because the log directory with the only replica in sync
         new-id-on-one-disk | audit | Node 1 refuses to start: node1/d2 has the cluster id
         lost-meta | audit | cluster.id=fieldCaseCluster00000A, node.id=1 and directory.id=C8E4dnig2XwHjtrwB5iFYg
-        ghost-broker | audit | unregister --id 5
+        ghost-broker | audit | Broker 5 has no replicas. If it is gone for good, unregister it
         small-segment-bytes-before | audit | Kafka 4.4 does not start with segment.bytes=100000
         small-segment-bytes-before | audit --upgrade-to 3.9.1 | Upgrade to 3.9 no obstacle
         removed-configs-before | audit --upgrade-to 4.4 | drops message.format.version (topic legacy)

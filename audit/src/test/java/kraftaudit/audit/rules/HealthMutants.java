@@ -4,10 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Control;
 import kraftaudit.written.DataValues;
+import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.WrittenLog;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
@@ -59,13 +62,21 @@ final class HealthMutants {
         mutant("H11", "a broker is removed with its replica", "shutdown 13 epoch 8; unregister 13 epoch 8",
             "shutdown 11 epoch 6 + " + HANDS_OVER + "unregister 11 epoch 6"),
         new Mutant("H12", "a controller stops answering", calling("21:25:23"), calling("21:25:50")),
-        new Mutant("H13", "a leader resigns long after it was replaced", resigningAfter(4), resigningAfter(16)));
+        new Mutant("H13", "a leader resigns long after it was replaced", resigningAfter(4), resigningAfter(16)),
+        new Mutant("H14", "two controllers were never added", controllers(3), controllers(5)));
 
     private HealthMutants() {
     }
 
     private static Mutant mutant(String rule, String name, String accepted, String rejected) {
         return new Mutant(rule, name, WrittenCapture.one(RUNNING + accepted), WrittenCapture.one(RUNNING + rejected));
+    }
+
+    private static WrittenCapture controllers(int count) {
+        WrittenLog log = WrittenLog.of(RUNNING
+            + IntStream.rangeClosed(1, count).mapToObj(id -> "controller " + id).collect(Collectors.joining("; ")));
+        return WrittenCapture.of(IntStream.rangeClosed(1, count).mapToObj(id -> WrittenCapture.node(log, id, 1))
+            .toArray(NodeDirectory[]::new));
     }
 
     private static WrittenCapture logging(String lines) {

@@ -16,9 +16,11 @@ import kraftaudit.audit.Outcome;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Simulated;
+import kraftaudit.audit.members.Members;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.members.Concern;
 import kraftaudit.simulation.SimulatedCapture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,8 +112,23 @@ class LegalHistoriesTest {
             // An outage, and no fault of the history. It is true if no copy knows a leader as late as the failed elections.
             case "E13" -> isLeaderless(input.clusters().get(0));
             case "I11", "R04" -> capture.hasReplacedDisk();
+            case "H14" -> Members.of(input.analysis(input.clusters().get(0))).concerns().stream()
+                .allMatch(concern -> isTrue(concern, capture, input.clusters().get(0)));
             // The simulation chooses the version of a registration without looking at the level.
             case "M04" -> finding.subject().startsWith("RegisterBrokerRecord version");
+            default -> false;
+        };
+    }
+
+    /** The simulation has observers, new disks and voters that lag, but no clone and no wrong format or setting. */
+    private static boolean isTrue(Concern concern, SimulatedCapture capture, CaptureHistory cluster) {
+        boolean hasEmptyLog = cluster.copies().stream()
+            .anyMatch(copy -> copy.held().isEmpty() && concern.nodes().contains(copy.id().nodeId().orElse(-1)));
+        return switch (concern.type()) {
+            case NEW_DISK -> capture.hasReplacedDisk();
+            case EMPTY_VOTER -> hasEmptyLog;
+            case NO_MAJORITY -> hasEmptyLog || capture.hasReplacedDisk();
+            case BELOW_STRENGTH -> true;
             default -> false;
         };
     }

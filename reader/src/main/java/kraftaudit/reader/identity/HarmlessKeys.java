@@ -23,7 +23,7 @@ final class HarmlessKeys {
         "metrics.jmx.blacklist", "metrics.jmx.whitelist", "auto.include.jmx.reporter");
     /** Free text is only kept if a check needs it: elsewhere it can be a URL or a command line. */
     private static final List<String> TEXTS = List.of("listener.security.protocol.map", "security.inter.broker.protocol",
-        "broker.rack", "control.plane.listener.name", "early.start.listeners", "max.connections.per.ip.overrides",
+        "broker.rack", "cluster.id", "control.plane.listener.name", "early.start.listeners", "max.connections.per.ip.overrides",
         "metrics.recording.level", "replica.selector.class", "sasl.mechanism.controller.protocol",
         "sasl.mechanism.inter.broker.protocol");
     private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.[^.]+\\.(.+)");

@@ -1,0 +1,48 @@
+package kraftaudit.audit.cli;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.diagnosis.VoterPlan;
+import kraftaudit.audit.members.Members;
+import kraftaudit.audit.members.VoterRequest;
+import kraftaudit.audit.recover.WantedVoter;
+import picocli.CommandLine.Option;
+
+/** The options of {@code plan} that ask for other voters. */
+final class VoterOptions {
+    @Option(names = "--voters", paramLabel = "IDS",
+        description = "give the safe way to these voters, such as 1,2,4; write a new machine or a new address as 4=host:port")
+    private Optional<String> voters = Optional.empty();
+
+    @Option(names = "--dynamic", description = "give the safe way from a static to a dynamic quorum (Kafka 4.1 and later)")
+    private boolean dynamic;
+
+    boolean areGiven() {
+        return voters.isPresent() || dynamic;
+    }
+
+    List<WantedVoter> wanted() throws WrongUsage {
+        try {
+            return voters.map(WantedVoter::parse).orElse(List.of());
+        } catch (IllegalArgumentException wrong) {
+            throw new WrongUsage("--voters: " + wrong.getMessage());
+        }
+    }
+
+    VoterPlan plan(AuditReport report) throws WrongUsage {
+        String option = voters.isPresent() ? "--voters: " : "--dynamic: ";
+        List<ClusterReport> clusters = report.clusters().stream().filter(one -> !Members.of(one.analysis()).isForeign()).toList();
+        if (clusters.size() != 1) {
+            throw new WrongUsage(option + "expected the copies of one cluster, found " + clusters.size()
+                + " histories; `kraft-audit audit` shows them");
+        }
+        try {
+            ClusterReport cluster = clusters.get(0);
+            return VoterPlan.of(report, cluster, new VoterRequest(Members.of(cluster.analysis()), wanted(), dynamic));
+        } catch (VoterRequest.Refused refused) {
+            throw new WrongUsage(option + refused.getMessage());
+        }
+    }
+}

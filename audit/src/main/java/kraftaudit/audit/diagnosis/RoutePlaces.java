@@ -1,0 +1,69 @@
+package kraftaudit.audit.diagnosis;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Purpose;
+
+/**
+ * Fits the steps that change the quorum's members into a plan. Their order is part of their safety, so none is merged or moved.
+ */
+final class RoutePlaces {
+    private final List<Action> route;
+
+    RoutePlaces(List<Action> actions) {
+        route = actions.stream().filter(Action::isOfRoute).toList();
+    }
+
+    private static Purpose.Membership place(Action action) {
+        return (Purpose.Membership) action.purpose();
+    }
+
+    private List<Action> in(Type slot) {
+        return route.stream().filter(action -> place(action).slot() == slot).toList();
+    }
+
+    /** The start that gives the quorum a leader is an ordinary one. */
+    List<Integer> electors() {
+        return in(Type.START).stream().flatMap(action -> action.nodes().stream()).toList();
+    }
+
+    /** Whether no other step may start a node, because the route starts it itself or stops it. */
+    boolean reserves(int node) {
+        return !electors().contains(node) && !isCountedOn(node) && route.stream().anyMatch(action -> action.nodes().contains(node)
+            && Set.of(Type.START, Type.START_LAST, Type.SHUT_DOWN).contains(action.type()));
+    }
+
+    /** Whether the route needs a node at work before it stops it. */
+    private boolean isCountedOn(int node) {
+        return route.stream().filter(action -> action.nodes().contains(node)).findFirst()
+            .filter(first -> first.type() == Type.WAIT || first.type() == Type.CHECK && place(first).slot() == Type.CHECK)
+            .isPresent();
+    }
+
+    /** Whether the route brings a leader about, which the voters do not manage by themselves. */
+    boolean elects() {
+        return !in(Type.ADMINISTER).isEmpty();
+    }
+
+    /** If another diagnosis holds a node of the route, or turns to a recovery, only what averts a danger is left. */
+    List<Action> into(List<Action> sorted, Set<Integer> held) {
+        boolean isOverruled = sorted.stream().anyMatch(action -> action.type() == Type.RECOVER_QUORUM)
+            || elects() && route.stream().anyMatch(action -> !Collections.disjoint(action.nodes(), held));
+        List<Action> plan = new ArrayList<>(sorted);
+        if (!isOverruled) {
+            plan.addAll(before(Type.ADMINISTER, sorted), in(Type.ADMINISTER));
+            plan.addAll(before(Type.RECOVER_QUORUM, sorted), in(Type.RECOVER_QUORUM));
+        }
+        plan.addAll(before(Type.CHECK, sorted),
+            in(Type.CHECK).stream().filter(action -> !isOverruled || action.type() != Type.CHECK).toList());
+        return plan;
+    }
+
+    private static int before(Type slot, List<Action> sorted) {
+        return (int) sorted.stream().takeWhile(action -> action.type().compareTo(slot) < 0).count();
+    }
+}

@@ -1,0 +1,58 @@
+package kraftaudit.audit.diagnosis;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.PlanStep;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.members.VoterRequest;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.settings.Releases;
+import kraftaudit.audit.words.IncidentWords;
+
+/**
+ * The plan that leads to other voters. Its starts pass the same gate as those of any plan.
+ *
+ * @param outlook sentences that stand before the steps
+ * @param steps   without a safe way, a single hold that says why
+ */
+public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep> steps) {
+    @SuppressWarnings("exports")
+    public static VoterPlan of(AuditReport report, ClusterReport cluster, VoterRequest request) {
+        Optional<String> obstacle = request.obstacle().map(IncidentWords::sentence).or(() -> comesFirst(report));
+        if (obstacle.isPresent()) {
+            return refusal(cluster, request, obstacle.get());
+        }
+        Plan plan = plan(cluster, Repairs.of(cluster.analysis(), request.actions()).actions());
+        if (!plan.tasks().isEmpty() || plan.actions().stream().anyMatch(action -> action.type().holdsBack())) {
+            return refusal(cluster, request, "Starting the nodes as they are could lose messages.");
+        }
+        return new VoterPlan(true, request.outlook(), plan.steps());
+    }
+
+    /** Another diagnosis that forbids a start, or that needs the files of a node repaired. */
+    private static Optional<String> comesFirst(AuditReport report) {
+        return new Grouping(report).ranked().stream().filter(group -> group.lead().rootCause() != RootCause.Shared.MEMBERS)
+            .filter(group -> group.lead().urgency() == Urgency.ACT_NOW || group.actions().stream()
+                .anyMatch(action -> action.type().holdsBack() || action.type() == Action.Type.KEEP_DOWN))
+            .findFirst().map(group -> "Something else comes first: " + group.lead().summary());
+    }
+
+    private static VoterPlan refusal(ClusterReport cluster, VoterRequest request, String reason) {
+        Action hold = Action.of(Action.Type.HOLD, "Change no voter. " + reason + " This command says what can be done "
+            + "now.")
+            .tool("plan", "");
+        return new VoterPlan(false, List.of("There is no safe way " + request.change() + " yet."),
+            plan(cluster, List.of(hold)).steps());
+    }
+
+    private static Plan plan(ClusterReport cluster, List<Action> actions) {
+        Analysis analysis = cluster.analysis();
+        List<Action> worded = Releases.isConfluent(analysis) ? actions.stream().map(Action::forConfluent).toList() : actions;
+        return Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), worded, cluster.clusterId(), "", 1);
+    }
+}

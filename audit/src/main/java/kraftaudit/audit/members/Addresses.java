@@ -1,0 +1,169 @@
+package kraftaudit.audit.members;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kraftaudit.audit.tools.KafkaTools;
+import kraftaudit.reader.event.Endpoint;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.members.Ids;
+
+/** Compares the address of each controller in the voters record, its registration, its own settings and those of the others. */
+final class Addresses {
+    static final String VOTERS = "controller.quorum.voters";
+    static final String SERVERS = "controller.quorum.bootstrap.servers";
+    static final String BOUND = "listeners";
+    static final String ADVERTISED = "advertised.listeners";
+    static final String NAMES = "controller.listener.names";
+    private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([\\w.:%-]*?)]?:([0-9]{1,5})");
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127\\.0\\.0\\.1|::1");
+    /** A call that was under way when a node came up can still fail this much later. */
+    static final long SETTLES_MS = 3_000;
+
+    private final Listings listings;
+    private final Machines machines;
+    private final LastLines lines;
+    private final String listener;
+
+    Addresses(Listings listings, Machines machines, LastLines lines) {
+        this.listings = listings;
+        this.machines = machines;
+        this.lines = lines;
+        Stream<String> configured = listings.voters().stream().flatMap(id -> machines.settings(id).stream())
+            .flatMap(settings -> settings.list(NAMES).stream());
+        Stream<String> recorded = listings.voters().stream().flatMap(id -> listings.addresses(id).stream()).map(Endpoint::name);
+        listener = Stream.concat(configured, recorded).findFirst().orElse("CONTROLLER").toUpperCase(Locale.ROOT);
+    }
+
+    /** The name of the listener on which the controllers call each other. */
+    String listener() {
+        return listener;
+    }
+
+    /** The controller's listener that some settings advertise, or else the one that they bind. */
+    static Optional<Endpoint> advertised(ServerSettings settings) {
+        if (settings.has(ADVERTISED) && settings.wholeValue(ADVERTISED).isEmpty()) {
+            return Optional.empty();
+        }
+        return inSetting(settings, ADVERTISED).or(() -> inSetting(settings, BOUND));
+    }
+
+    static Optional<Endpoint> inSetting(ServerSettings settings, String key) {
+        return settings.list(NAMES).stream().findFirst().map(name -> name.toUpperCase(Locale.ROOT))
+            .flatMap(name -> entry(settings, key, name + "://", name));
+    }
+
+    private static Optional<Endpoint> entry(ServerSettings settings, String key, String prefix, String name) {
+        if (settings.wholeValue(key).isEmpty()) {
+            return Optional.empty();
+        }
+        return settings.list(key).stream().filter(entry -> entry.regionMatches(true, 0, prefix, 0, prefix.length()))
+            .map(entry -> HOST_AND_PORT.matcher(entry.substring(prefix.length()))).filter(Matcher::matches)
+            .map(parts -> new Endpoint(name, parts.group(1), Integer.parseInt(parts.group(2))))
+            .filter(endpoint -> endpoint.port() > 0).findFirst();
+    }
+
+    static boolean hasHost(Endpoint endpoint) {
+        return !List.of("", "0.0.0.0", "::").contains(endpoint.host());
+    }
+
+    private static boolean isLoopback(Endpoint endpoint) {
+        return LOOPBACK.matcher(endpoint.host()).matches();
+    }
+
+    private Optional<Endpoint> ofListener(List<Endpoint> endpoints) {
+        return endpoints.stream().filter(endpoint -> endpoint.name().equalsIgnoreCase(listener)).findFirst();
+    }
+
+    Optional<Endpoint> recorded(int id) {
+        return listings.seat(id).flatMap(voter -> ofListener(voter.endpoints()));
+    }
+
+    Optional<Endpoint> registered(int id) {
+        return listings.registration(id).flatMap(registration -> ofListener(registration.endpoints()));
+    }
+
+    Optional<Endpoint> configured(int id) {
+        return machines.settings(id).flatMap(Addresses::advertised);
+    }
+
+    /** Where the static list of one node has another. */
+    Optional<Endpoint> listed(int id, int by) {
+        return machines.settings(by).flatMap(settings -> entry(settings, VOTERS, id + "@", listener));
+    }
+
+    private Stream<Endpoint> listed(int id) {
+        return Stream.concat(listings.voters().stream(), machines.ids().stream()).flatMap(by -> listed(id, by).stream());
+    }
+
+    /** Where the others can reach a controller. An address that they already use can be an alias, and so comes first. */
+    Optional<Endpoint> of(int id) {
+        Stream<Endpoint> used = (listings.isDynamic() ? recorded(id).stream() : listed(id)).filter(old -> !isOutdated(id, old));
+        boolean keepsSeat = machines.of(id).filter(machine -> listings.hasOtherDisk(id, machine)).isEmpty();
+        Stream<Endpoint> bound = machines.settings(id).flatMap(settings -> inSetting(settings, BOUND)).stream();
+        Stream<Endpoint> onKnownHost = Stream.concat(registered(id).stream(), recorded(id).stream())
+            .map(known -> new Endpoint(listener, known.host(), configured(id).orElse(known).port()));
+        return Stream.of(keepsSeat ? used : Stream.<Endpoint>empty(), configured(id).stream(), bound, onKnownHost)
+            .flatMap(some -> some).filter(Addresses::hasHost)
+            .filter(address -> !isLoopback(address) || !advertisesLoopback(id)).findFirst();
+    }
+
+    /**
+     * Another address can be an alias or a forwarded port. It is wrong if it was the node's own, or else if calls to it fail. A
+     * static voter that registers would have left that trace.
+     */
+    boolean isOutdated(int id, Endpoint old) {
+        Optional<Endpoint> own = configured(id).or(() -> registered(id));
+        if (own.isEmpty() || advertisesLoopback(id)) {
+            return false;
+        }
+        boolean sameHost = !hasHost(own.get()) || own.get().host().equalsIgnoreCase(old.host());
+        if (sameHost && own.get().port() == old.port()) {
+            return false;
+        }
+        boolean otherPortOfItsHost = configured(id).isPresent() && hasHost(own.get()) && sameHost && listings.isDynamic();
+        boolean wasItsOwn = sameHost ? listings.firstRegistered(id, old).isPresent() : registered(id).equals(Optional.of(old));
+        return otherPortOfItsHost || wasItsOwn || machines.twinOf(id).flatMap(Machine::address).equals(Optional.of(old))
+            || (listings.isDynamic() || registered(id).isEmpty()) && failsWhileRunning(id);
+    }
+
+    private boolean failsWhileRunning(int id) {
+        long lastRecord = machines.of(id).map(machine -> machine.copy().lastTime()).orElse(-1L);
+        boolean isAlive = !lines.isUnreachable(id, lastRecord + SETTLES_MS) || lines.seeksLeader(id);
+        return isAlive && lines.started(id) > 0 && lines.isUnreachable(id, lines.started(id) + SETTLES_MS);
+    }
+
+    /** On one host, each controller has a port of its own. So a shared port shows that they are on several. */
+    boolean advertisesLoopback(int id) {
+        Optional<Endpoint> own = machines.settings(id).flatMap(settings -> inSetting(settings, ADVERTISED)).or(() -> recorded(id))
+            .filter(Addresses::isLoopback);
+        return own.isPresent() && listings.voters().stream().filter(other -> other != id)
+            .flatMap(other -> configured(other).or(() -> recorded(other)).or(() -> listed(other, id)).stream())
+            .anyMatch(other -> other.port() == own.get().port() && (isLoopback(other) || !other.host().startsWith("127.")));
+    }
+
+    /** The controllers that a node's bootstrap servers name; empty if one of them may be an alias, and no voter is among them. */
+    List<Integer> named(ServerSettings settings) {
+        List<Integer> known = Ids.union(listings.controllers(), machines.ids()).stream()
+            .filter(id -> of(id).map(KafkaTools::hostAndPort).filter(settings.controllers()::contains).isPresent()).toList();
+        boolean isWhole = known.size() == settings.controllers().size();
+        return isWhole || !Collections.disjoint(known, listings.voters()) ? known : List.of();
+    }
+
+    /** Whether all bootstrap servers are known addresses of controllers, and none is that of a voter today. */
+    boolean namesNoVoter(ServerSettings settings) {
+        List<String> known = listings.controllers().stream().flatMap(id -> listings.addresses(id).stream()
+            .filter(address -> !listings.voters().contains(id) || isOutdated(id, address))).map(KafkaTools::hostAndPort).toList();
+        return !settings.controllers().isEmpty() && known.containsAll(settings.controllers())
+            && Collections.disjoint(named(settings), listings.voters());
+    }
+
+    /** The static voters that a node's list has at an address that is no longer theirs. */
+    List<Integer> misplacedBy(int node) {
+        return listings.voters().stream().filter(id -> listed(id, node).filter(old -> isOutdated(id, old)).isPresent()).toList();
+    }
+}

@@ -1,0 +1,299 @@
+package kraftaudit.audit.members;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.settings.ClusterSettings;
+import kraftaudit.audit.start.Joint;
+import kraftaudit.audit.tools.KafkaTools;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.event.Endpoint;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.members.Member;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.members.Quorum.Phase;
+import kraftaudit.replay.members.Route.Obstacle;
+import kraftaudit.replay.nodes.CauseKind;
+
+/** Says what is wrong with the members of a quorum, and how urgent that is. */
+final class ConcernWords {
+    private final Members members;
+    private final Quorum quorum;
+    private final Addresses addresses;
+
+    /** @param what a clause */
+    record Told(Urgency urgency, CauseKind cause, String what, List<String> why) {
+        Told(Urgency urgency, CauseKind cause, String what, String... why) {
+            this(urgency, cause, what, List.of(why));
+        }
+    }
+
+    ConcernWords(Members members) {
+        this.members = members;
+        quorum = members.quorum().orElseThrow();
+        addresses = members.addresses();
+    }
+
+    Told of(Concern concern) {
+        List<Integer> ids = concern.nodes();
+        int first = ids.get(0);
+        String who = members.name(ids);
+        return switch (concern.type()) {
+            case UNSAVED -> unsaved(ids);
+            case TWIN -> new Told(Urgency.ACT_NOW, CauseKind.DISK_RESTORED, "two machines have run as " + who + " at once",
+                "The copies " + machine(first).label() + " and " + members.machines().twinOf(first).orElseThrow().label()
+                    + " have the same node id. A disk or its settings were cloned.",
+                "With the same directory id, the leader counts either one for a commit, so an election can lose committed "
+                    + "records.");
+            case FOREIGN -> foreign(ids);
+            case NEVER_FORMED -> new Told(Urgency.DOWN, CauseKind.SETTING, "no leader can be elected, because "
+                + (ids.stream().anyMatch(id -> machine(id).initialVoters().isPresent())
+                ? "the controllers were formatted with different --initial-controllers"
+                    : "no controller was formatted with voters"),
+                "None of them has a record, so the steps take this for a new cluster. If it has ever run, do not follow them, "
+                    + "and repeat the audit with the brokers' log directories.");
+            case REMOVAL_TOOK_MAJORITY -> new Told(Urgency.DOWN, CauseKind.ADMIN_ACTION, "the quorum has no leader: removing "
+                + who + " took its majority away", needs(), "Kafka acts on a removal as soon as it is written, even if the tool "
+                + "times out.");
+            case NO_MAJORITY -> noMajority(ids);
+            case NO_ROLE -> new Told(ifNeeded(ids), CauseKind.SETTING, verb(ids, "is a voter", "are voters")
+                + ", but process.roles lacks controller there");
+            case MOVED -> new Told(ifNeeded(ids), CauseKind.SETTING, (ifNeeded(ids) == Urgency.DOWN
+                ? "no leader can be elected, because " : "") + "the voters record has an old address for " + who,
+                IncidentWords.sentence("the others look for " + members.name(List.of(first)) + " at "
+                    + text(addresses.recorded(first)) + ", but it has moved to " + text(addresses.of(first))),
+                "Settings do not override that record, and only a leader can change it.");
+            case LISTS_DIFFER -> lists(ids);
+            case CLONE -> new Told(Urgency.AT_RISK, CauseKind.DISK_RESTORED, verb(ids, "has", "have")
+                + " a clone of the disk of node " + members.machines().originalOf(first).orElseThrow(),
+                "Each controller needs a disk that was formatted for it.",
+                "Do not make the ids fit by hand: with the node.id of the original, two processes would act as one voter.");
+            case OTHER_ID -> new Told(quorum.member(first).isRunning() ? Urgency.AT_RISK : Urgency.DOWN, CauseKind.SETTING,
+                members.name(List.of(first)) + " refuses to start: its settings have the node id "
+                    + machine(first).otherId().orElseThrow() + ", but meta.properties has " + first);
+            case NEW_DISK -> newDisk(ids);
+            case EMPTY_VOTER -> new Told(Urgency.AT_RISK, CauseKind.DISK_REPLACED, verb(ids, "has", "have")
+                + " no metadata log: it was not copied, or the disk was emptied", "A voter with an empty log can help to elect a "
+                + "leader that lacks committed records. It is safe to start once the other voters have elected one.");
+            case LOOPBACK -> new Told(ifNeeded(ids), CauseKind.SETTING, verb(ids, "advertises ", "advertise ")
+                + text(addresses.configured(first).or(() -> addresses.recorded(first))) + " to the other controllers",
+                "That address comes from advertised.listeners, and on each host it leads to the host itself.",
+                "A voter then gets its own requests, so the next failure can end the quorum.");
+            case REFUSED -> new Told(quorum.member(first).isRunning() ? Urgency.AT_RISK : Urgency.DOWN, CauseKind.SETTING,
+                verb(ids, "refuses", "refuse") + " to start: "
+                    + ClusterSettings.of(members.analysis()).byId().get(first).acceptance().refusals().get(0).what());
+            case WRONG_ADDRESSES -> wrongAddresses(ids);
+            case STORED_VOTERS -> new Told(quorum.member(first).isAway() ? Urgency.DOWN : Urgency.AT_RISK, CauseKind.SETTING,
+                who + " cannot start, because quorum-state still has the voters " + English.and(quorum.member(first).inForce()),
+                "Up to 3.7, Kafka refuses to start if that file has other voters than " + Addresses.VOTERS + ".");
+            case NO_LIST -> new Told(quorum.voters().contains(first) ? Urgency.DOWN : Urgency.AT_RISK, CauseKind.SETTING,
+                verb(ids, "does", "do") + " not vote, because the quorum is static and " + Addresses.VOTERS + " is not set there",
+                "As long as kraft.version is 0, only that setting makes a node a voter, and Kafka refuses add-controller.");
+            case BROKER_LIST -> new Told(Urgency.AT_RISK, CauseKind.SETTING, otherList(ids),
+                "A broker's list elects nobody, but the broker may not find the leader with it.");
+            case REJOINED -> new Told(Urgency.AT_RISK, CauseKind.SETTING, verb(ids, "is", "are")
+                + " down and still counted as a voter: auto-join undid the removal",
+                "With controller.quorum.auto.join.enable, a running controller adds itself again within seconds.");
+            case BELOW_STRENGTH -> new Told(Urgency.AT_RISK, CauseKind.NOT_SHOWN, "the quorum " + strength() + ": "
+                + states(ids));
+        };
+    }
+
+    private Machine machine(int id) {
+        return members.machines().of(id).orElseThrow();
+    }
+
+    private String verb(List<Integer> ids, String one, String many) {
+        return members.name(ids) + Names.verb(ids.size(), one, many);
+    }
+
+    private static String text(Optional<Endpoint> address) {
+        return address.map(KafkaTools::hostAndPort).orElse("another address");
+    }
+
+    /** The quorum is down if it has no leader, and the other voters are too few to elect one. */
+    private Urgency ifNeeded(List<Integer> ids) {
+        List<Integer> others = Ids.minus(Ids.minus(quorum.voters(), ids), Ids.minus(quorum.missing(), quorum.holders()));
+        return quorum.phase() == Phase.LEADERLESS && others.size() < Quorum.majorityOf(quorum.voters()) ? Urgency.DOWN
+            : Urgency.AT_RISK;
+    }
+
+    /** A sentence on the voters that an election needs, and those that are missing. */
+    String needs() {
+        return needed() + (quorum.missing().isEmpty() ? "" : ", but " + states(quorum.missing())) + ".";
+    }
+
+    private String needed() {
+        List<Integer> voters = quorum.voters();
+        return "An election needs " + switch (voters.size()) {
+            case 1 -> "the only voter";
+            case 2 -> "both voters, " + English.and(voters);
+            default -> Quorum.majorityOf(voters) + " of the voters " + English.and(voters);
+        };
+    }
+
+    private String strength() {
+        if (quorum.toleratedAtBest() > 0) {
+            return "can lose at most " + Names.count(quorum.toleratedAtBest(), "voter");
+        }
+        return quorum.missing().isEmpty() ? "cannot lose any voter" : "cannot lose another voter";
+    }
+
+    /** Such as {@code controller 3 is down, and controller 4 only observes}. */
+    String states(List<Integer> ids) {
+        Map<List<String>, List<Integer>> alike = ids.stream().sorted(Comparator.comparing(id -> !quorum.voters().contains(id)))
+            .collect(Collectors.groupingBy(id -> state(quorum.member(id)), LinkedHashMap::new, Collectors.toList()));
+        return alike.entrySet().stream().map(same -> verb(same.getValue(), same.getKey().get(0), same.getKey().get(1)))
+            .collect(Collectors.joining(", and "));
+    }
+
+    /** In the singular and the plural. */
+    private List<String> state(Member member) {
+        if (member.disk() == Disk.FOREIGN) {
+            return List.of("was formatted for another quorum", "were formatted for another quorum");
+        } else if (!quorum.isVoter(member)) {
+            return List.of("only observes", "only observe");
+        } else if (member.disk() == Disk.REPLACED) {
+            return List.of("cannot vote with a new disk", "cannot vote with a new disk");
+        } else if (member.log() == Log.EMPTY) {
+            return List.of("has no metadata log", "have no metadata log");
+        } else if (member.process() == Process.DOWN) {
+            return List.of("is down", "are down");
+        } else if (member.process() == Process.SILENT) {
+            return List.of("does not answer", "do not answer");
+        }
+        return List.of("cannot be reached for a vote", "cannot be reached for a vote");
+    }
+
+    private Told noMajority(List<Integer> ids) {
+        CauseKind cause = ids.stream().anyMatch(id -> members.machines().of(id).isPresent()) ? CauseKind.DISK_REPLACED
+            : CauseKind.NOT_SHOWN;
+        String needs = ids.equals(quorum.missing()) ? needed() + "." : needs();
+        if (quorum.voters(voter -> voter.log() == Log.EMPTY && !voter.isRunning()).containsAll(ids)) {
+            return new Told(Urgency.ACT_NOW, cause, "do not start any node: " + verb(ids, "has", "have") + " no metadata log, so "
+                + "the quorum has lost its majority", needs, "Voters with empty logs can elect a leader that has no record of "
+                + "any topic. The brokers would then abandon their partition folders.");
+        }
+        return new Told(Urgency.DOWN, cause, "the quorum has no leader: " + states(ids), needs,
+            "Kafka cannot change the voters without a leader. Do not format a controller or give it a list of voters: empty "
+                + "nodes could elect a leader, and erase the metadata that is left.");
+    }
+
+    private Told unsaved(List<Integer> ids) {
+        UnsavedRecords records = UnsavedRecords.of(members.analysis(), machine(ids.get(0)).log().orElseThrow()).orElseThrow();
+        return new Told(Urgency.ACT_NOW, CauseKind.DISK_REPLACED, "do not start " + members.name(ids)
+            + " yet: that would erase metadata records that may have been committed",
+            IncidentWords.sentence(verb(records.emptied(), "came", "came") + " back with an empty log, and the quorum then went "
+                + "on without the records from offset " + records.offset() + " on"),
+            "Clients may have been told that the changes in them succeeded.");
+    }
+
+    private Told foreign(List<Integer> ids) {
+        List<Integer> founders = Ids.common(ids, quorum.ids(Member::isController));
+        String how = "Empty controllers elected a leader among themselves, or would, by their " + Addresses.VOTERS + ".";
+        Optional<VoterSet> initial = founders.stream().flatMap(id -> machine(id).initialVoters().stream()).findFirst();
+        if (initial.isPresent()) {
+            how = IncidentWords.sentence(verb(founders, "was", "were") + " formatted with " + (initial.get().ids().size() == 1
+                ? "--standalone" : "other --initial-controllers") + ", which begins a new quorum");
+        }
+        List<Integer> keepers = quorum.ids(member -> member.disk() != Disk.NOT_COPIED && member.log() != Log.EMPTY);
+        String kept = "The cluster's own history is on " + members.name(keepers) + ", and Kafka cannot tell the histories apart.";
+        Optional<Joint> joint = Joint.of(members.analysis()).stream().filter(one -> !one.topics().isEmpty()).findFirst();
+        if (joint.isPresent() && !members.concerned(Concern.Type.NO_MAJORITY).isEmpty()) {
+            kept = IncidentWords.sentence(joint.get().words());
+        }
+        int histories = members.rivals().foreign().size() + 1;
+        if (histories == 1) {
+            return new Told(Urgency.ACT_NOW, CauseKind.DISK_REPLACED, members.name(ids) + " would begin a second quorum", how,
+                kept);
+        }
+        return new Told(Urgency.ACT_NOW, CauseKind.DISK_REPLACED, "stop " + members.name(ids) + " now: there are " + histories
+            + " different metadata logs with this cluster id", how, kept);
+    }
+
+    private String otherList(List<Integer> ids) {
+        Function<Integer, List<Integer>> list = id -> {
+            Member member = quorum.member(id);
+            return member.configured().isEmpty() || member.configured().equals(quorum.voters()) ? member.inForce()
+                : member.configured();
+        };
+        String lists = ids.stream().collect(Collectors.groupingBy(list, LinkedHashMap::new, Collectors.toList())).entrySet()
+            .stream()
+            .map(same -> English.and(same.getKey()) + " on " + members.name(same.getValue()))
+            .collect(Collectors.joining(", and "));
+        return "the static voters are " + lists + ", but the last leader was elected by the list "
+            + English.list(quorum.voters());
+    }
+
+    private Told lists(List<Integer> ids) {
+        boolean startIsRisky = quorum.phase() != Phase.LED;
+        return new Told(startIsRisky ? Urgency.ACT_NOW : Urgency.AT_RISK, CauseKind.SETTING,
+            (startIsRisky ? "do not start the controllers as they are: " : "") + "a change of " + Addresses.VOTERS
+                + " is not finished",
+            IncidentWords.sentence(otherList(ids)),
+            "Controllers with different lists can elect two leaders, or one without the metadata.");
+    }
+
+    private Told newDisk(List<Integer> ids) {
+        int first = ids.get(0);
+        String expected = "The quorum expects directory id " + members.listings().seat(first).orElseThrow().directoryId()
+            + " for " + members.name(List.of(first)) + ", and that entry still counts in the size of a majority.";
+        if (machine(first).initialVoters().filter(list -> list.ids().size() > 1).isPresent()) {
+            return new Told(Urgency.AT_RISK, CauseKind.SETTING, verb(ids, "was", "were")
+                + " formatted with other --initial-controllers than the quorum has, and cannot vote", expected);
+        }
+        return new Told(Urgency.AT_RISK, CauseKind.DISK_REPLACED, verb(ids, "has a new disk, so it", "have new disks, so they")
+            + " can no longer vote", "The disk was replaced or formatted again.", expected);
+    }
+
+    private Told wrongAddresses(List<Integer> ids) {
+        int first = ids.get(0);
+        ServerSettings settings = members.machines().settings(first).orElseThrow();
+        Urgency urgency = quorum.member(first).log() == Log.CAUGHT_UP ? Urgency.AT_RISK : Urgency.DOWN;
+        Optional<ControllerPorts> ports = ControllerPorts.missedBy(members.analysis(), settings);
+        if (ports.isPresent() && quorum.member(first).configured().stream().allMatch(quorum.voters()::contains)) {
+            return new Told(urgency, CauseKind.SETTING, members.name(List.of(first)) + " " + ports.get().words());
+        }
+        List<Integer> misplaced = quorum.isDynamic() ? List.of() : addresses.misplacedBy(first);
+        if (!misplaced.isEmpty()) {
+            int voter = misplaced.get(0);
+            return new Told(urgency, CauseKind.SETTING, verb(ids, "looks", "look") + " for " + members.name(List.of(voter))
+                + " at " + text(addresses.listed(voter, first)) + ", but it listens at " + text(addresses.of(voter)),
+                "The old address is in " + Addresses.VOTERS + ".");
+        }
+        String key = settings.list(Addresses.SERVERS).isEmpty() ? Addresses.VOTERS : Addresses.SERVERS;
+        return new Told(urgency, CauseKind.SETTING, members.name(ids) + " cannot find the leader, because " + key
+            + " names no voter",
+            "It has " + English.and(settings.controllers()) + ", but the voters listen at "
+                + English.and(quorum.voters().stream().map(id -> text(addresses.of(id))).toList()) + ".");
+    }
+
+    /** A clause. */
+    static String of(Obstacle obstacle) {
+        return switch (obstacle) {
+            case SPLIT -> "the quorum has split, and one side has to be chosen first";
+            case STAYS_STATIC -> "only Kafka 4.1 or later can make a static quorum dynamic, at metadata.version 3.9 or above";
+            case NOT_A_CONTROLLER -> "a node that is only a broker cannot vote";
+            case FORGETFUL_MAJORITY -> "a majority without the committed records could elect a leader on the way";
+            case TWO_MAJORITIES -> "two majorities could each elect a leader on the way";
+            case LOSES_LEADER -> "too few voters work, so the quorum would lose its majority on the way";
+            case DROPS_RECORDS -> "a node would drop records that may have been committed";
+            case TWO_PROCESSES -> "two processes would act as one voter";
+            case KAFKA_REFUSES -> "Kafka would refuse one of the steps";
+            case NEEDLESS_RECOVERY -> "it would take a recovery, although a majority still has its logs";
+        };
+    }
+}

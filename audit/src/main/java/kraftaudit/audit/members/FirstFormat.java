@@ -1,0 +1,38 @@
+package kraftaudit.audit.members;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.tools.KafkaTools;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.copy.VoterSet;
+
+/** Recognises a new dynamic quorum that cannot elect its first leader, because of the way it was formatted. */
+final class FirstFormat {
+    private FirstFormat() {
+    }
+
+    /** False unless every controller that any file names is here, and no node has ever had a partition. */
+    static boolean electsNobody(Machines machines, List<Integer> controllers) {
+        List<Machine> all = controllers.stream().map(id -> machines.of(id).orElseThrow()).toList();
+        boolean hasData = machines.ids().stream().map(id -> machines.of(id).orElseThrow())
+            .anyMatch(machine -> machine.copy().hasFolders() || machine.hasRecords());
+        boolean oneId = all.stream().map(machine -> machine.copy().disks().get(0).clusterId()).distinct().count() == 1;
+        if (hasData || !oneId || all.stream().anyMatch(machine -> machine.directoryId().isEmpty())) {
+            return false;
+        }
+        List<VoterSet> lists = all.stream().flatMap(machine -> machine.initialVoters().stream()).toList();
+        if (lists.isEmpty()) {
+            return all.stream().allMatch(machine -> asksOnlyThese(machine, all));
+        }
+        return lists.stream().allMatch(list -> controllers.containsAll(list.ids()) && list.voters().stream()
+            .filter(voter -> machines.of(voter.id()).flatMap(Machine::directoryId).equals(Optional.of(voter.directoryId())))
+            .count() < list.majority());
+    }
+
+    /** A controller that names any other address may be about to join a quorum there. */
+    private static boolean asksOnlyThese(Machine machine, List<Machine> all) {
+        List<String> here = all.stream().flatMap(other -> other.address().stream()).map(KafkaTools::hostAndPort).toList();
+        return machine.copy().settings().filter(own -> own.values().getOrDefault(Addresses.VOTERS, "").isEmpty())
+            .map(ServerSettings::controllers).filter(asked -> !asked.isEmpty() && here.containsAll(asked)).isPresent();
+    }
+}

@@ -1,0 +1,73 @@
+package kraftaudit.audit.members;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.cluster.NodeLog;
+
+/** What the text logs show about the quorum just before they end. */
+final class LastLines {
+    /** Nodes repeat a failed call, or a failed election, sooner than this. */
+    private static final long RECENT_MS = 12_000;
+
+    private final Analysis analysis;
+    private final long end;
+    private final Map<Integer, Long> lastFailedCall = new HashMap<>();
+
+    LastLines(Analysis analysis) {
+        this.analysis = analysis;
+        List<NodeLog> logs = analysis.textLogs().nodes();
+        end = logs.stream().flatMapToLong(log -> log.last().utc().stream()).reduce(analysis.last().timestamp(), Math::max);
+        for (NodeLog log : logs) {
+            log.failedCalls().stream().filter(calls -> calls.purpose() == FailedCalls.Purpose.QUORUM)
+                .forEach(calls -> note(calls.peer(), calls.last()));
+            log.events().stream().filter(event -> event.is("NODE_UNREACHABLE") && !event.mayBeForged())
+                .forEach(event -> peer(event).ifPresent(peer -> note(peer, event.last())));
+        }
+    }
+
+    static Optional<Integer> peer(LogEvent event) {
+        return event.peer().filter(id -> id.matches("[0-9]{1,9}")).map(Integer::valueOf);
+    }
+
+    private void note(int peer, LogTime time) {
+        time.utc().ifPresent(millis -> lastFailedCall.merge(peer, millis, Math::max));
+    }
+
+    /** Whether calls to a node still fail at the end, and later than a given time. */
+    boolean isUnreachable(int node, long after) {
+        long last = lastFailedCall.getOrDefault(node, Long.MIN_VALUE);
+        return last > after && last >= end - RECENT_MS;
+    }
+
+    /** When a node's last process had finished starting, or else when it began; negative if its text log does not say. */
+    long started(int node) {
+        return analysis.textLogs().ofNode(node).stream().flatMap(log -> log.current().stream())
+            .flatMapToLong(process -> process.ready().orElse(process.first()).utc().stream()).max().orElse(-1);
+    }
+
+    /** Negative without a text log. */
+    long lastLine(int node) {
+        return analysis.textLogs().ofNode(node).stream().flatMapToLong(log -> log.last().utc().stream()).max().orElse(-1);
+    }
+
+    boolean logsUntilTheEnd(int node) {
+        return lastLine(node) >= Math.max(0, end - RECENT_MS);
+    }
+
+    /** Whether a node has asked for votes since the last record. With pre-vote, its quorum-state does not show that. */
+    boolean seeksLeader(int node) {
+        long asked = Math.max(last(node, "PRE_VOTE_FAILED"), last(node, "ELECTION"));
+        return asked > analysis.last().timestamp() && asked >= end - RECENT_MS;
+    }
+
+    private long last(int node, String kind) {
+        return analysis.textLogs().ofNode(node).stream().flatMap(log -> log.events().stream()).filter(event -> event.is(kind))
+            .flatMapToLong(event -> event.last().utc().stream()).max().orElse(-1);
+    }
+}

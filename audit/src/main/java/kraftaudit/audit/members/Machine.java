@@ -1,0 +1,75 @@
+package kraftaudit.audit.members;
+
+import java.util.Optional;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.reader.event.Endpoint;
+import kraftaudit.reader.identity.CopyNotes;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.QuorumState;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.VoterSet;
+
+/**
+ * The copied files of one machine.
+ *
+ * @param history the one that its metadata log belongs to
+ */
+record Machine(NodeCopy copy, Analysis history) {
+    Optional<CopyHistory> log() {
+        return BrokerCopy.history(copy, history.cluster());
+    }
+
+    boolean hasRecords() {
+        return log().filter(log -> !log.held().isEmpty() || !log.checkpoints().isEmpty()).isPresent();
+    }
+
+    boolean isBlank() {
+        return copy.disks().get(0).scan().isEmpty() && copy.disks().get(0).files().isEmpty();
+    }
+
+    String label() {
+        return copy.disks().get(0).label();
+    }
+
+    Optional<DirectoryId> directoryId() {
+        return copy.disks().get(0).id().filter(id -> !id.isReserved());
+    }
+
+    Optional<QuorumState> quorumState() {
+        return log().flatMap(log -> log.scan().quorumState()).flatMap(FileReading::value);
+    }
+
+    /** The voters that it was formatted with. */
+    Optional<VoterSet> initialVoters() {
+        return log().stream().flatMap(log -> log.bootstraps().stream()).flatMap(bootstrap -> bootstrap.voters().stream())
+            .findFirst();
+    }
+
+    /** The node.id in the settings of a controller, if its disk has another. */
+    Optional<Integer> otherId() {
+        return copy.settings().filter(ServerSettings::isController).stream().flatMap(own -> own.nodeId().stream().boxed())
+            .filter(id -> id != copy.id()).findFirst();
+    }
+
+    /** By its own file, because two machines with one node id cannot be told apart in their text logs. */
+    Optional<Endpoint> address() {
+        return copy.settingsFile().flatMap(FileReading::value).flatMap(Addresses::advertised);
+    }
+
+    /** Whether another copy with the same node id is shown to be from another machine. */
+    boolean isApartFrom(Machine other) {
+        return differ(address(), other.address()) || differ(host(), other.host());
+    }
+
+    private Optional<String> host() {
+        return copy.disks().get(0).notes().map(CopyNotes::host);
+    }
+
+    private static <T> boolean differ(Optional<T> one, Optional<T> other) {
+        return one.isPresent() && other.isPresent() && !one.equals(other);
+    }
+}

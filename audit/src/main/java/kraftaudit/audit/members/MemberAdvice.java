@@ -1,0 +1,151 @@
+package kraftaudit.audit.members;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import kraftaudit.audit.ClusterInput;
+import kraftaudit.audit.English;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.Verdict;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.Purpose;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.members.Member;
+import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.members.Quorum.Phase;
+import kraftaudit.replay.members.Route;
+import kraftaudit.replay.members.RoutePlanner;
+import kraftaudit.replay.members.Target;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
+
+/** The one diagnosis about the members of a quorum, with the planner's steps. */
+public final class MemberAdvice {
+    /** For a finding about the voters. The plan only has this step if the model has too little to go on, so it starts nothing. */
+    public static final Action REFERRAL = Action.of(Action.Type.HOLD, "Change nothing yet. `kraft-audit plan` gives the safe "
+        + "steps if it gets the log directory and server.properties of every controller.");
+
+    /** For static lists that differ, where no copy has a record. */
+    public static final Action LISTS_OF_NEW_CLUSTER = REFERRAL.saying("All nodes of a new cluster need the same list. If this "
+        + "one has ever run, the order of the changes matters: `kraft-audit plan` then needs every controller's log directory.");
+
+    private MemberAdvice() {
+    }
+
+    /** Rule H14. */
+    public static void check(ClusterInput input, Verdict verdict) {
+        Members members = Members.of(input.analysis());
+        members.quorum().ifPresent(quorum -> verdict.examined(quorum.ids(Member::isController).size()));
+        verdict.otherwise("the voters are unknown");
+        if (!isOnlyAbsence(members)) {
+            of(members).ifPresent(assessment -> verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", members.concerns()
+                .stream().map(new ConcernWords(members)::of).map(ConcernWords.Told::what).collect(Collectors.joining("; ")),
+                List.of(assessment)));
+        }
+    }
+
+    /** The diagnosis of voters that are only away. It breaks no rule of its own. */
+    public static Optional<Assessment> ofAbsence(Analysis analysis) {
+        return Optional.of(Members.of(analysis)).filter(MemberAdvice::isOnlyAbsence).flatMap(MemberAdvice::of);
+    }
+
+    /** Empty if nothing is wrong with the members. */
+    private static Optional<Assessment> of(Members members) {
+        if (members.concerns().isEmpty()) {
+            return Optional.empty();
+        }
+        Quorum quorum = members.quorum().orElseThrow();
+        ConcernWords words = new ConcernWords(members);
+        List<Concern> concerns = members.concerns().stream().sorted(Comparator.comparing(concern -> words.of(concern).urgency()))
+            .toList();
+        ConcernWords.Told lead = words.of(concerns.get(0));
+        Set<Integer> named = new TreeSet<>(concerns.get(0).nodes());
+        List<String> further = new ArrayList<>();
+        for (Concern concern : concerns.subList(1, concerns.size())) {
+            if (named.addAll(concern.nodes())) {
+                further.add(IncidentWords.sentence(words.of(concern).what()));
+            }
+        }
+        List<Integer> blamed = concerns.get(0).nodes().stream()
+            .filter(id -> lead.cause() != CauseKind.DISK_REPLACED || members.machines().of(id).isPresent()).toList();
+        List<String> gist = new ArrayList<>(lead.why());
+        gist.addAll(Math.min(1, gist.size()), further);
+        Route route = RoutePlanner.plan(quorum, Target.shownBy(quorum));
+        return Optional.of(Assessment.of(lead.urgency(), RootCause.Shared.MEMBERS, IncidentWords.sentence(lead.what()))
+            .as(route.recovers() ? Assessment.Role.CAUSE_OF_ALL : Assessment.Role.CAUSE)
+            .about(List.copyOf(named)).because(lead.why()).because(further).inShort(gist)
+            .blaming(new Blame(lead.cause(), blamed)).needs(actions(members, quorum, route)));
+    }
+
+    /**
+     * For a voter change that was lost. Whether it is still wanted is up to the operator, and whether it is safe to the planner.
+     */
+    public static Action repeat(Analysis analysis, List<Integer> added, List<Integer> removed) {
+        List<Integer> voters = Ids.union(Ids.minus(QuorumSigns.atEnd(analysis).voters(), removed), added);
+        return Action.of(Action.Type.ADMINISTER, "If you still want that voter change, get the safe steps to "
+            + Names.nodes("controller", voters) + " with this command.").tool("plan",
+            "--voters " + new Purpose.Recovery(voters).ids());
+    }
+
+    /** Whether voters are away, and nothing else is wrong. Why they are away is then the diagnosis, if the files show it. */
+    public static boolean isOnlyAbsence(Members members) {
+        return members.concerns().size() == 1 && members.concerns().get(0).type() == Concern.Type.BELOW_STRENGTH
+            && members.quorum().orElseThrow().spares().isEmpty();
+    }
+
+    private static List<Action> actions(Members members, Quorum quorum, Route route) {
+        List<Action> actions = new ArrayList<>(RouteSteps.of(members, route, Map.of()));
+        if (route.recovers()) {
+            actions.add(Action.of(Action.Type.HOLD, "Do not start any node that is down, and do not format any node."));
+        }
+        route.obstacle().ifPresent(obstacle -> actions.add(Action.of(Action.Type.HOLD, "Do not start any node that is down, and "
+            + "change no voter. No safe way was found, because " + ConcernWords.of(obstacle) + ". Stop the controllers, copy the "
+            + "log directory and server.properties of each, and ask again.").tool("plan", "--stopped")));
+        if (!members.concerned(Concern.Type.UNSAVED).isEmpty()) {
+            actions.add(Action.of(Action.Type.FOLLOW_UP, "See which changes the quorum lacks, and make again those that you "
+                + "still want.").tool("compare", ""));
+        }
+        int urgent = (int) actions.stream().map(Action::type)
+            .takeWhile(type -> type == Action.Type.SHUT_DOWN || type == Action.Type.SAVE).count();
+        alternative(members, quorum, route).ifPresent(other -> actions.add(urgent, other));
+        return actions;
+    }
+
+    /** The files do not show whether a voter that is away will come back, so the plan takes one way and offers the other. */
+    private static Optional<Action> alternative(Members members, Quorum quorum, Route route) {
+        List<Integer> wanted = route.target().voters();
+        if (route.recovers() || route.obstacle().isPresent()) {
+            return Optional.empty();
+        }
+        if (!wanted.equals(quorum.voters()) && !wanted.equals(quorum.committed())) {
+            return Optional.of(offer("The next steps lead to the voters " + English.and(wanted) + ". To keep "
+                + English.and(quorum.voters()) + " instead, get the steps with this command.", quorum.voters()));
+        }
+        List<Integer> away = quorum.voters(voter -> voter.isAway() && quorum.phase() == Phase.LED);
+        List<Integer> spares = Ids.minus(quorum.spares(), wanted).stream().limit(away.size()).toList();
+        if (spares.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Integer> replaced = away.subList(0, spares.size());
+        return Optional.of(offer("The next steps bring " + members.name(replaced) + " back. If " + members.name(spares)
+            + " should vote instead, get the steps with this command.", Ids.union(Ids.minus(wanted, replaced), spares)));
+    }
+
+    private static Action offer(String text, List<Integer> voters) {
+        return Action.of(Action.Type.CHECK, text).tool("plan", "--voters " + new Purpose.Recovery(voters).ids())
+            .about(new Purpose.Membership(Action.Type.CHECK));
+    }
+}

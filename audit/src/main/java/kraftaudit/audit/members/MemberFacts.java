@@ -1,0 +1,274 @@
+package kraftaudit.audit.members;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.nodes.ClusterEnd;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.release.Behaviour;
+import kraftaudit.audit.settings.ClusterSettings;
+import kraftaudit.audit.settings.Refusal;
+import kraftaudit.audit.settings.Releases;
+import kraftaudit.reader.event.Endpoint;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.members.Member;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Role;
+import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.members.Quorum.Ability;
+import kraftaudit.replay.members.Quorum.Phase;
+import kraftaudit.replay.nodes.NodeEnd;
+
+/** Makes the model of the quorum from the voters record, the registrations, the disks, the settings and the text logs. */
+final class MemberFacts {
+    /** A follower fetches twice a second. */
+    private static final long FOLLOWS_MS = 3_000;
+    /** Copies of running nodes are taken one after the other. */
+    private static final long CURRENT_MS = 30_000;
+    /** 3.9-IV0, which kraft.version 1 needs. */
+    private static final int DYNAMIC_LEVEL = 21;
+    /** 4.4-IV2, which has the record that unregisters a controller. */
+    private static final int UNREGISTER_LEVEL = 33;
+
+    private final Analysis analysis;
+    private final Listings listings;
+    private final Machines machines;
+    private final LastLines lines;
+    private final Addresses addresses;
+    private final List<Integer> voters;
+
+    MemberFacts(Analysis analysis, Listings listings, Machines machines, LastLines lines, Addresses addresses) {
+        this.analysis = analysis;
+        this.listings = listings;
+        this.machines = machines;
+        this.lines = lines;
+        this.addresses = addresses;
+        voters = listings.voters();
+    }
+
+    /** Empty if the voters are unknown, and for a new cluster that only has to be started. */
+    Optional<Quorum> quorum() {
+        if (analysis.last().offset() < 0) {
+            return neverFormed();
+        }
+        if (voters.isEmpty() || voters.get(0) < 0 || !listings.isDynamic() && !QuorumSigns.isStatic(analysis.cluster())) {
+            return Optional.empty();
+        }
+        List<Integer> ids = Ids.union(Ids.union(voters, machines.ids()), Nodes.of(analysis).brokers());
+        Optional<Integer> leader = ClusterEnd.of(analysis).nodes().stream().filter(node -> node.vote() == NodeEnd.Vote.LEADS)
+            .map(NodeEnd::id).findFirst().or(() -> listings.lastElection().map(Event.LeaderChange::leaderId));
+        Quorum quorum = new Quorum(listings.isDynamic(), abilities(), Phase.NOT_SHOWN, voters,
+            Ids.common(listings.committed(), ids), leader, ids.stream().map(this::member).toList());
+        Phase phase = phase(quorum);
+        // Without a leader, the longest copy need not be the longest log.
+        return Optional.of(quorum.with(phase).changing(quorum.ids(member -> member.log() == Log.CAUGHT_UP
+            && (phase == Phase.LEADERLESS || !member.isRunning())), member -> member.with(Log.BEHIND)));
+    }
+
+    private Optional<Quorum> neverFormed() {
+        List<Member> controllers = machines.ids().stream().map(this::member).filter(Member::isController)
+            .map(member -> member.with(Disk.OWN)).toList();
+        List<Integer> ids = controllers.stream().map(Member::id).toList();
+        if (!FirstFormat.electsNobody(machines, ids)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Quorum(true, Set.of(), Phase.NEVER_FORMED, ids, ids, Optional.empty(), controllers));
+    }
+
+    private Set<Ability> abilities() {
+        List<Releases> releases = voters.stream().filter(id -> machines.of(id).isPresent()
+            || listings.registration(id).isPresent())
+            .map(id -> Releases.of(analysis, id)).toList();
+        Predicate<Behaviour> all = behaviour -> !releases.isEmpty()
+            && releases.stream().allMatch(own -> own.certainly(behaviour));
+        int level = Releases.levels(analysis).getOrDefault(LogState.METADATA_VERSION, 0);
+        Map<Ability, Boolean> abilities = Map.of(
+            Ability.IGNORES_STORED_VOTERS, all.test(Behaviour.IGNORES_STORED_VOTERS),
+            Ability.UPDATES_ADDRESSES, all.test(Behaviour.UPDATES_VOTER_ADDRESSES),
+            Ability.BECOMES_DYNAMIC, all.test(Behaviour.MAKES_QUORUM_DYNAMIC) && level >= DYNAMIC_LEVEL,
+            Ability.UNREGISTERS, level >= UNREGISTER_LEVEL);
+        return abilities.keySet().stream().filter(abilities::get).collect(Collectors.toSet());
+    }
+
+    private Phase phase(Quorum quorum) {
+        if (analysis.cluster().conflict()) {
+            return Phase.SPLIT;
+        }
+        List<Integer> campaigning = QuorumSigns.atEnd(analysis).campaigning();
+        List<Integer> mayFollow = quorum.voters(voter -> !voter.isAway() && voter.log() != Log.EMPTY
+            && (voter.disk() == Disk.OWN || voter.disk() == Disk.NOT_COPIED)
+            && !campaigning.contains(voter.id()) && !lines.seeksLeader(voter.id()));
+        if (mayFollow.size() < Quorum.majorityOf(voters) || analysis.cluster().options().stopped()) {
+            return Phase.LEADERLESS;
+        }
+        return quorum.leader().filter(mayFollow::contains).isPresent() ? Phase.LED : Phase.NOT_SHOWN;
+    }
+
+    private Member member(int id) {
+        Optional<Machine> machine = machines.of(id);
+        Optional<ServerSettings> settings = machines.settings(id);
+        Role role = role(id, settings);
+        Disk disk = machine.map(own -> disk(id, own, role)).orElse(Disk.NOT_COPIED);
+        Log log = machine.map(this::log).orElse(Log.BEHIND);
+        Set<Trait> traits = traits(id, role, disk, settings);
+        if (listings.isDynamic() || analysis.last().offset() < 0) {
+            return new Member(id, role, process(id, log), disk, log, List.of(), settings.map(addresses::named).orElse(List.of()),
+                traits);
+        }
+        Optional<List<Integer>> stored = machine.flatMap(Machine::quorumState)
+            .map(state -> Ids.union(state.currentVoters(), List.of())).filter(ids -> !ids.isEmpty());
+        List<Integer> presumed = role == Role.BROKER || voters.contains(id) ? voters : List.of();
+        List<Integer> configured = settings.filter(own -> own.wholeValue(Addresses.VOTERS).isPresent())
+            .map(own -> Ids.union(own.voterIds(), List.of())).filter(ids -> !ids.isEmpty()).or(() -> stored).orElse(presumed);
+        if (traits.contains(Trait.OTHER_KIND)) {
+            configured = List.of();
+        }
+        Process process = process(id, log);
+        boolean hasNeverRun = log == Log.EMPTY && process != Process.RUNNING;
+        return new Member(id, role, process, disk, log, stored.orElse(hasNeverRun ? List.of() : configured), configured, traits);
+    }
+
+    private Role role(int id, Optional<ServerSettings> settings) {
+        Optional<ServerSettings> withRoles = settings.filter(own -> own.isBroker() || own.isController());
+        Nodes nodes = Nodes.of(machines.of(id).map(Machine::history).orElse(analysis));
+        boolean listsItself = machines.of(id).flatMap(Machine::quorumState).filter(state -> state.currentVoters().contains(id))
+            .isPresent() || machines.of(id).flatMap(Machine::initialVoters).filter(set -> set.hasId(id)).isPresent();
+        boolean isController = voters.contains(id)
+            || withRoles.map(ServerSettings::isController).orElse(listsItself || nodes.controllers().contains(id));
+        if (!isController) {
+            return Role.BROKER;
+        }
+        return withRoles.map(ServerSettings::isBroker).orElse(nodes.brokers().contains(id)) ? Role.COMBINED : Role.CONTROLLER;
+    }
+
+    private Disk disk(int id, Machine machine, Role role) {
+        if (machine.history() != analysis) {
+            return Disk.FOREIGN;
+        }
+        if (role == Role.BROKER) {
+            return Disk.OWN;
+        }
+        if (machine.isBlank()) {
+            return Disk.BLANK;
+        }
+        boolean isListed = listings.isDynamic() && listings.hasVoted(id, machine.directoryId());
+        boolean hasStaticList = listings.isDynamic() && machines.settings(id).filter(own -> own.voterIds().contains(id))
+            .isPresent();
+        if (!machine.hasRecords() && !isListed && (machine.initialVoters().isPresent() || hasStaticList)) {
+            return Disk.FOREIGN;
+        }
+        return listings.hasOtherDisk(id, machine) ? Disk.REPLACED : Disk.OWN;
+    }
+
+    private Log log(Machine machine) {
+        if (machine.history() != analysis || !machine.hasRecords()) {
+            return Log.EMPTY;
+        }
+        CopyHistory copy = machine.log().orElseThrow();
+        if (UnsavedRecords.of(analysis, copy).isPresent()) {
+            return Log.UNSAVED;
+        }
+        boolean isCurrent = copy.held().lastEpoch().equals(OptionalInt.of(analysis.last().epoch()))
+            && analysis.last().timestamp() - machine.copy().lastTime() <= CURRENT_MS;
+        return isCurrent ? Log.CAUGHT_UP : Log.BEHIND;
+    }
+
+    private Process process(int id, Log log) {
+        Optional<Machine> machine = machines.of(id);
+        if (analysis.cluster().options().stopped()) {
+            // That all nodes were stopped does not make one without a copy a missing one.
+            return machine.isPresent() ? Process.DOWN : bySigns(id, log, NodeEnd.Vote.NOT_SHOWN);
+        }
+        if (machine.filter(own -> own.isBlank() || own.copy().id() != id).isPresent()) {
+            return Process.DOWN;
+        }
+        if (machines.twinOf(id).isPresent()) {
+            // Their text logs read as those of one node.
+            return machines.isLive(machine.orElseThrow()) ? Process.RUNNING : Process.SILENT;
+        }
+        Optional<NodeEnd> end = ClusterEnd.of(machine.map(Machine::history).orElse(analysis)).nodes().stream()
+            .filter(node -> node.id() == id).findFirst();
+        return switch (end.map(NodeEnd::state).orElse(NodeEnd.State.NOT_SHOWN)) {
+            case DOWN, FAILED_START, HALTED, NO_LOG -> Process.DOWN;
+            case UNHEARD, UNANSWERED, PERHAPS_DOWN, BEHIND -> Process.SILENT;
+            case UP, STARTING, PERHAPS_STARTING, WAITING, NOT_SHOWN -> bySigns(id, log, end.map(NodeEnd::vote)
+                .orElse(NodeEnd.Vote.NOT_SHOWN));
+        };
+    }
+
+    /** For a node whose own files show no end of its process. */
+    private Process bySigns(int id, Log log, NodeEnd.Vote vote) {
+        Optional<Machine> machine = machines.of(id);
+        boolean seenRunning = analysis.replicas().liveness(id) == Liveness.RUNNING || lines.seeksLeader(id);
+        long lastSign = Math.max(machine.map(own -> own.copy().lastTime()).orElse(-1L), lines.lastLine(id));
+        lastSign = Math.max(lastSign, listings.registration(id).map(last -> last.at().timestamp()).orElse(-1L));
+        if (vote == NodeEnd.Vote.LEADS) {
+            lastSign = Math.max(lastSign, analysis.last().timestamp());
+        }
+        if (vote == NodeEnd.Vote.STUCK || !seenRunning && lines.isUnreachable(id, lastSign + FOLLOWS_MS)) {
+            return Process.SILENT;
+        }
+        if (vote == NodeEnd.Vote.NOT_SHOWN) {
+            return Process.UNKNOWN;
+        }
+        boolean takesPart = vote == NodeEnd.Vote.LEADS || vote == NodeEnd.Vote.FOLLOWS || log == Log.CAUGHT_UP;
+        return takesPart || seenRunning || lines.logsUntilTheEnd(id) ? Process.RUNNING : Process.UNKNOWN;
+    }
+
+    private Set<Trait> traits(int id, Role role, Disk disk, Optional<ServerSettings> settings) {
+        Optional<Machine> machine = machines.of(id);
+        boolean isVoter = voters.contains(id);
+        boolean isController = role != Role.BROKER;
+        boolean autoJoin = isController && settings.flatMap(own -> own.value("controller.quorum.auto.join.enable"))
+            .filter("true"::equalsIgnoreCase).isPresent() && Releases.of(analysis, id).possibly(Behaviour.JOINS_BY_ITSELF);
+        Optional<Endpoint> old = addresses.recorded(id).filter(recorded -> disk == Disk.OWN && voters.size() > 1
+            && addresses.isOutdated(id, recorded));
+        boolean keepsPort = old.map(Endpoint::port).equals(addresses.of(id).map(Endpoint::port));
+        Map<Trait, Boolean> traits = new EnumMap<>(Trait.class);
+        traits.put(Trait.TWIN, machines.twinOf(id).isPresent());
+        traits.put(Trait.CLONE, isController && machines.originalOf(id).isPresent());
+        traits.put(Trait.OTHER_ID, machine.flatMap(Machine::otherId).isPresent() && machines.originalOf(id).isEmpty());
+        traits.put(Trait.AUTO_JOIN, autoJoin);
+        traits.put(Trait.REJOINED, autoJoin && listings.cameStraightBack(id));
+        traits.put(Trait.RETIRED, isController && !isVoter && listings.hasVoted(id, machine.flatMap(Machine::directoryId)));
+        traits.put(Trait.REGISTERED, listings.registration(id).isPresent());
+        traits.put(Trait.NEW_PORT, old.isPresent() && !keepsPort);
+        traits.put(Trait.NEW_HOST, old.isPresent() && keepsPort);
+        traits.put(Trait.NEEDS_RESTART, old.isPresent() && old.equals(addresses.registered(id)) && !lines.seeksLeader(id));
+        traits.put(Trait.LOOPBACK, isController && addresses.advertisesLoopback(id));
+        traits.put(Trait.UNNAMED, addresses.configured(id).filter(own -> !Addresses.hasHost(own)).isPresent());
+        settings.ifPresent(own -> {
+            boolean hasOnlyServers = own.values().getOrDefault(Addresses.VOTERS, "").isEmpty()
+                && !own.list(Addresses.SERVERS).isEmpty();
+            traits.put(Trait.NO_ROLE, isVoter && own.isBroker() && !own.isController());
+            boolean runsWithList = process(id, Log.BEHIND) == Process.RUNNING
+                && machine.flatMap(Machine::quorumState).filter(state -> state.currentVoters().contains(id)).isPresent();
+            traits.put(Trait.OTHER_KIND, listings.isDynamic() ? !own.voterIds().isEmpty()
+                : hasOnlyServers && !voters.isEmpty() && !runsWithList);
+            boolean isRefused = Optional.ofNullable(ClusterSettings.of(analysis).byId().get(id)).stream()
+                .flatMap(node -> node.acceptance().refusals().stream())
+                // A node that runs gets what its file lacks from elsewhere.
+                .filter(refusal -> refusal.kind() != Refusal.Kind.MISSING || process(id, Log.BEHIND) == Process.DOWN)
+                .anyMatch(refusal -> List.of(Addresses.VOTERS, Addresses.SERVERS).contains(refusal.key()));
+            traits.put(Trait.REFUSED, isRefused);
+            traits.put(Trait.WRONG_ADDRESSES, ControllerPorts.missedBy(analysis, own).isPresent()
+                || (listings.isDynamic() ? !isVoter && addresses.namesNoVoter(own) : !addresses.misplacedBy(id).isEmpty()));
+        });
+        return traits.keySet().stream().filter(traits::get).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,72 @@
+package kraftaudit.audit.members;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.members.Member;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.members.Quorum.Phase;
+
+/** What the table of nodes says about the members of the quorum. */
+public record MemberRows(Members members) {
+    public boolean isLeaderless() {
+        return members.quorum().filter(quorum -> quorum.phase() == Phase.LEADERLESS).isPresent();
+    }
+
+    /** Such as {@code , and 2 and 3 are missing}. Empty if none is, or all are. */
+    public String missing() {
+        return members.quorum().filter(quorum -> !quorum.missing().isEmpty() && !quorum.missing().equals(quorum.voters()))
+            .map(quorum -> ", but " + members.name(quorum.missing()) + Names.verb(quorum.missing().size(), "is", "are")
+                + " missing")
+            .orElse("");
+    }
+
+    /** How many failures the quorum tolerates. Only the voters count that are shown to work. */
+    public String strength() {
+        if (members.isForeign()) {
+            return "begun beside the cluster's own quorum";
+        }
+        Optional<Quorum> led = members.quorum().filter(quorum -> quorum.phase() == Phase.LED);
+        if (led.isEmpty()) {
+            return "not shown to have a leader";
+        }
+        Quorum quorum = led.get();
+        String all = " of its " + quorum.voters().size() + " voters";
+        List<Integer> unseen = Ids.minus(Ids.minus(quorum.voters(), quorum.working()), quorum.missing());
+        if (quorum.toleratedAtBest() <= 0) {
+            return quorum.missing().isEmpty() ? "cannot lose any voter" : "cannot lose another voter";
+        } else if (quorum.tolerated() < 0) {
+            return "only " + quorum.working().size() + all + Names.verb(quorum.working().size(), "is", "are") + " shown to work";
+        } else if (quorum.tolerated() == 0) {
+            return "cannot lose another voter if " + members.name(unseen) + Names.verb(unseen.size(), "is", "are") + " down";
+        }
+        return "can lose " + (unseen.isEmpty() ? "" : "at least ") + quorum.tolerated() + (quorum.missing().isEmpty() ? ""
+            : " more")
+            + all;
+    }
+
+    /** What a controller does in the quorum, where its own history does not show that. Otherwise empty. */
+    public String note(int id) {
+        return members.quorum().flatMap(quorum -> quorum.find(id).filter(Member::isController).map(member -> note(quorum,
+            member)))
+            .orElse("");
+    }
+
+    private static String note(Quorum quorum, Member member) {
+        if (member.disk() == Disk.FOREIGN) {
+            return "formatted for another quorum";
+        } else if (member.has(Trait.TWIN)) {
+            return "on two machines";
+        } else if (!quorum.isVoter(member)) {
+            return member.log() == Log.CAUGHT_UP ? "observer" : "observer, not caught up";
+        } else if (member.process() == Process.SILENT) {
+            return "not answering";
+        }
+        return member.hasMoved() ? "at another address than the voters record has" : "";
+    }
+}

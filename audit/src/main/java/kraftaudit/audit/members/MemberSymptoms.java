@@ -1,0 +1,86 @@
+package kraftaudit.audit.members;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.members.Member;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.members.Quorum.Phase;
+import kraftaudit.replay.nodes.Meaning;
+
+/** Tells which other findings only show what the diagnosis of the members says. They stand under it, and give no advice. */
+public final class MemberSymptoms {
+    private static final Set<String> OF_VOTER_LISTS = Set.of("N02", "I08", "I11", "C12", "V01", "V13", "E08");
+    private static final Set<String> OF_ABSENCE = Set.of("H08", "H12", "F14", "I06");
+    private static final Set<String> LOGGED = Set.of("NO_VOTERS", "WRONG_VOTERS", "WRONG_NODE_ID", "BROKER_WITH_VOTER_ID",
+        "VOTER_LOST_DATA", "METADATA_DIVERGED", "NO_CONTROLLERS", "UNROUTABLE_VOTER");
+
+    private MemberSymptoms() {
+    }
+
+    /** @param nodes those that the finding is about */
+    public static boolean includes(Members members, String rule, List<Integer> nodes) {
+        boolean ofConcerned = !nodes.isEmpty() && members.concerned(Concern.Type.values()).containsAll(nodes);
+        if (MemberAdvice.isOnlyAbsence(members)) {
+            return rule.equals("H08") && ofConcerned;
+        }
+        return switch (rule) {
+            case "R03", "R07" -> !members.rivals().foreign().isEmpty();
+            case "R02" -> !members.concerned(Concern.Type.UNSAVED).isEmpty();
+            case "I07", "R04" -> !members.concerned(Concern.Type.CLONE, Concern.Type.TWIN).isEmpty();
+            case "H07", "H09" -> !Collections.disjoint(members.concerned(Concern.Type.TWIN), nodes);
+            case "E13", "R08" -> explainsLostLeader(members);
+            default -> OF_VOTER_LISTS.contains(rule) || OF_ABSENCE.contains(rule) && ofConcerned;
+        };
+    }
+
+    private static boolean explainsLostLeader(Members members) {
+        ConcernWords words = new ConcernWords(members);
+        Quorum quorum = members.quorum().orElseThrow();
+        return quorum.phase() != Phase.LED && members.concerns().stream().anyMatch(concern ->
+            words.of(concern).urgency() != Urgency.AT_RISK && !Collections.disjoint(concern.nodes(),
+            quorum.ids(Member::isController)));
+    }
+
+    /** Whether a line of a text log follows from the members' state, or is about a voter that the quorum no longer has. */
+    public static boolean includes(Members members, NodeLog log, LogEvent event) {
+        if (members.quorum().isEmpty()) {
+            return false;
+        }
+        Quorum quorum = members.quorum().get();
+        boolean isAboutPeer = Meaning.Trait.ABOUT_PEER.isIn(event);
+        Optional<Integer> peer = LastLines.peer(event).filter(any -> isAboutPeer);
+        List<Integer> concerned = members.concerned(Concern.Type.values());
+        boolean follows = log.nodeId().stream().anyMatch(quorum.ids(member -> member.log() == Log.CAUGHT_UP)::contains);
+        if (follows && peer.filter(id -> isFormerVoter(members, id) || endedWithChange(members, id, event)).isPresent()) {
+            return true;
+        }
+        if (members.isBeingRecovered() || !concerned.isEmpty() && explainsLostLeader(members)) {
+            return isAboutPeer || LOGGED.contains(event.kind()) || event.is("ELECTION") || event.is("PRE_VOTE_FAILED");
+        }
+        if (MemberAdvice.isOnlyAbsence(members)) {
+            return peer.filter(quorum.voters(voter -> voter.isAway() && voter.disk() == Disk.NOT_COPIED)::contains).isPresent();
+        }
+        boolean isOwn = log.nodeId().stream().allMatch(concerned::contains) && !concerned.isEmpty();
+        return peer.filter(concerned::contains).isPresent() || isOwn && (isAboutPeer || LOGGED.contains(event.kind()));
+    }
+
+    /** Whether the calls to a voter that works stopped failing when the voters record last changed, or earlier. */
+    private static boolean endedWithChange(Members members, int peer, LogEvent event) {
+        return members.quorum().orElseThrow().working().contains(peer)
+            && event.last().utc().stream().anyMatch(last -> last <= members.listings().lastChange() + Addresses.SETTLES_MS);
+    }
+
+    private static boolean isFormerVoter(Members members, int peer) {
+        return !members.quorum().orElseThrow().voters().contains(peer) && members.listings().hasVoted(peer, Optional.empty())
+            && !Nodes.of(members.analysis()).brokers().contains(peer);
+    }
+}

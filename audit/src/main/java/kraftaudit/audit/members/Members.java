@@ -1,0 +1,103 @@
+package kraftaudit.audit.members;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.Traces;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.members.Member.Role;
+import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.members.Quorum;
+
+/** The members of one cluster's quorum, what is wrong with them, and the safe way to the quorum that the files suggest. */
+public final class Members {
+    private final Analysis analysis;
+    private final Rivals rivals;
+    private final Listings listings;
+    private final Machines machines;
+    private final Addresses addresses;
+    private final Optional<Quorum> quorum;
+    private final List<Concern> concerns;
+
+    private Members(Analysis analysis) {
+        this.analysis = analysis;
+        rivals = Rivals.of(analysis);
+        listings = new Listings(analysis);
+        machines = new Machines(isForeign() ? new Rivals(analysis, List.of()) : rivals, listings);
+        LastLines lines = new LastLines(analysis);
+        addresses = new Addresses(listings, machines, lines);
+        quorum = new MemberFacts(analysis, listings, machines, lines, addresses).quorum();
+        // In the first moments of a cluster, an empty log has forgotten nothing.
+        boolean isJustForming = analysis.last().offset() >= 0 && analysis.cluster().provenEnd() == 0;
+        concerns = isForeign() || isBeingRecovered() || isJustForming ? List.of() : quorum.map(Concern::of).orElse(List.of());
+    }
+
+    /** Worked out once for each analysis. */
+    public static Members of(Analysis analysis) {
+        return analysis.derived(Members.class, Members::new);
+    }
+
+    /** Empty if the files do not show the voters. */
+    public Optional<Quorum> quorum() {
+        return quorum;
+    }
+
+    /** The gravest first. */
+    public List<Concern> concerns() {
+        return concerns;
+    }
+
+    /** The nodes that have any of some concerns. */
+    public List<Integer> concerned(Concern.Type... types) {
+        return concerns.stream().filter(concern -> List.of(types).contains(concern.type()))
+            .flatMap(concern -> concern.nodes().stream()).distinct().sorted().toList();
+    }
+
+    /** Whether this history was begun by mistake, beside another one of the capture that is the cluster. */
+    public boolean isForeign() {
+        return rivals.kept() != analysis;
+    }
+
+    /** Whether a controller was taken out of the quorum, and no longer runs. */
+    public boolean isRetired(int id) {
+        return quorum.flatMap(known -> known.find(id)).filter(member -> member.has(Trait.RETIRED) && !member.isRunning()
+            && member.role() == Role.CONTROLLER).isPresent();
+    }
+
+    /** A recovery sets the voters itself. */
+    public boolean isBeingRecovered() {
+        return analysis.recovery().isPresent() || !Traces.ofUnfinishedRecovery(analysis).isEmpty();
+    }
+
+    /** Such as {@code controllers 1 and 4}. Unlike the metadata, the model also knows controllers that have never registered. */
+    public String name(List<Integer> ids) {
+        return name(quorum.orElseThrow(), ids);
+    }
+
+    String name(Quorum state, List<Integer> ids) {
+        boolean allControllers = state.ids(member -> member.role() == Role.CONTROLLER).containsAll(ids);
+        return allControllers ? Names.nodes("controller", ids) : Nodes.of(analysis).name(ids);
+    }
+
+    Analysis analysis() {
+        return analysis;
+    }
+
+    Rivals rivals() {
+        return rivals;
+    }
+
+    Listings listings() {
+        return listings;
+    }
+
+    Machines machines() {
+        return machines;
+    }
+
+    Addresses addresses() {
+        return addresses;
+    }
+}

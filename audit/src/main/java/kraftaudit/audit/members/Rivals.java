@@ -1,0 +1,74 @@
+package kraftaudit.audit.members;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.state.Origin;
+
+/**
+ * The histories with one cluster id whose nodes were meant to be one cluster.
+ *
+ * @param kept    the one that is the cluster
+ * @param foreign those that a wrong format or a wrong list of voters has begun beside it
+ */
+record Rivals(Analysis kept, List<Analysis> foreign) {
+    static Rivals of(Analysis analysis) {
+        List<Analysis> all = Stream.concat(Stream.of(analysis), analysis.neighbours().stream()
+            .filter(other -> !Collections.disjoint(other.cluster().clusterIds(), analysis.cluster().clusterIds()))).toList();
+        Rivals alone = new Rivals(analysis, List.of());
+        if (all.size() == 1) {
+            return alone;
+        }
+        Analysis kept = Collections.min(all, Comparator.comparing((Analysis one) -> isUnused(one, all))
+            .thenComparingLong(Rivals::birth).thenComparing(one -> ids(one).toString()));
+        List<Analysis> foreign = all.stream().filter(other -> other != kept && belongsTo(other, kept)).toList();
+        List<Integer> voters = QuorumSigns.atEnd(kept).voters();
+        List<Integer> taken = foreign.stream().flatMap(other -> ids(other).stream()).toList();
+        // If only brokers are left of the old history, the new one may well be the cluster by now.
+        boolean hasControllers = !Collections.disjoint(voters, ids(kept)) || QuorumSigns.atEnd(kept).worksWithout(taken);
+        boolean isAmong = kept == analysis || foreign.stream().anyMatch(other -> other == analysis);
+        return hasControllers && isAmong ? new Rivals(kept, foreign) : alone;
+    }
+
+    /** Whether it has nothing to lose, and no claim on the nodes of the others. */
+    private static boolean isUnused(Analysis history, List<Analysis> all) {
+        List<Integer> voters = QuorumSigns.atEnd(history).voters();
+        boolean claimsOthers = all.stream().anyMatch(other -> other != history && !Collections.disjoint(voters, ids(other)));
+        boolean isYoung = birth(history) != Long.MIN_VALUE;
+        return isYoung && !claimsOthers && Stream.of(kraftaudit.replay.state.Kind.TOPIC, kraftaudit.replay.state.Kind.ACL)
+            .allMatch(kind -> history.end().map(end -> end.count(kind)).orElse(0) == 0);
+    }
+
+    /** A history that has already deleted its first segment is older than any that has not. */
+    private static long birth(Analysis history) {
+        if (history.cluster().main().filter(main -> main.held().startOffset() > 0).isPresent()) {
+            return Long.MIN_VALUE;
+        }
+        return history.coverage().from().map(Origin::timestamp).orElse(Long.MAX_VALUE);
+    }
+
+    /** Unrelated clusters can have the same id, such as that of a container image. They then have the same node ids too. */
+    private static boolean belongsTo(Analysis other, Analysis kept) {
+        boolean sharesVoters = !Collections.disjoint(ids(other), QuorumSigns.atEnd(kept).voters())
+            || !Collections.disjoint(ids(kept), QuorumSigns.atEnd(other).voters());
+        return Collections.disjoint(ids(other), ids(kept))
+            && (sharesVoters || !Collections.disjoint(called(other), called(kept)) || listsOnlyItself(other));
+    }
+
+    private static boolean listsOnlyItself(Analysis history) {
+        return ids(history).size() == 1 && history.settings().values().stream()
+            .anyMatch(settings -> settings.voterIds().equals(ids(history)));
+    }
+
+    private static List<String> called(Analysis history) {
+        return history.settings().values().stream().flatMap(settings -> settings.controllers().stream()).toList();
+    }
+
+    private static List<Integer> ids(Analysis history) {
+        return history.nodes().stream().map(NodeCopy::id).toList();
+    }
+}

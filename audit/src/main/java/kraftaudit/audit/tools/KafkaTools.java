@@ -1,0 +1,112 @@
+package kraftaudit.audit.tools;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.Registrations;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.nodes.ClusterEnd;
+import kraftaudit.audit.settings.ClusterSettings;
+import kraftaudit.audit.settings.Releases;
+import kraftaudit.audit.tools.KafkaCommand.Variable;
+import kraftaudit.reader.event.Endpoint;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.nodes.NodeEnd;
+
+/** Begins the command lines for one cluster: the tool, the address that its release takes, and the client's settings. */
+public final class KafkaTools {
+    public static final String QUORUM = "kafka-metadata-quorum.sh";
+    private static final String PLAINTEXT = "PLAINTEXT";
+    /** From 3.7-IV0 on, controllers register, and tools can talk to them directly. */
+    private static final int DIRECT_LEVEL = 15;
+
+    private final Analysis analysis;
+
+    public KafkaTools(Analysis analysis) {
+        this.analysis = analysis;
+    }
+
+    /** Such as {@code kafka-1:9093}. */
+    public static String hostAndPort(Endpoint endpoint) {
+        return endpoint.toString().substring(endpoint.name().length() + "://".length());
+    }
+
+    /** A tool that talks to a broker. */
+    public KafkaCommand viaBroker(String tool) {
+        return toBroker(KafkaCommand.of(tool), "--command-config");
+    }
+
+    /** This tool has its subcommand first, and its own name for the client's settings. */
+    public KafkaCommand unregisterBroker(int broker) {
+        return toBroker(KafkaCommand.of("kafka-cluster.sh unregister").with("--id", broker), "--config");
+    }
+
+    private KafkaCommand toBroker(KafkaCommand tool, String clientOption) {
+        Optional<Registrations.Registration> broker = running(false).findFirst();
+        Optional<Endpoint> endpoint = broker.flatMap(one -> one.endpoints().stream()
+            .min(Comparator.comparing(listener -> !isPlain(one.node(), listener.name()))));
+        KafkaCommand command = tool.with("--bootstrap-server", endpoint.map(KafkaTools::hostAndPort), Variable.BROKER);
+        boolean isSecured = endpoint.isPresent() && !isPlain(broker.get().node(), endpoint.get().name());
+        return isSecured ? command.with(clientOption, Variable.CLIENT) : command;
+    }
+
+    /** A tool that talks to any voter, or to a broker where the release demands that. */
+    public KafkaCommand viaQuorum(String tool) {
+        List<Integer> voters = QuorumSigns.atEnd(analysis).voters();
+        return viaQuorum(tool, running(true).filter(one -> voters.contains(one.node())).flatMap(one -> one.endpoints().stream())
+            .findFirst());
+    }
+
+    public KafkaCommand viaQuorum(String tool, Optional<Endpoint> controller) {
+        if (!reachesControllers()) {
+            return viaBroker(tool);
+        }
+        KafkaCommand command = toController(tool, controller);
+        return securesControllers() ? command.with("--command-config", Variable.CLIENT) : command;
+    }
+
+    /** The tool reads the ids and the listeners of the new voter from the same file as the client's settings. */
+    public KafkaCommand addController(Optional<Endpoint> controller) {
+        return toController(QUORUM, controller).with("--command-config", Variable.CONFIG).then("add-controller");
+    }
+
+    private static KafkaCommand toController(String tool, Optional<Endpoint> controller) {
+        return KafkaCommand.of(tool).with("--bootstrap-controller", controller.map(KafkaTools::hostAndPort), Variable.CONTROLLER);
+    }
+
+    /** It leaves the log directories alone that are already formatted. */
+    public static KafkaCommand format(Optional<String> clusterId) {
+        return KafkaCommand.of("kafka-storage.sh format").with("--config", Variable.CONFIG)
+            .with("--cluster-id", clusterId, Variable.CLUSTER_ID).then("--ignore-formatted");
+    }
+
+    public boolean reachesControllers() {
+        return Releases.levels(analysis).getOrDefault(LogState.METADATA_VERSION, DIRECT_LEVEL) >= DIRECT_LEVEL;
+    }
+
+    /** Whether the settings show that the controllers' listener has TLS or SASL. */
+    public boolean securesControllers() {
+        return ClusterSettings.of(analysis).byId().values().stream().anyMatch(node -> node.controllerListeners().stream().limit(1)
+            .flatMap(name -> node.protocol(name).stream()).anyMatch(protocol -> !protocol.equals(PLAINTEXT)));
+    }
+
+    private boolean isPlain(int node, String listener) {
+        return Optional.ofNullable(ClusterSettings.of(analysis).byId().get(node)).flatMap(own -> own.protocol(listener))
+            .orElse(listener).equals(PLAINTEXT);
+    }
+
+    /** The registered controllers or brokers. Those that may be down come last, for a plan that starts them first. */
+    private Stream<Registrations.Registration> running(boolean controllers) {
+        if (analysis.cluster().main().isEmpty()) {
+            return Stream.empty();
+        }
+        List<Integer> up = ClusterEnd.of(analysis).nodes().stream()
+            .filter(node -> node.state() == NodeEnd.State.UP && node.vote() != NodeEnd.Vote.NOT_SHOWN).map(NodeEnd::id).toList();
+        return Registrations.of(analysis).current().stream().filter(one -> one.controller() == controllers)
+            .filter(one -> one.endpoints().stream().noneMatch(endpoint -> endpoint.host().isEmpty()))
+            .sorted(Comparator.comparing((Registrations.Registration one) -> !up.contains(one.node()))
+                .thenComparingInt(Registrations.Registration::node));
+    }
+}

@@ -1,0 +1,215 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Captures of real Kafka in {@code src/test/members}. The truth.md of each says what was wrong, and what cured it. */
+class QuorumMembersTest {
+    private static final Pattern CHANGE = Pattern.compile("add-controller|remove-controller --controller-id [0-9]+|storage.sh "
+        + "format|kraft.version=1|recover COPIES.*--voters \\S+|cp -Rp| sed |^advertised|^controller.quorum.voters");
+
+    @TempDir
+    static Path folder;
+
+    private static Path capture(String name) throws IOException {
+        Path copies = folder.resolve(name);
+        if (!Files.exists(copies)) {
+            Captures.unpack(Path.of("src/test/members", name + ".tar.xz"), copies);
+        }
+        return copies;
+    }
+
+    private static Ran run(String command, String nameAndOptions) throws IOException {
+        List<String> words = new ArrayList<>(List.of(nameAndOptions.split(" +")));
+        words.set(0, capture(words.get(0)).toString());
+        words.add(0, command);
+        return Ran.run(words.toArray(String[]::new));
+    }
+
+    /** The steps that change something, each as a word and its nodes. */
+    private static String changes(JsonNode answer) {
+        List<String> changes = new ArrayList<>();
+        for (JsonNode step : answer.get("plan")) {
+            String nodes = step.get("nodes").toString().replaceAll("\\D", "");
+            String action = step.get("action").asText();
+            Stream.of("SHUT_DOWN", "START", "RESTART", "HOLD").filter(action::startsWith)
+                .forEach(word -> changes.add(word + nodes));
+            step.get("commands").forEach(command -> CHANGE.matcher(command.asText()).results().forEach(found -> changes.add(found
+                .group().replaceAll("-controller( --controller-id )?|storage.sh |COPIES.*--voters |controller.quorum.| -Rp",
+                "").strip()
+                + nodes)));
+            assertFalse(step.get("text").asText().matches(".*kafka-[a-z-]+\\.sh (--|[a-z-]+`).*"), "a command inside a sentence");
+            Pattern.compile("\\$\\{?([A-Z_]+)").matcher(step.get("commands").toString()).results()
+                .forEach(variable -> assertTrue(step.get("text").asText().contains(variable.group(1)), step::toString));
+        }
+        return String.join(" ", changes);
+    }
+
+    static Stream<Arguments> cures() {
+        return Stream.of(
+            cure("majority-gone", "DOWN", "controllers 2 and 3 do not answer", "HOLD recover 1,4=kafka-4:25093,5=kafka-5:25093"),
+            cure("standalone-again", "ACT_NOW", "--standalone", "SHUT_DOWN1 remove1 format1 START1 add1"),
+            cure("clone-unedited --running", "AT_RISK", "clone of the disk of node 2", "format6 START6 add6"),
+            cure("clone-same-node-id --running", "ACT_NOW", "Two machines", "SHUT_DOWN remove1 RESTART1 add1"),
+            cure("same-directory-id-loses-write --stopped=1", "ACT_NOW", "may have been committed", "cp1 START1"),
+            cure("observers-only", "AT_RISK", "2 and 3 only observe", "add2 add3"),
+            cure("replacement-observer --running", "AT_RISK", "4 only observes", "remove3 SHUT_DOWN3 add4"),
+            cure("auto-join-undoes-removal", "AT_RISK", "auto-join undid", "remove4"),
+            cure("live-voter-removed --running", "DOWN", "removing controller 4", "START1 add4"),
+            cure("advertises-localhost", "AT_RISK", "localhost",
+            "advertised1 RESTART1 advertised2 RESTART2 advertised0 RESTART0"),
+            cure("renamed-hosts", "DOWN", "kafka-1.old.test", ""),
+            cure("port-changed-3.9.1 --running", "AT_RISK", "127.0.0.1:29223", "remove3 add3"),
+            cure("stale-bootstrap --running", "DOWN", "bootstrap.servers names no voter", "START1 RESTART7"),
+            cure("all-standalone", "ACT_NOW", "3 different", "SHUT_DOWN23 format2 START2 add2 format3 START3 add3"),
+            cure("lists-one-differs --running", "AT_RISK", "other --initial-controllers", "remove3 add3"),
+            cure("static-add", "AT_RISK", "the quorum is static", "kraft.version=1 add2"),
+            cure("static-half-rolled --running", "AT_RISK", "not finished", "voters2 RESTART2 voters1 RESTART1"),
+            cure("static-grow-old-node-down --stopped=1", "ACT_NOW", "own history is on controller 1",
+            "SHUT_DOWN23 voters1 START1 "
+                + "voters2 format2 START2 voters1 RESTART1 format3 START3 voters2 RESTART2 voters1 RESTART1"),
+            cure("upgrade-on-3.9.1 --running", "AT_RISK", "stays static", ""),
+            cure("voters-setting-corrected", "DOWN", "quorum-state still has", "START1 sed11 START11"),
+            cure("cluster-id-setting", "AT_RISK", "Kafka ignores cluster.id", ""),
+            cure("downgrade", "DOWN", "Kafka 3.7 cannot replay metadata.version 20", "START0"));
+    }
+
+    private static Arguments cure(String capture, String urgency, String cause, String changes) {
+        return Arguments.of(capture, urgency, cause, changes);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cures")
+    void theFirstDiagnosisHasTheCauseAndThePlanTheCure(String capture, String urgency, String cause,
+        String changes) throws Exception {
+        Ran ran = run("audit", capture + " --format=json");
+        JsonNode first = ran.json().at("/diagnoses/0");
+
+        assertEquals(urgency, first.get("urgency").asText(), first::toString);
+        assertTrue(first.toString().contains(cause), first::toString);
+        assertEquals(changes, changes(ran.json()));
+        assertFalse(ran.json().get("diagnoses").findValuesAsText("summary").toString().contains("cannot reach"));
+        assertEquals(1, ran.code());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"replacement-finished", "clone-repaired"})
+    void aFinishedChangeIsCalm(String name) throws Exception {
+        JsonNode answer = run("audit", name + " --running --format=json").json();
+
+        assertTrue(answer.get("diagnoses").findValuesAsText("urgency").stream().allMatch("OVER"::equals), answer::toString);
+        assertEquals("", changes(answer));
+    }
+
+    @Test
+    void onlyVotersThatAreShownToWorkCount() throws Exception {
+        String said = run("audit", "two-of-five-frozen").flat();
+
+        assertTrue(said.startsWith("UNCERTAIN Controllers 1 and 4"), said);
+        assertTrue(said.contains("cannot lose another voter if controllers 1 and 4 are down"), said);
+    }
+
+    @Test
+    void aRemovalIsBlamedWithoutTheCopyOfTheDeadVoter() throws Exception {
+        Path copies = capture("live-voter-removed");
+        Ran ran = Ran.run("audit", copies.resolve("node2").toString(), copies.resolve("node4").toString());
+
+        assertTrue(ran.flat().startsWith("DOWN The quorum has no leader: removing controller 4"), ran.out());
+        assertEquals(1, ran.code());
+    }
+
+    @Test
+    void neitherARecoveryNorATextLogAdvisesAListOfVoters() throws Exception {
+        String recovery = run("recover", "majority-gone --voters 1,4=kafka-4:25093,5=kafka-5:25093 --plan").flat();
+        String logged = Ran.run("audit", capture("majority-gone").resolve("node4/logs").toString()).flat();
+
+        assertTrue(recovery.matches(".*## Steps 1\\. On [^:]+: Copy the folder.*"), recovery);
+        assertTrue(logged.contains("Do not give it a list of voters"), logged);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        stale-bootstrap --running --voters 1,2          | 0 | START1 RESTART7 remove4 SHUT_DOWN4
+        replacement-finished --voters 1,2,9=new:9093    | 0 | advertised9 format9 START9 add9 remove4 SHUT_DOWN4
+        replacement-finished --voters 1,2,4=new:9093    | 0 | remove4 advertised4 RESTART4 add4
+        replacement-observer --voters 1,2,3=new:9093    | 0 | remove3 advertised3 format3 START3 add3
+        replacement-finished --voters 1,2,4             | 0 | ''
+        majority-gone --voters 1                        | 0 | recover 1
+        static-add --dynamic                            | 0 | kraft.version=1
+        static-half-rolled --dynamic                    | 1 | HOLD
+        """)
+    void planGivesTheWayToOtherVoters(String request, int code, String changes) throws Exception {
+        Ran ran = run("plan", request + " --format=json");
+
+        assertEquals(changes, changes(ran.json()));
+        assertEquals(code, ran.code());
+    }
+
+    @Test
+    void planWarnsOfARemovalThatKafkaWouldAccept() throws Exception {
+        String said = run("plan", "stale-bootstrap --running --voters 1,2").flat();
+
+        assertTrue(said.contains("Do not remove controller 4 early: controller 1 is down"), said);
+        assertTrue(said.contains("1. Check that the quorum has a leader, that its voters are still 1, 2 and 4"), said);
+    }
+
+    @Test
+    void noVoterChangesBeforeTheRepairOfACrash() throws Exception {
+        Ran ran = Ran.run("plan", Captures.folder("power-loss-before").toString(), "--stopped", "--voters=1,2", "--format=json");
+
+        assertEquals("HOLD", changes(ran.json()));
+        assertEquals(1, ran.code());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1,1                | listed twice
+        one                | expected a node id
+        1,9                | no copy is of controller 9
+        1,6                | node 6 is only a broker
+        1,9=kafka-1:25093  | would both be at
+        1,9=0.0.0.0:9093   | nobody can connect
+        1,9=OTHER://h:9093 | the listener CONTROLLER
+        """)
+    void badVotersGetOneError(String voters, String error) throws Exception {
+        Ran ran = run("plan", "observers-only --voters " + voters);
+
+        assertEquals(List.of(2, "", 1L), List.of(ran.code(), ran.out(), ran.err().lines().count()));
+        assertTrue(ran.err().contains(error), ran.err());
+    }
+
+    /** The words are those of Kafka's AddVoterHandler, RemoveVoterHandler, KafkaRaftClient and tools. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        UnsupportedVersionException: Cluster doesn't support adding voter because the kraft.version feature is 0 | is static
+        The voter id for ReplicaKey(id=3) is already part of the set of voters [1, 2, 3].         | already has this node id
+        Cannot remove voter ReplicaKey(id=3) from the set of voters [1, 2]                        | old directory id
+        Request timed out waiting for leader to handle previous voter change request              | one voter change at a time
+        Aborted add voter operation for ReplicaKey(id=4) since it is lagging behind               | caught up
+        Voter key for VOTE or BEGIN_QUORUM_EPOCH request didn't match the receiver's replica key  | has reached another
+        Direct-to-controller communication is not supported with the current MetadataVersion.     | --bootstrap-server
+        """)
+    void explainKnowsKafkasRefusals(String pasted, String meaning) {
+        String said = Ran.run("explain", pasted).flat();
+
+        assertTrue(said.contains(meaning), said);
+    }
+}
