@@ -26,7 +26,7 @@ record Installation(String version, Path home) {
         String logging = (version.startsWith("3.") ? " -Dlog4j.configuration=file:" : " -Dlog4j2.configurationFile=")
             + home.resolve("logging.properties");
         script(bin.resolve("kafka-server-start.sh"), environment + "folder=$(dirname \"$2\")\n" + JAVA + logging
-            + " -Dlogs=\"$folder/logs\" kafka.Kafka \"$2\" >/dev/null 2>&1 </dev/null &\necho $! >\"$folder.pid\"\n");
+            + " $KAFKA_OPTS -Dlogs=\"$folder/logs\" kafka.Kafka \"$2\" >/dev/null 2>&1 </dev/null &\necho $! >\"$folder.pid\"\n");
         for (Map.Entry<String, List<String>> tool : TOOLS.entrySet()) {
             String main = tool.getValue().get(kafka.hasOldClass(tool.getKey()) ? tool.getValue().size() - 1 : 0);
             script(bin.resolve("kafka-" + tool.getKey() + ".sh"), environment + "exec " + JAVA + " " + main + " \"$@\"\n");

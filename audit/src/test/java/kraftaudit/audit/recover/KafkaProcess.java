@@ -9,7 +9,7 @@ import java.util.List;
  * One process with Kafka's own classes of one release, in which all nodes and tools of a cluster run: with a process for each,
  * most of the time goes into starting Java. Scripts talk to it through a pipe.
  */
-final class KafkaProcess implements AutoCloseable {
+public final class KafkaProcess implements AutoCloseable {
     private final Path pipe;
     private final Process process;
 
@@ -18,7 +18,7 @@ final class KafkaProcess implements AutoCloseable {
      * @param tools   {@code samples/harness/Tools.java}
      * @param folder  for the pipe and the log
      */
-    KafkaProcess(Path jars, Path tools, Path folder) throws IOException, InterruptedException {
+    public KafkaProcess(Path jars, Path tools, Path folder) throws IOException, InterruptedException {
         Files.createDirectories(folder);
         pipe = folder.toAbsolutePath().resolve("tools.pipe");
         new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
@@ -30,7 +30,7 @@ final class KafkaProcess implements AutoCloseable {
     }
 
     /** Lines of a script that run a tool here, print what it prints, and end with its exit status. */
-    String call(String tool) {
+    public String call(String tool) {
         return "answer=$(mktemp -u \"$CONFIG.XXXXXX\")\nmkfifo \"$answer\"\necho \"$answer\" " + tool + " >'" + pipe + "'\n"
             + "printed=$(cat \"$answer\")\nrm \"$answer\"\nsed '$d' <<<\"$printed\"\nexit \"$(tail -n 1 <<<\"$printed\")\"";
     }

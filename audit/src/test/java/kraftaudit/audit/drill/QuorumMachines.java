@@ -1,0 +1,215 @@
+package kraftaudit.audit.drill;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import kraftaudit.audit.recover.KafkaProcess;
+
+/** The machines of a drill of the quorum's members, on 127.0.0.1. Their numbers are their node ids, except for a twin. */
+final class QuorumMachines implements AutoCloseable {
+    static final String CLUSTER_ID = "kRaftAuditQuorumDrillA";
+    static final String VOTERS = "controller.quorum.voters";
+    static final String SERVERS = "controller.quorum.bootstrap.servers";
+    static final int BROKER = 11;
+    static final int TWIN = 19;
+
+    private final Installation kafka;
+    private final Path work;
+    private final int basePort;
+    private final SortedSet<Integer> present = new TreeSet<>();
+    /** The node of which only the twin is left. */
+    private int takenOver = -1;
+
+    QuorumMachines(Installation kafka, Path work, int basePort) throws IOException {
+        this.kafka = kafka;
+        this.work = work;
+        this.basePort = basePort;
+        Files.createDirectories(old());
+    }
+
+    /** Makes Kafka's tools run in one process. A process for each would take most of the time of a drill. */
+    static void shareTools(Installation kafka, KafkaProcess tools) throws IOException {
+        for (String tool : List.of("kafka-storage", "kafka-metadata-quorum", "kafka-features", "kafka-cluster")) {
+            Files.setPosixFilePermissions(Files.writeString(kafka.home().resolve("bin/" + tool + ".sh"),
+                "#!/bin/bash\n" + tools.call(tool + " \"$@\"") + "\n"), PosixFilePermissions.fromString("rwx------"));
+        }
+    }
+
+    Installation kafka() {
+        return kafka;
+    }
+
+    Path work() {
+        return work;
+    }
+
+    Path old() {
+        return work.resolve("old");
+    }
+
+    Path folder(int node) {
+        return work.resolve("nodes/node" + (node == takenOver ? TWIN : node));
+    }
+
+    Path data(int node) {
+        return folder(node).resolve("data");
+    }
+
+    Path config(int node) {
+        return folder(node).resolve("server.properties");
+    }
+
+    List<Integer> present() {
+        return List.copyOf(present);
+    }
+
+    List<Integer> running() {
+        return present.stream().filter(this::isRunning).toList();
+    }
+
+    String addressWithPort(int number) {
+        return "127.0.0.1:" + (basePort + number);
+    }
+
+    /** Where it listens by its settings. */
+    String address(int node) {
+        return settings(node).getProperty("listeners", addressWithPort(node)).replaceFirst(".*://", "");
+    }
+
+    String list(Collection<Integer> nodes, boolean withIds) {
+        return nodes.stream().sorted().map(id -> (withIds ? id + "@" : "") + address(id)).collect(Collectors.joining(","));
+    }
+
+    /** A machine with an empty disk, and with the settings that do not name a node. */
+    void provide(int node) throws IOException {
+        present.add(node);
+        Files.createDirectories(data(node));
+        set(node, "log.dirs=" + data(node), "controller.listener.names=CONTROLLER", "controller.quorum.fetch.timeout.ms=4000",
+            "controller.quorum.election.timeout.ms=1500", "controller.quorum.retry.backoff.ms=200", "num.network.threads=1",
+            "num.io.threads=2", "log.cleaner.dedupe.buffer.size=2000000", "log.index.size.max.bytes=65536",
+            "initial.broker.registration.timeout.ms=600000", "offsets.topic.replication.factor=1",
+            "transaction.state.log.replication.factor=1", "transaction.state.log.min.isr=1", "super.users=User:ANONYMOUS",
+            "share.coordinator.state.topic.replication.factor=1", "share.coordinator.state.topic.min.isr=1",
+            "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+    }
+
+    void listen(int node, String address) throws IOException {
+        String listener = (node == BROKER ? "PLAINTEXT://" : "CONTROLLER://") + address;
+        set(node, "listeners=" + listener);
+        if (!kafka.isBefore39()) {
+            set(node, "advertised.listeners=" + listener);
+        }
+    }
+
+    Properties settings(int node) {
+        Properties settings = new Properties();
+        try {
+            settings.load(new StringReader(Files.exists(config(node)) ? Files.readString(config(node)) : ""));
+            return settings;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /** A line without a value removes its key. */
+    void set(int node, String... lines) throws IOException {
+        Properties settings = settings(node);
+        settings.load(new StringReader(String.join("\n", lines)));
+        settings.values().removeIf(""::equals);
+        Files.write(config(node), settings.entrySet().stream().map(Object::toString).sorted().toList());
+    }
+
+    void format(int node, String options) throws Exception {
+        run(node, "kafka-storage.sh format --cluster-id " + CLUSTER_ID + " --config $CONFIG " + options);
+    }
+
+    void start(int node) throws Exception {
+        if (!isRunning(node)) {
+            run(node, "kafka-server-start.sh -daemon $CONFIG; sleep 0.3");
+        }
+    }
+
+    private Optional<ProcessHandle> process(int node) {
+        try {
+            return ProcessHandle.of(Long.parseLong(Files.readString(Path.of(folder(node) + ".pid")).strip()))
+                .filter(found -> found.info().commandLine().orElse("").contains(config(node).toString()));
+        } catch (IOException neverStarted) {
+            return Optional.empty();
+        }
+    }
+
+    boolean isRunning(int node) {
+        return process(node).isPresent();
+    }
+
+    /** As a service manager does, this kills a process that takes too long. */
+    void stop(int node) {
+        process(node).ifPresent(ProcessHandle::destroy);
+        QuorumView.within(40, () -> !isRunning(node));
+        kill(node);
+    }
+
+    void kill(int node) {
+        process(node).ifPresent(ProcessHandle::destroyForcibly);
+        QuorumView.within(20, () -> !isRunning(node));
+    }
+
+    void emptyDisk(int node) throws Exception {
+        kill(node);
+        run(node, "rm -r \"$DATA\" && mkdir \"$DATA\"");
+    }
+
+    /** Takes a machine out of service. With its disk, it counts as saved. */
+    void retire(int node, boolean keepsDisk) throws Exception {
+        kill(node);
+        Files.move(folder(node), Files.createTempDirectory(keepsDisk ? old() : work, "retired").resolve("node" + node));
+        boolean hasTwin = present.contains(TWIN) && settings(TWIN).getProperty("node.id").equals(Integer.toString(node));
+        present.remove(hasTwin ? TWIN : node);
+        takenOver = hasTwin ? node : takenOver;
+    }
+
+    Path capture(String name) throws Exception {
+        Path copies = Files.createDirectories(work.resolve(name));
+        // A running node can rename a file while it is copied.
+        run(present.first(), "cp -a nodes/node*/ " + name + " || cp -a nodes/node*/ " + name);
+        return copies;
+    }
+
+    /** Runs a command on a machine, with the variables that plans name. */
+    String run(int node, String command) throws Exception {
+        Path said = work.resolve("said.txt");
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).directory(work.toFile()).redirectErrorStream(true)
+            .redirectOutput(said.toFile());
+        // Nodes start twice as fast with an archive of their classes. The first one that shuts down writes it.
+        Path archive = kafka.home().resolve("classes.jsa");
+        shell.environment().putAll(Map.of("PATH", kafka.home().resolve("bin") + ":" + System.getenv("PATH"),
+            "KAFKA", kafka.home().toString(), "CONFIG", config(node).toString(), "DATA", data(node).toString(),
+            "OLD", Files.createDirectories(old().resolve("node" + node)).toString(), "BROKER", address(BROKER),
+            "RECOVERED", work.resolve("recovered").toString(),
+            "KAFKA_OPTS", (Files.exists(archive) ? "-XX:SharedArchiveFile=" : "-XX:ArchiveClassesAtExit=") + archive));
+        Process process = shell.start();
+        process.getOutputStream().close();
+        if (!process.waitFor(400, TimeUnit.SECONDS) || process.exitValue() != 0) {
+            process.destroyForcibly();
+            throw new IllegalStateException("failed on node " + node + ": " + command + ": " + Files.readString(said).strip());
+        }
+        return Files.readString(said);
+    }
+
+    @Override
+    public void close() {
+        present.forEach(this::kill);
+    }
+}

@@ -1,0 +1,227 @@
+package kraftaudit.audit.drill;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Copies the nodes, asks the product, and runs exactly the commands that it prints. Knows which machines run and which are gone.
+ */
+final class QuorumOperator {
+    private static final Pattern PRODUCT = Pattern.compile("kraft-audit (\\w+) COPIES ?(.*)");
+    private static final Pattern REMOVED = Pattern.compile("Remove `([a-z.]+)`");
+    private static final Pattern COPIED_AS = Pattern.compile("copied as node([0-9]+)/");
+    /** Plans ask for new copies, or for more information, no more often than this. */
+    private static final int MOST_QUESTIONS = 4;
+
+    private final QuorumMachines machines;
+    private final QuorumView view;
+    private final List<Integer> wanted;
+    private final List<String> done = new ArrayList<>();
+    /** The nodes that a failed check has asked about. */
+    private final Set<Integer> missed = new TreeSet<>();
+    private boolean saysWhoIsDown;
+    private boolean namesVoters;
+    private Path copies;
+    private int captures;
+
+    QuorumOperator(QuorumMachines machines, List<Integer> wanted, boolean saysWhoIsDown) {
+        this.machines = machines;
+        this.wanted = wanted;
+        this.saysWhoIsDown = saysWhoIsDown;
+        view = new QuorumView(machines);
+    }
+
+    List<String> done() {
+        return done;
+    }
+
+    /** The environment variable PRODUCT can name the launcher of another build. */
+    private String product(String command, String options) throws Exception {
+        String line = (command + " " + copies + " " + options).strip();
+        if (System.getenv("PRODUCT") != null) {
+            return machines.run(machines.present().get(0), "\"$PRODUCT\" " + line + " 2>/dev/null || [ $? = 1 ]");
+        }
+        return Operator.product(Stream.of(line.replace("'", "").split(" +")));
+    }
+
+    /** Takes new copies, and keeps the text of the answer beside them. */
+    JsonNode ask(String command, String options) throws Exception {
+        copies = machines.capture("copies-" + ++captures);
+        Stream<Integer> gone = missed.stream().filter(node -> !machines.present().contains(node));
+        String down = Stream.concat(machines.present().stream(), gone)
+            .filter(node -> node != QuorumMachines.TWIN && !machines.isRunning(node))
+            .map(String::valueOf).collect(Collectors.joining(","));
+        String all = options;
+        if (saysWhoIsDown) {
+            all += down.isEmpty() ? " --running" : " --stopped=" + down;
+        }
+        Files.writeString(Path.of(copies + ".txt"), command + " " + all + "\n" + product(command, all));
+        return new ObjectMapper().readTree(product(command, all + " --format=json"));
+    }
+
+    String lastScreen() throws IOException {
+        return Files.readString(Path.of(copies + ".txt"));
+    }
+
+    /** Follows a plan to its end: that of the audit, or that for the wanted voters. */
+    void followPlan(boolean toWanted) throws Exception {
+        namesVoters = toWanted;
+        for (int questions = 0; questions < MOST_QUESTIONS; questions++) {
+            done.add(namesVoters ? "| plan:" : "| audit:");
+            String voters = wanted.stream().map(id -> id + (machines.present().contains(id) ? "" : "=" + machines.address(id)))
+                .collect(Collectors.joining(","));
+            if (follow(namesVoters ? ask("plan", "--voters " + voters) : ask("audit", ""), false)) {
+                return;
+            }
+        }
+        throw new IllegalStateException("the plans do not end");
+    }
+
+    /** False if a step says to ask again. */
+    private boolean follow(JsonNode answer, boolean recovering) throws Exception {
+        boolean isHeld = false;
+        for (JsonNode step : answer.get("plan")) {
+            List<Integer> nodes = new ArrayList<>();
+            step.get("nodes").forEach(node -> nodes.add(node.asInt()));
+            List<String> commands = new ArrayList<>();
+            step.get("commands").forEach(command -> commands.add(command.asText()));
+            String action = step.get("action").asText();
+            String text = step.get("text").asText();
+            done.add(action + nodes.toString().replace(" ", "").replace("[]", ""));
+            if (text.contains("take new copies, and") || text.contains("If Kafka has run since you copied")) {
+                copies = machines.capture("copies-" + ++captures);
+            }
+            if (action.equals("RECOVER_QUORUM")) {
+                return recover(commands.get(0));
+            }
+            isHeld |= action.equals("HOLD");
+            if (recovering) {
+                ofRecovery(action, nodes, text, commands);
+            } else if (!confirms(nodes, text)) {
+                return false;
+            } else {
+                carryOut(action, nodes, text, commands);
+            }
+        }
+        if (isHeld) {
+            saysWhoIsDown = true;
+            namesVoters = false;
+        }
+        return !isHeld;
+    }
+
+    private boolean confirms(List<Integer> nodes, String text) {
+        if (text.contains("metadata log is still there") && !machines.present().containsAll(nodes)) {
+            namesVoters = true;
+            return false;
+        }
+        if (text.startsWith("Check that the quorum has a leader") && !view.catchUp(nodes, 20)) {
+            saysWhoIsDown = true;
+            missed.addAll(nodes);
+            namesVoters |= !machines.present().containsAll(nodes);
+            return false;
+        }
+        boolean asksWhoRuns = text.matches(".*(Kafka is running|controllers are running).*");
+        if (asksWhoRuns && !saysWhoIsDown && !machines.running().equals(machines.present())) {
+            saysWhoIsDown = true;
+            return false;
+        }
+        return true;
+    }
+
+    private void carryOut(String action, List<Integer> nodes, String text, List<String> commands) throws Exception {
+        Matcher twin = COPIED_AS.matcher(text);
+        if (twin.find()) {
+            machines.retire(Integer.parseInt(twin.group(1)), true);
+        }
+        if (action.equals("WAIT") && !view.catchUp(nodes, QuorumView.PATIENCE_SECONDS)) {
+            throw new IllegalStateException("waited in vain: " + text);
+        }
+        if (nodes.isEmpty() || List.of("CHECK", "WAIT", "WRITE_SCRIPT").contains(action)) {
+            run(machines.present().get(0), commands);
+            return;
+        }
+        for (int node : nodes) {
+            if (action.equals("CHANGE_SETTING")) {
+                configure(node, text, commands);
+            } else if (machines.present().contains(node)) {
+                onMachine(action, node, commands);
+            }
+        }
+    }
+
+    private void onMachine(String action, int node, List<String> commands) throws Exception {
+        boolean restarts = List.of("RESTART", "REPAIR_IN_TURN").contains(action);
+        if (restarts || List.of("STOP", "SHUT_DOWN", "KEEP_DOWN").contains(action)) {
+            machines.stop(node);
+        }
+        run(node, commands);
+        if (restarts || action.startsWith("START")) {
+            machines.start(node);
+        }
+    }
+
+    private void configure(int node, String text, List<String> commands) throws IOException {
+        if (!machines.present().contains(node)) {
+            if (!commands.contains("node.id=" + node)) {
+                return;
+            }
+            machines.provide(node);
+            machines.set(node, "process.roles=controller");
+        }
+        machines.set(node, Stream.concat(REMOVED.matcher(text).results().map(key -> key.group(1) + "="),
+            commands.stream().filter(QuorumOperator::isSetting)).toArray(String[]::new));
+    }
+
+    private static boolean isSetting(String line) {
+        return line.matches("[a-z.]+=\\S*");
+    }
+
+    /** A command that only looks may be repeated, as during a wait. Any other has to succeed at once. */
+    private void run(int node, List<String> commands) throws Exception {
+        for (String command : commands.stream().filter(line -> !isSetting(line)).toList()) {
+            Matcher product = PRODUCT.matcher(command);
+            if (product.matches()) {
+                product(product.group(1), product.group(2).replace("--output ", "--output " + machines.work() + "/"));
+            } else if (!command.startsWith("kraft-audit collect")) {
+                String filled = command.replace("/path/outside/log-dirs", "$OLD");
+                machines.run(node, command.contains(" describe ") ? filled + " || { sleep 5; " + filled + "; }" : filled);
+            }
+        }
+    }
+
+    /** The disks are gone for good, so the operator accepts what may be lost with them. */
+    private boolean recover(String command) throws Exception {
+        String options = command.replaceFirst(".* COPIES ", "")
+            .replace("--plan", "--accept-loss --format=json --output " + machines.work().resolve("recovered"));
+        return follow(new ObjectMapper().readTree(product("recover", options)), true);
+    }
+
+    /** The script of a recovery stops and starts the nodes itself. */
+    private void ofRecovery(String action, List<Integer> nodes, String text, List<String> commands) throws Exception {
+        boolean verifies = action.equals("VERIFY");
+        for (int node : nodes) {
+            configure(node, text, commands);
+            if (machines.present().contains(node)) {
+                run(node, verifies ? commands.subList(0, 1) : commands);
+                if (action.equals("RESTART_WITH_SETTING")) {
+                    view.catchUp(List.of(node), QuorumView.PATIENCE_SECONDS);
+                }
+            }
+        }
+        if (verifies) {
+            run(machines.present().get(0), commands.subList(commands.size() - 1, commands.size()));
+        }
+    }
+}
