@@ -157,14 +157,18 @@ public final class CommandLineTool {
             return commandLine(List.of(args), out, bytes, err, terminal).execute(args);
         }
         String[] rest = Arrays.copyOfRange(args, 1, args.length);
-        List<Path> paths = args[0].equals("audit") ? onlyPaths(rest) : List.of();
+        List<Path> paths = List.of("audit", "voters", "describe").contains(args[0]) ? onlyPaths(rest) : List.of();
         if (paths.isEmpty()) {
             return alone(args[0], out, bytes, err, terminal).execute(rest);
         }
-        AuditCommand audit = new AuditCommand();
-        audit.output().on(terminal);
+        CaptureCommand command = switch (args[0]) {
+            case "voters" -> new VotersCommand();
+            case "describe" -> new DescribeCommand();
+            default -> new AuditCommand();
+        };
+        command.output().on(terminal);
         try {
-            return audit.withoutOptions(paths, out, err);
+            return command.withoutOptions(paths, out, err);
         } catch (Exception thrown) {
             return thrown(err, thrown, false);
         }

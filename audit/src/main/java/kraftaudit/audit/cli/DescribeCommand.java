@@ -31,9 +31,9 @@ import picocli.CommandLine.Option;
     "  kraft-audit describe --at 100 --status node1 node2 node3"})
 final class DescribeCommand extends CaptureCommand {
     @Mixin
-    private FormatOption format;
+    private FormatOption format = new FormatOption();
     @Mixin
-    private AtOption at;
+    private AtOption at = new AtOption();
 
     @Option(names = "--status", description = "text: only leader, high watermark and voters")
     private boolean status;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 final class FailOnOption {
     @Option(names = "--fail-on", paramLabel = "SEVERITY", defaultValue = "never",
         description = "exit 1 for what this command reports at this severity and above: ${COMPLETION-CANDIDATES} (default never)")
-    private AuditCommand.FailOn failOn;
+    private AuditCommand.FailOn failOn = AuditCommand.FailOn.NEVER;
 
     /** @param findings is asked only if the option needs them */
     int exitCode(Supplier<Stream<Finding>> findings) {

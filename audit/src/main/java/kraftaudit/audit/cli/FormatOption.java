@@ -17,7 +17,7 @@ final class FormatOption {
 
     @Option(names = "--format", paramLabel = "FORMAT", defaultValue = "text",
         description = "${COMPLETION-CANDIDATES} (default text)")
-    private Format format;
+    private Format format = Format.TEXT;
 
     Format format() {
         return format;

@@ -40,9 +40,9 @@ import picocli.CommandLine.Option;
     "  kraft-audit voters --changes /captures/incident-42"})
 final class VotersCommand extends CaptureCommand {
     @Mixin
-    private FormatOption format;
+    private FormatOption format = new FormatOption();
     @Mixin
-    private AtOption at;
+    private AtOption at = new AtOption();
 
     @Option(names = "--table", description = "the central table of a case folder, in which each new metadata.version "
         + "begins a row too")
@@ -54,7 +54,7 @@ final class VotersCommand extends CaptureCommand {
     @Option(names = "--branches", description = "csv with --table: also the rows of other branches, as with --at")
     private boolean branches;
     @Mixin
-    private FailOnOption failOn;
+    private FailOnOption failOn = new FailOnOption();
     @Option(names = "--details", description = "text: also show each voter's address and each proof, with its file and position")
     private boolean details;
 

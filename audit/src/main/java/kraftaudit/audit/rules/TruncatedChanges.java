@@ -6,14 +6,16 @@ import java.util.OptionalLong;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
-import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
+import kraftaudit.replay.members.Ids;
 
 /** V10 for the lost changes that no copy holds any more. */
 final class TruncatedChanges {
@@ -38,7 +40,7 @@ final class TruncatedChanges {
                 Where when = new Where("", OptionalLong.empty(), change.epoch(), change.timestamp(), Optional.empty(), false);
                 verdict.broken(Severity.NOTE, when, subject, "",
                     "was lost: " + change.summary() + "; " + change.evidence(),
-                    List.of(assess(change, written.subList(i + 1, written.size()))));
+                    List.of(assess(analysis, change, written.subList(i + 1, written.size()))));
             } else if (change.outcome() == Reconfiguration.Outcome.UNDECIDED) {
                 verdict.undecided("what became of " + subject + ", which only a text log shows");
             }
@@ -46,7 +48,7 @@ final class TruncatedChanges {
     }
 
     /** Whoever changed the voters afterwards has seen what they were. */
-    private static Assessment assess(Reconfiguration change, List<Reconfiguration> later) {
+    private static Assessment assess(Analysis analysis, Reconfiguration change, List<Reconfiguration> later) {
         boolean repeated = later.stream().anyMatch(next -> next.outcome() == Reconfiguration.Outcome.COMMITTED
             && (change.voterId().isEmpty() ? next.after().equals(change.after())
                 : next.kind() == change.kind() && next.voterId().equals(change.voterId())));
@@ -62,7 +64,11 @@ final class TruncatedChanges {
         if (change.timestamp().isPresent()) {
             assessment = assessment.at(change.timestamp().getAsLong());
         }
-        return !open ? assessment : assessment.needs(Action.of(Action.Type.ADMINISTER,
-            "If you still want that voter change, repeat it with `kafka-metadata-quorum.sh`."));
+        if (!open) {
+            return assessment;
+        }
+        List<Integer> before = change.before().isEmpty() ? QuorumSigns.atEnd(analysis).voters() : change.before();
+        return assessment.needs(MemberAdvice.repeat(analysis, Ids.minus(change.after(), before),
+            Ids.minus(before, change.after())));
     }
 }

@@ -4,19 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.lang.reflect.Field;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** An audit without options does not pass through picocli, and nobody can tell. */
+/** Without options, the main commands do not pass through picocli, and nobody can tell. */
 class WithoutOptionsTest {
     @Test
     void everyOptionBeginsWithItsDefault() throws IllegalAccessException {
-        AuditCommand parsed = new AuditCommand();
-        new CommandLine(parsed).setCaseInsensitiveEnumValuesAllowed(true).parseArgs();
-        assertSameOptions(parsed, new AuditCommand());
+        List<Supplier<CaptureCommand>> commands = List.of(AuditCommand::new, VotersCommand::new, DescribeCommand::new);
+        for (Supplier<CaptureCommand> command : commands) {
+            CaptureCommand parsed = command.get();
+            new CommandLine(parsed).setCaseInsensitiveEnumValuesAllowed(true).parseArgs();
+            assertSameOptions(parsed, command.get());
+        }
     }
 
     private static void assertSameOptions(Object parsed, Object fresh) throws IllegalAccessException {
@@ -37,9 +41,9 @@ class WithoutOptionsTest {
     @ValueSource(strings = {"../samples/reconfiguration", "../samples/emergencies/lost-quorum.tar.xz", "no such folder", "",
         "src/test/logs/disk-full", "src/test/logs/disk-full/node1/logs"})
     void theAnswerIsTheSame(String path) {
-        Ran parsed = Ran.run("audit", "--", path);
-        Ran plain = Ran.run("audit", path);
-        assertEquals(parsed, plain);
+        for (String command : List.of("audit", "voters", "describe")) {
+            assertEquals(Ran.run(command, "--", path), Ran.run(command, path));
+        }
     }
 
     @Test
