@@ -86,7 +86,11 @@ final class PairedDrill {
     private List<String> startTwice(boolean onlyKilled) throws Exception {
         Path before = machines.capture("before");
         Set<String> plain = startAndRead();
-        machines.run(1, "mkdir plain && mv nodes/node*/ plain/ && cp -Rp before/node* nodes/");
+        for (int node : machines.layout().nodes()) {
+            // The text logs stay, because the drill counts a node's processes in them.
+            Files.move(machines.data(node), machines.work().resolve("after-plain-start-" + node));
+            machines.run(node, "cp -Rp before/node" + node + "/data nodes/node" + node + "/");
+        }
         Operator operator = new Operator(machines, clients, random, before, Scenario.Mishap.NONE);
         operator.nameStoppedNodes();
         report.add("plan " + String.join(" ", operator.followPlan()));
