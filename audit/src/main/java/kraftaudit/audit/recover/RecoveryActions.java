@@ -1,7 +1,6 @@
 package kraftaudit.audit.recover;
 
 import java.util.ArrayList;
-import kraftaudit.replay.crash.Step;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +11,13 @@ import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Task;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.diagnosis.Plan;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.recover.RecoveryPlan.Node;
 import kraftaudit.reader.event.Endpoint;
+import kraftaudit.replay.crash.Step;
 
 /** What a recovery adds to the one plan, by the role of each node. */
 final class RecoveryActions {
@@ -209,7 +209,7 @@ final class RecoveryActions {
         if (!recovery.dynamic() || former.isEmpty()) {
             if (voters.size() == 1) {
                 actions.add(Action.of(Type.FOLLOW_UP, "One voter is a single point of failure. " + (recovery.dynamic()
-                    ? "Add others with `kafka-metadata-quorum.sh add-controller`."
+                    ? "`kraft-audit plan --voters` gives the steps that add others."
                     : "A static quorum has no command that adds one: name more in --voters, or use --dynamic (Kafka 3.9).")));
             }
             return;

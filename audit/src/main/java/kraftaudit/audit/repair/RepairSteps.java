@@ -140,7 +140,7 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
         String which = repair.choices().isEmpty() ? "that Kafka would discard on startup"
             : "that consumers can miss after this plan";
         return " the messages " + which + ". The file offsets.csv lists them. To resend them later, read them with "
-            + "`kafka-dump-log.sh --print-data-log`.";
+            + "`kafka-dump-log.sh`.";
     }
 
     private String words(boolean untried) {

@@ -29,7 +29,7 @@ final class LostMessages {
     static final String RULE = "N12";
     private static final int NAMED = 3;
     private static final Action KEEP_EARLIER = Action.of(Action.Type.FOLLOW_UP, "Keep the earlier capture. It holds lost "
-        + "messages, which `kafka-dump-log.sh --print-data-log` reads so that they can be produced again.");
+        + "messages, which `kafka-dump-log.sh` reads so that they can be produced again.");
 
     private final Analysis analysis;
 

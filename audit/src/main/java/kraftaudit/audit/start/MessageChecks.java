@@ -204,7 +204,7 @@ final class MessageChecks {
                 + places),
             Action.of(Type.CHECK, "Copy " + places + " to a place outside the log directory. Kafka deletes any folder "
                 + "named *-delete" + deleted + ". Do not rename a folder back, because Kafka would truncate it. You can read "
-                + "the messages with `kafka-dump-log.sh --print-data-log`."));
+                + "the messages with `kafka-dump-log.sh`."));
     }
 
     /** The forecast takes such a broker for crashed, so Kafka has to do the same. */

@@ -88,7 +88,7 @@ final class MetadataChecks {
 
     private static Action save(BrokerCopy node, List<Replica> folders, String which) {
         return DiskCommands.forEach(Type.SAVE, node, folders, "Save the folders " + which
-            + ". `kafka-dump-log.sh --print-data-log` reads their messages", (to, one) -> to.copyOut(one.folderName()));
+            + ". `kafka-dump-log.sh` reads their messages", (to, one) -> to.copyOut(one.folderName()));
     }
 
     private static String withMessages(List<Replica> replicas) {
