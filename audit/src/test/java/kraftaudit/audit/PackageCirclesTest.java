@@ -52,6 +52,6 @@ class PackageCirclesTest {
         ArchRuleDefinition.noClasses().should().dependOnClassesThat()
             .resideInAnyPackage("java.io..", "java.nio..", "kraftaudit.audit..", "kraftaudit.reader.capture..")
             .check(new ClassFileImporter().withImportOption(location -> isOfProduct(location.asURI().toString()))
-                .importPackages("kraftaudit.replay.crash", "kraftaudit.replay.nodes"));
+                .importPackages("kraftaudit.replay.crash", "kraftaudit.replay.nodes", "kraftaudit.replay.members"));
     }
 }

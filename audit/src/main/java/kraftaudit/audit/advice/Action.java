@@ -3,8 +3,6 @@ package kraftaudit.audit.advice;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import kraftaudit.audit.tools.KafkaCommand;
-import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.replay.crash.Step;
 
 /**
@@ -140,20 +138,6 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
             .run(COLLECT);
     }
 
-    /** The step after a loss of messages, which can have taken the end of a transaction. */
-    @SuppressWarnings("exports")
-    public static Action findHanging(KafkaTools tools) {
-        KafkaCommand tool = tools.viaBroker("kafka-transactions.sh");
-        UnaryOperator<KafkaCommand> ofPartition = command -> command.with("--topic", KafkaCommand.Variable.TOPIC)
-            .with("--partition", KafkaCommand.Variable.PARTITION);
-        return of(Type.FOLLOW_UP, "Once the cluster runs, look for hanging transactions on each broker. The first command only "
-            + "lists those that are older than 15 minutes, and misses one that the coordinator is trying in vain to end. If a "
-            + "consumer still gets nothing, look for one from before the crash with the second. The third ends one.")
-            .run(List.of(tool.then("find-hanging").with("--broker-id", KafkaCommand.Variable.BROKER_ID),
-                ofPartition.apply(tool.then("describe-producers")),
-                ofPartition.apply(tool.then("abort")).with("--start-offset", KafkaCommand.Variable.OFFSET)));
-    }
-
     public static Action keepDown(List<Integer> nodes) {
         return of(Type.KEEP_DOWN, nodes, "");
     }
@@ -198,13 +182,11 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
             separate);
     }
 
-    @SuppressWarnings("exports")
     public Action run(KafkaCommand command) {
         return run(List.of(command));
     }
 
     /** With commands, and with a sentence that names their variables. */
-    @SuppressWarnings("exports")
     public Action run(List<KafkaCommand> more) {
         return new Action(type, purpose, nodes, text + KafkaCommand.legend(more),
             Stream.concat(commands.stream(), more.stream().map(KafkaCommand::line)).toList(), tasks, separate);

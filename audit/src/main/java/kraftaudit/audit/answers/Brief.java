@@ -10,7 +10,7 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.nodes.NodeTable;
+import kraftaudit.audit.members.MemberRows;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.record.Profile;
@@ -30,7 +30,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         }
         // The old log of a reformatted quorum does not show the present.
         if (reformatted.stream().noneMatch(pair -> pair.old() == history())) {
-            new NodeTable(report.analysis()).rows().forEach(row -> rows.add(new NodeAnswer(row.name(), row.words(), "")));
+            MemberRows.table(report.analysis()).rows().forEach(row -> rows.add(new NodeAnswer(row.name(), row.words(), "")));
         }
         if (triage.certain().stream().allMatch(diagnosis -> diagnosis.urgency() == Urgency.OVER)) {
             ClusterFacts.open(report.analysis()).stream().map(NodeAnswer::doubt).forEach(rows::add);

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.members.MemberRows;
 import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.words.IncidentWords;
@@ -74,7 +75,7 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
             List.of(), ofNodes, NextStart.of(analysis),
             analysis.unplanned().stream().filter(incident -> !incident.unclean().isEmpty()).collect(
                 Collectors.toUnmodifiableMap(incident -> incident, incident -> LossWords.of(incident, analysis.replicas()))),
-            ClusterFacts.of(analysis), new NodeTable(analysis).entries());
+            ClusterFacts.of(analysis), MemberRows.table(analysis).entries());
     }
 
     /** See {@link NextStart#under}. */

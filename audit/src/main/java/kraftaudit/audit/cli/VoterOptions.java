@@ -2,12 +2,16 @@ package kraftaudit.audit.cli;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.diagnosis.VoterPlan;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.members.VoterRequest;
 import kraftaudit.audit.recover.WantedVoter;
+import kraftaudit.reader.event.Endpoint;
 import picocli.CommandLine.Option;
 
 /** The options of {@code plan} that ask for other voters. */
@@ -23,9 +27,10 @@ final class VoterOptions {
         return voters.isPresent() || dynamic;
     }
 
-    List<WantedVoter> wanted() throws WrongUsage {
+    SortedMap<Integer, List<Endpoint>> wanted() throws WrongUsage {
         try {
-            return voters.map(WantedVoter::parse).orElse(List.of());
+            return new TreeMap<>(voters.map(WantedVoter::parse).orElse(List.of()).stream()
+                .collect(Collectors.toMap(WantedVoter::id, WantedVoter::endpoints)));
         } catch (IllegalArgumentException wrong) {
             throw new WrongUsage("--voters: " + wrong.getMessage());
         }

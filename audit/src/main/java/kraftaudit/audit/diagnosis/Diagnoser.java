@@ -92,7 +92,7 @@ public final class Diagnoser {
         clusters.forEach((id, cluster) -> plan(cluster, clusters.size() > 1, groups.stream()
             .filter(group -> group.cluster().map(ClusterReport::clusterId).orElse(first).equals(id))
             .flatMap(group -> Stream.concat(actions(group, emergency).map(action -> labelled(action, group, groups.get(0))),
-                mayLeaveTransactionOpen(group) ? Stream.of(Action.findHanging(new KafkaTools(cluster.analysis())))
+                mayLeaveTransactionOpen(group) ? Stream.of(new KafkaTools(cluster.analysis()).findHanging())
                     : Stream.empty())).toList()));
         List<Diagnosis> diagnoses = groups.stream().map(group -> group.diagnosis(ids -> group.cluster()
             .map(cluster -> Nodes.of(cluster.analysis()).name(ids)).orElseGet(() -> Names.nodes("node", ids)))).toList();

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.settings.ClusterSettings;
-import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
@@ -211,10 +210,6 @@ final class ConcernWords {
         }
         List<Integer> keepers = quorum.ids(member -> member.disk() != Disk.NOT_COPIED && member.log() != Log.EMPTY);
         String kept = "The cluster's own history is on " + members.name(keepers) + ", and Kafka cannot tell the histories apart.";
-        Optional<Joint> joint = Joint.of(members.analysis()).stream().filter(one -> !one.topics().isEmpty()).findFirst();
-        if (joint.isPresent() && !members.concerned(Concern.Type.NO_MAJORITY).isEmpty()) {
-            kept = IncidentWords.sentence(joint.get().words());
-        }
         int histories = members.rivals().foreign().size() + 1;
         if (histories == 1) {
             return new Told(Urgency.ACT_NOW, CauseKind.DISK_REPLACED, members.name(ids) + " would begin a second quorum", how,

@@ -83,7 +83,8 @@ final class Machines {
     private boolean ranTogether(int id, Machine later, Machine earlier) {
         boolean overlap = later.address().flatMap(address -> listings.firstRegistered(id, address))
             .filter(time -> time < earlier.copy().lastTime()).isPresent();
-        return later.isApartFrom(earlier) && (isLive(earlier) || overlap);
+        boolean wasEmptied = !earlier.hasRecords() && earlier.directoryId().equals(later.directoryId());
+        return later.isApartFrom(earlier) && (isLive(earlier) || overlap || wasEmptied);
     }
 
     private boolean isCurrent(Machine machine) {

@@ -190,6 +190,10 @@ final class MemberFacts {
 
     private Process process(int id, Log log) {
         Optional<Machine> machine = machines.of(id);
+        if (machine.isEmpty() && analysis.nodes().stream().anyMatch(copy -> copy.id() < 0)) {
+            // The copy that does not name its node can be this one's.
+            return Process.UNKNOWN;
+        }
         if (analysis.cluster().options().stopped()) {
             // That all nodes were stopped does not make one without a copy a missing one.
             return machine.isPresent() ? Process.DOWN : bySigns(id, log, NodeEnd.Vote.NOT_SHOWN);

@@ -2,6 +2,8 @@ package kraftaudit.audit.members;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Member;
@@ -13,12 +15,17 @@ import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.members.Quorum.Phase;
 
 /** What the table of nodes says about the members of the quorum. */
-public record MemberRows(Members members) {
+public record MemberRows(Members members) implements NodeTable.Membership {
+    public static NodeTable table(Analysis analysis) {
+        return new NodeTable(analysis, new MemberRows(Members.of(analysis)));
+    }
+
+    @Override
     public boolean isLeaderless() {
         return members.quorum().filter(quorum -> quorum.phase() == Phase.LEADERLESS).isPresent();
     }
 
-    /** Such as {@code , and 2 and 3 are missing}. Empty if none is, or all are. */
+    @Override
     public String missing() {
         return members.quorum().filter(quorum -> !quorum.missing().isEmpty() && !quorum.missing().equals(quorum.voters()))
             .map(quorum -> ", but " + members.name(quorum.missing()) + Names.verb(quorum.missing().size(), "is", "are")
@@ -26,7 +33,7 @@ public record MemberRows(Members members) {
             .orElse("");
     }
 
-    /** How many failures the quorum tolerates. Only the voters count that are shown to work. */
+    @Override
     public String strength() {
         if (members.isForeign()) {
             return "begun beside the cluster's own quorum";
@@ -50,7 +57,7 @@ public record MemberRows(Members members) {
             + all;
     }
 
-    /** What a controller does in the quorum, where its own history does not show that. Otherwise empty. */
+    @Override
     public String note(int id) {
         return members.quorum().flatMap(quorum -> quorum.find(id).filter(Member::isController).map(member -> note(quorum,
             member)))

@@ -13,10 +13,9 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.KafkaCommand;
 import kraftaudit.audit.advice.Purpose;
-import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.quote.Quote;
-import kraftaudit.audit.tools.KafkaCommand;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Endpoint;
@@ -191,7 +190,8 @@ final class RouteSteps {
         Machine twin = members.machines().twinOf(id).orElseThrow();
         return Action.of(Type.SHUT_DOWN, "Stop the other node " + id + twin.address().filter(Addresses::hasHost)
             .map(own -> ", at " + KafkaTools.hostAndPort(own)).orElse("") + " (copied as " + twin.label()
-            + "). Keep its disk, but never start Kafka from it again.");
+            + "). Keep its disk, but never start Kafka from it again. From here on, node " + id + " means the machine of "
+            + members.machines().of(id).orElseThrow().label() + ".");
     }
 
     private Action stop(Move move) {
@@ -291,7 +291,8 @@ final class RouteSteps {
         if (members.rivals().foreign().isEmpty() && String.join(",", entries).equals(plain.ids())) {
             return Action.recover(plain, text);
         }
-        String from = members.rivals().foreign().isEmpty() ? "" : Recovering.recovery(members.analysis().cluster()).recommended()
+        String from = members.rivals().foreign().isEmpty() ? "" : members.analysis().cluster().main().orElseThrow().copies()
+            .stream().findFirst()
             .map(copy -> "--from=" + Quote.shell(copy) + " ").orElse("");
         return Action.of(Type.RECOVER_QUORUM, text)
             .tool("recover", from + "--voters " + Quote.shell(String.join(",", entries)) + " --plan");

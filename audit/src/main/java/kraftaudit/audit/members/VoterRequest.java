@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
-import kraftaudit.audit.recover.WantedVoter;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.event.Endpoint;
@@ -44,26 +44,24 @@ public final class VoterRequest {
         }
     }
 
-    /** @param wanted empty to keep the voters */
-    public VoterRequest(Members members, List<WantedVoter> wanted, boolean dynamic) throws Refused {
+    /** @param wanted the ids, each with the listeners that the operator has given; empty to keep the voters */
+    public VoterRequest(Members members, SortedMap<Integer, List<Endpoint>> wanted, boolean dynamic) throws Refused {
         this.members = members;
         Quorum asked = members.quorum().orElseThrow(() -> new Refused("these files do not show today's voters; add the log "
             + "directory of a controller"));
-        for (WantedVoter voter : wanted) {
-            asked = with(asked, voter);
+        for (int id : wanted.keySet()) {
+            asked = with(asked, id, address(id, wanted.get(id)));
         }
         quorum = asked;
-        List<Integer> ids = wanted.isEmpty() ? quorum.voters() : wanted.stream().map(WantedVoter::id).toList();
+        List<Integer> ids = wanted.isEmpty() ? quorum.voters() : List.copyOf(wanted.keySet());
         for (int id : given.keySet()) {
             mustBeFree(id, ids);
         }
         route = RoutePlanner.plan(quorum, new Target(ids, dynamic && !quorum.isDynamic()));
     }
 
-    private Quorum with(Quorum state, WantedVoter voter) throws Refused {
-        int id = voter.id();
+    private Quorum with(Quorum state, int id, Optional<Endpoint> address) throws Refused {
         Optional<Endpoint> present = members.addresses().of(id);
-        Optional<Endpoint> address = address(voter);
         address.ifPresent(known -> given.put(id, known));
         Optional<Member> member = state.find(id);
         if (member.filter(known -> !known.isController()).isPresent()) {
@@ -96,16 +94,16 @@ public final class VoterRequest {
         });
     }
 
-    private Optional<Endpoint> address(WantedVoter voter) throws Refused {
+    private Optional<Endpoint> address(int id, List<Endpoint> listeners) throws Refused {
         String listener = members.addresses().listener();
-        Optional<Endpoint> address = voter.endpoints().stream()
+        Optional<Endpoint> address = listeners.stream()
             .filter(endpoint -> endpoint.name().isEmpty() || endpoint.name().equalsIgnoreCase(listener)).findFirst()
             .map(endpoint -> new Endpoint(listener, endpoint.host(), endpoint.port()));
-        if (address.isEmpty() && !voter.endpoints().isEmpty()) {
-            throw new Refused("controller " + voter.id() + " needs an address for the listener " + listener);
+        if (address.isEmpty() && !listeners.isEmpty()) {
+            throw new Refused("controller " + id + " needs an address for the listener " + listener);
         }
         if (address.filter(known -> !Addresses.hasHost(known)).isPresent()) {
-            throw new Refused("nobody can connect to " + address.get().host() + "; give the host of controller " + voter.id());
+            throw new Refused("nobody can connect to " + address.get().host() + "; give the host of controller " + id);
         }
         return address;
     }

@@ -17,8 +17,6 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
-import kraftaudit.audit.members.MemberRows;
-import kraftaudit.audit.members.Members;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.nodes.NodeEnd;
@@ -37,7 +35,7 @@ public final class NodeTable {
     private final boolean isLeaderless;
     private final boolean isSeenRunning;
     private final long endTime;
-    private final MemberRows line;
+    private final Membership membership;
 
     /** @param name such as {@code Brokers 11 and 12} */
     public record Row(String name, String words) {
@@ -54,14 +52,28 @@ public final class NodeTable {
                             Optional<String> phase, String text) {
     }
 
-    public NodeTable(Analysis analysis) {
+    /** What the model of the quorum's members adds. That model is built on the nodes' states, so it is passed in. */
+    public interface Membership {
+        boolean isLeaderless();
+
+        /** Such as {@code , but controller 2 is missing}. Empty if no voter is, or all are. */
+        String missing();
+
+        /** How many failures the quorum tolerates. Only the voters count that are shown to work. */
+        String strength();
+
+        /** What a controller does in the quorum, where its own history does not show that. Otherwise empty. */
+        String note(int id);
+    }
+
+    public NodeTable(Analysis analysis, Membership membership) {
         end = ClusterEnd.of(analysis);
         nodes = Nodes.of(analysis);
         reservations = new Reservations(analysis);
         isLeaderless = !end.mayHaveLeader();
         isSeenRunning = Histories.of(analysis).isAnySeenRunning();
         endTime = analysis.last().timestamp();
-        line = new MemberRows(Members.of(analysis));
+        this.membership = membership;
     }
 
     public List<Row> rows() {
@@ -69,9 +81,9 @@ public final class NodeTable {
         end.nodes().stream().sorted(Comparator.comparing((NodeEnd node) -> node.vote() == NodeEnd.Vote.NONE)
                 .thenComparing(node -> node.vote() != NodeEnd.Vote.LEADS))
             .forEach(node -> alike.computeIfAbsent(List.of(node.state(), node.cause(), node.vote(), node.broker(),
-                node.startup().map(Startup::phase), reservations(node), line.note(node.id())),
+                node.startup().map(Startup::phase), reservations(node), membership.note(node.id())),
                 any -> new ArrayList<>()).add(node));
-        Optional<Row> quorum = quorum().map(words -> new Row("Quorum", isSeenRunning || isLeaderless || line.isLeaderless()
+        Optional<Row> quorum = quorum().map(words -> new Row("Quorum", isSeenRunning || isLeaderless || membership.isLeaderless()
             ? words
             : words + "; nothing shows whether it is still running"));
         return Stream.concat(quorum.stream(), alike.values().stream().map(this::row)).toList();
@@ -105,7 +117,7 @@ public final class NodeTable {
             since = ", the last" + since;
         }
         String leadsSince = end.term().map(term -> since(term.elected())).orElse("");
-        return NodeWords.of(slowest, since, leadsSince, !isLeaderless, line.note(slowest.id())) + reservations(slowest);
+        return NodeWords.of(slowest, since, leadsSince, !isLeaderless, membership.note(slowest.id())) + reservations(slowest);
     }
 
     private String reservations(NodeEnd node) {
@@ -133,12 +145,12 @@ public final class NodeTable {
         if (voters.stream().anyMatch(voter -> voter.vote() == NodeEnd.Vote.OTHER_SIDE)) {
             return Optional.of("split");
         }
-        if (isLeaderless || line.isLeaderless()) {
+        if (isLeaderless || membership.isLeaderless()) {
             boolean perhaps = voters.stream().anyMatch(voter -> voter.state() == NodeEnd.State.PERHAPS_DOWN);
             return Optional.of((perhaps ? "perhaps " : "") + "without a leader; an election needs "
                 + needed(voters.size())
-                + line.missing());
+                + membership.missing());
         }
-        return Optional.of(line.strength());
+        return Optional.of(membership.strength());
     }
 }

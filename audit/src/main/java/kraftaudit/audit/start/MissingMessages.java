@@ -275,7 +275,7 @@ final class MissingMessages {
             .affecting(names)
             .because("If the coordinator has lost the commit too, Kafka aborts the transaction, and consumers with "
                 + "read_committed skip its messages. Otherwise it hangs, and they get nothing more from the partition.")
-            .needs(Action.findHanging(new KafkaTools(analysis)));
+            .needs(new KafkaTools(analysis).findHanging());
         return Optional.of(new Problem(LostMessages.RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what + ": " + offsets,
             List.of(), Optional.of(assessment)));
     }

@@ -3,14 +3,17 @@ package kraftaudit.audit.tools;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kraftaudit.audit.Registrations;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.KafkaCommand;
+import kraftaudit.audit.advice.KafkaCommand.Variable;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.Releases;
-import kraftaudit.audit.tools.KafkaCommand.Variable;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.nodes.NodeEnd;
@@ -80,6 +83,19 @@ public final class KafkaTools {
     public static KafkaCommand format(Optional<String> clusterId) {
         return KafkaCommand.of("kafka-storage.sh format").with("--config", Variable.CONFIG)
             .with("--cluster-id", clusterId, Variable.CLUSTER_ID).then("--ignore-formatted");
+    }
+
+    /** The step after a loss of messages, which can have taken the end of a transaction. */
+    public Action findHanging() {
+        KafkaCommand tool = viaBroker("kafka-transactions.sh");
+        UnaryOperator<KafkaCommand> ofPartition = command -> command.with("--topic", Variable.TOPIC)
+            .with("--partition", Variable.PARTITION);
+        return Action.of(Action.Type.FOLLOW_UP, "Once the cluster runs, look for hanging transactions on each broker. The first "
+            + "command only lists those that are older than 15 minutes, and misses one that the coordinator is trying in vain "
+            + "to end. If a consumer still gets nothing, look for one from before the crash with the second. The third ends one.")
+            .run(List.of(tool.then("find-hanging").with("--broker-id", Variable.BROKER_ID),
+                ofPartition.apply(tool.then("describe-producers")),
+                ofPartition.apply(tool.then("abort")).with("--start-offset", Variable.OFFSET)));
     }
 
     public boolean reachesControllers() {

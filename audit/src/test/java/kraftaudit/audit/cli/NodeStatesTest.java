@@ -21,6 +21,7 @@ import kraftaudit.audit.Captures;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.members.MemberRows;
 import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.replay.cluster.LogZones;
 import kraftaudit.replay.cluster.Startup;
@@ -99,7 +100,7 @@ class NodeStatesTest {
     @Test
     void aBrokerThatIsOutOfSyncHasItsOwnRow() throws Exception {
         Captures.unpack(Path.of(archive("throttled-replica")), folder);
-        NodeTable table = new NodeTable(Pipe.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0));
+        NodeTable table = MemberRows.table(Pipe.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0));
 
         assertEquals(List.of("Quorum", "Node 1", "Node 2", "Node 3"), table.rows().stream().map(NodeTable.Row::name).toList());
     }
@@ -109,7 +110,7 @@ class NodeStatesTest {
         Captures.unpack(Path.of(archive("connection-limit")), folder);
         Path log = folder.resolve("connection-limit/node2/logs/server.log");
         Files.writeString(log, Files.readString(log).replace("INFO Rejected connection", "WARN Turned away a caller"));
-        NodeTable table = new NodeTable(Pipe.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0));
+        NodeTable table = MemberRows.table(Pipe.load(List.of(folder), Pipe.Settings.defaults()).analyses().get(0));
 
         assertEquals(List.of("Quorum", "Node 3", "Node 1", "Node 2"), table.rows().stream().map(NodeTable.Row::name).toList());
     }

@@ -110,7 +110,7 @@ class PartitionsTest {
         choose-4.4.0 | audit | broker 13 could become the leader of folder-gone-0 with an empty log
         choose-4.4.0 | partitions --format=json | elect folder-gone N9IPsmRLQoqQf8b9OAkPrg 0 12,11
         unknown-topic | audit | refuses to start: Kafka cannot replay the record at offset 59
-        scale-1-to-3 | audit | the new history of node2 and node3, and only node1 still has the old topics (orders)
+        scale-1-to-3 | audit --details | the new history of node2 and node3, and only node1 still has the old topics (orders)
         reformatted-2-epoch-overtaken | audit | From offset 78 on, the log of node11 continues
         reformatted-3-all-stray | audit | The controller was formatted again
         metadata-wiped-before | audit | Do not start broker 1: without its metadata log, which is gone

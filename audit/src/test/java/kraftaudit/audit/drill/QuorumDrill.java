@@ -1,6 +1,7 @@
 package kraftaudit.audit.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ final class QuorumDrill {
             JsonNode first = operator.ask("audit", "").at("/diagnoses/0");
             boolean isCalm = first.isMissingNode() || List.of("OVER", "UNCERTAIN").contains(first.get("urgency").asText());
             return isCalm ? Optional.empty() : Optional.of("the second audit says: " + first.get("summary").asText());
-        } catch (IllegalStateException failed) {
+        } catch (IllegalStateException | IOException failed) {
             return Optional.of(failed.getMessage().replace('\n', ' '));
         }
     }

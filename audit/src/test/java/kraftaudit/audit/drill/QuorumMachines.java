@@ -175,7 +175,7 @@ final class QuorumMachines implements AutoCloseable {
     void retire(int node, boolean keepsDisk) throws Exception {
         kill(node);
         Files.move(folder(node), Files.createTempDirectory(keepsDisk ? old() : work, "retired").resolve("node" + node));
-        boolean hasTwin = present.contains(TWIN) && settings(TWIN).getProperty("node.id").equals(Integer.toString(node));
+        boolean hasTwin = present.contains(TWIN) && Integer.toString(node).equals(settings(TWIN).getProperty("node.id"));
         present.remove(hasTwin ? TWIN : node);
         takenOver = hasTwin ? node : takenOver;
     }
@@ -197,6 +197,8 @@ final class QuorumMachines implements AutoCloseable {
         shell.environment().putAll(Map.of("PATH", kafka.home().resolve("bin") + ":" + System.getenv("PATH"),
             "KAFKA", kafka.home().toString(), "CONFIG", config(node).toString(), "DATA", data(node).toString(),
             "OLD", Files.createDirectories(old().resolve("node" + node)).toString(), "BROKER", address(BROKER),
+            // Without a quorum, a broker takes five minutes to shut down. A service manager would not wait that long.
+            "STOP", process(node).map(own -> "kill " + own.pid() + "; sleep 5; kill -9 " + own.pid() + "; :").orElse(":"),
             "RECOVERED", work.resolve("recovered").toString(),
             "KAFKA_OPTS", (Files.exists(archive) ? "-XX:SharedArchiveFile=" : "-XX:ArchiveClassesAtExit=") + archive));
         Process process = shell.start();

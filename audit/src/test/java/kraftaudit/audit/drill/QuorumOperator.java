@@ -105,7 +105,7 @@ final class QuorumOperator {
             if (action.equals("RECOVER_QUORUM")) {
                 return recover(commands.get(0));
             }
-            isHeld |= action.equals("HOLD");
+            isHeld |= action.equals("HOLD") && !recovering;
             if (recovering) {
                 ofRecovery(action, nodes, text, commands);
             } else if (!confirms(nodes, text)) {

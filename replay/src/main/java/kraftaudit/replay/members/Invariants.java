@@ -112,6 +112,9 @@ final class Invariants {
 
     private static boolean canStart(Quorum quorum, Member member) {
         boolean listFitsRole = quorum.isDynamic() || member.configured().contains(member.id()) == member.isController();
-        return listFitsRole && member.disk() != Disk.BLANK && !member.has(Trait.OTHER_ID);
+        // A static node cannot follow a leader that its list lacks.
+        boolean knowsLeader = quorum.isDynamic() || member.configured().equals(List.of(member.id()))
+            || member.configured().containsAll(quorum.counting(quorum.voters()));
+        return listFitsRole && knowsLeader && member.disk() != Disk.BLANK && !member.has(Trait.OTHER_ID);
     }
 }

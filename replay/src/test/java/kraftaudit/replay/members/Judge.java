@@ -215,6 +215,8 @@ final class Judge {
             require((configured[id] & node) != (brokers & node), "a node's list does not fit its role");
             require(first.can(Ability.IGNORES_STORED_VOTERS) || inForce[id] == 0 || inForce[id] == configured[id],
                 "Kafka refuses its quorum-state");
+            int mayLead = lists().stream().reduce(-1, (some, others) -> some & others) & counting();
+            require(configured[id] == node || (mayLead & ~configured[id]) == 0, "a node's list lacks a possible leader");
             inForce[id] = configured[id];
         }
         running |= node;

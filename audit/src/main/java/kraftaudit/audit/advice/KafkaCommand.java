@@ -1,9 +1,8 @@
-package kraftaudit.audit.tools;
+package kraftaudit.audit.advice;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import kraftaudit.audit.English;
 import kraftaudit.audit.quote.Quote;
 
 /** A line that runs as printed, once the shell variables are set that stand for what the files do not show. */
@@ -74,6 +73,6 @@ public record KafkaCommand(String line, List<Variable> variables) {
     public static String legend(List<KafkaCommand> commands) {
         List<String> parts = commands.stream().flatMap(command -> command.variables.stream()).distinct()
             .map(variable -> variable + " to " + variable.meaning).toList();
-        return parts.isEmpty() ? "" : " Set " + English.and(parts) + ".";
+        return parts.isEmpty() ? "" : " Set " + String.join("; ", parts) + ".";
     }
 }
