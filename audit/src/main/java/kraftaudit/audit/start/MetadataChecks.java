@@ -30,8 +30,8 @@ final class MetadataChecks {
             + "`kraft-audit recover --plan` shows how to bring the topics back."),
         Action.of(Type.CHECK, "If you find no old log anywhere, move the folders of these topics out of the log "
             + "directories and repeat the audit. "
-            + "You cannot restore the topics in that case, but you can read their messages with `kafka-dump-log.sh "
-            + "--print-data-log` and produce them again.")};
+            + "You cannot restore the topics in that case, but you can read their messages with `kafka-dump-log.sh` "
+            + "and produce them again.")};
 
     private MetadataChecks() {
     }
