@@ -51,16 +51,32 @@ final class RoutePlaces {
 
     /** If another diagnosis holds a node of the route, or turns to a recovery, only what averts a danger is left. */
     List<Action> into(List<Action> sorted, Set<Integer> held) {
-        boolean isOverruled = sorted.stream().anyMatch(action -> action.type() == Type.RECOVER_QUORUM)
+        boolean recovers = sorted.stream().anyMatch(action -> action.type() == Type.RECOVER_QUORUM);
+        boolean isOverruled = recovers
             || elects() && route.stream().anyMatch(action -> !Collections.disjoint(action.nodes(), held));
         List<Action> plan = new ArrayList<>(sorted);
         if (!isOverruled) {
             plan.addAll(before(Type.ADMINISTER, sorted), in(Type.ADMINISTER));
             plan.addAll(before(Type.RECOVER_QUORUM, sorted), in(Type.RECOVER_QUORUM));
+        } else if (!recovers) {
+            plan.addAll(before(Type.CHECK, sorted), preparations(held));
         }
         plan.addAll(before(Type.CHECK, sorted),
             in(Type.CHECK).stream().filter(action -> !isOverruled || action.type() != Type.CHECK).toList());
         return plan;
+    }
+
+    /**
+     * What the route does to the held nodes that it stops first, short of starting them. The partitions of a node can only be
+     * examined once a foreign metadata log is out of the way, so the hold would never end without this.
+     */
+    private List<Action> preparations(Set<Integer> held) {
+        return in(Type.CHECK).stream().filter(action -> action.type() == Type.SHUT_DOWN)
+            .flatMap(action -> action.nodes().stream())
+            .distinct().filter(held::contains).flatMap(node -> route.stream().filter(action -> action.nodes().contains(node))
+                .takeWhile(action -> !action.starts())
+                .filter(action -> action.type() == Type.REPAIR_FILES || action.type() == Type.CHANGE_SETTING)).distinct()
+                .toList();
     }
 
     private static int before(Type slot, List<Action> sorted) {

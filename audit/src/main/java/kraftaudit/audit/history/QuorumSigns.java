@@ -11,6 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
@@ -118,12 +120,20 @@ public final class QuorumSigns {
 
     /** From the log, or else from what a node that has no log yet knows. */
     private static List<Integer> voters(Analysis analysis, List<CopyHistory> copies) {
+        // While the static lists of the nodes differ, that of the last leader counts.
+        boolean listsDiffer = isStatic(analysis.cluster()) && states(analysis).values().stream()
+            .map(state -> Set.copyOf(state.currentVoters())).filter(ids -> !ids.isEmpty()).distinct().count() > 1;
+        Stream<Collection<Integer>> elected = analysis.cluster().main().filter(any -> listsDiffer).stream()
+            .flatMap(main -> main.state().events().only(Event.LeaderChange.class))
+            .filter(election -> election.at().epoch() == analysis.last().epoch())
+            .map(election -> election.voters().stream().map(VoterKey::id).toList());
         Stream<Collection<Integer>> logged = analysis.cluster().main().flatMap(Branch::lastVoters).stream().map(VoterSet::ids);
         Stream<Collection<Integer>> noted = copies.stream().flatMap(copy -> state(copy).stream()).map(QuorumState::currentVoters);
         Stream<Collection<Integer>> formatted = copies.stream().flatMap(copy -> copy.state().voters().at(0).value().stream())
             .map(VoterSet::ids);
         Stream<Collection<Integer>> configured = analysis.settings().values().stream().map(ServerSettings::voterIds);
-        return Stream.of(logged, noted, formatted, configured).flatMap(sets -> sets).filter(ids -> !ids.isEmpty()).findFirst()
+        return Stream.of(elected, logged, noted, formatted, configured).flatMap(sets -> sets).filter(ids -> !ids.isEmpty())
+            .findFirst()
             .map(ids -> ids.stream().distinct().sorted().toList()).orElse(List.of());
     }
 }

@@ -131,6 +131,14 @@ final class Addresses {
             || (listings.isDynamic() || registered(id).isEmpty()) && failsWhileRunning(id);
     }
 
+    /** Whether the process that registered last had another address than the node's settings have now. */
+    boolean hasRegisteredAnother(int id) {
+        List<Endpoint> own = Stream.of(configured(id), machines.settings(id).flatMap(settings -> inSetting(settings, BOUND)))
+            .flatMap(Optional::stream).toList();
+        return configured(id).isPresent() && registered(id).filter(last -> own.stream().noneMatch(address ->
+            address.port() == last.port() && (!hasHost(address) || address.host().equalsIgnoreCase(last.host())))).isPresent();
+    }
+
     private boolean failsWhileRunning(int id) {
         long lastRecord = machines.of(id).map(machine -> machine.copy().lastTime()).orElse(-1L);
         boolean isAlive = !lines.isUnreachable(id, lastRecord + SETTLES_MS) || lines.seeksLeader(id);

@@ -210,12 +210,15 @@ final class ConcernWords {
         }
         List<Integer> keepers = quorum.ids(member -> member.disk() != Disk.NOT_COPIED && member.log() != Log.EMPTY);
         String kept = "The cluster's own history is on " + members.name(keepers) + ", and Kafka cannot tell the histories apart.";
+        boolean areDown = quorum.ids(member -> member.process() == Process.DOWN).containsAll(ids);
         int histories = members.rivals().foreign().size() + 1;
         if (histories == 1) {
             return new Told(Urgency.ACT_NOW, CauseKind.DISK_REPLACED, members.name(ids) + " would begin a second quorum", how,
                 kept);
         }
-        return new Told(Urgency.ACT_NOW, CauseKind.DISK_REPLACED, "stop " + members.name(ids) + " now: there are " + histories
+        return new Told(Urgency.ACT_NOW, CauseKind.DISK_REPLACED, (areDown ? "do not start " + members.name(ids)
+            : "stop " + members.name(ids) + " now")
+            + ": there are " + histories
             + " different metadata logs with this cluster id", how, kept);
     }
 

@@ -35,7 +35,7 @@ final class Machines {
         for (NodeCopy newest : analysis.nodes().stream().filter(copy -> copy.id() >= 0).toList()) {
             Machine machine = new Machine(newest, analysis);
             if (!isSeries) {
-                place(machine, copies.get(newest.id()));
+                place(machine, copies.getOrDefault(newest.id(), List.of(machine)));
             } else if (isCurrent(machine)) {
                 place(machine, List.of(machine));
             }

@@ -19,6 +19,7 @@ import kraftaudit.audit.settings.Releases;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.crash.Liveness;
@@ -33,9 +34,11 @@ import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.members.Quorum.Ability;
 import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.nodes.NodeSigns;
 
 /** Makes the model of the quorum from the voters record, the registrations, the disks, the settings and the text logs. */
 final class MemberFacts {
+    static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
     /** A follower fetches twice a second. */
     private static final long FOLLOWS_MS = 3_000;
     /** Copies of running nodes are taken one after the other. */
@@ -207,12 +210,25 @@ final class MemberFacts {
         }
         Optional<NodeEnd> end = ClusterEnd.of(machine.map(Machine::history).orElse(analysis)).nodes().stream()
             .filter(node -> node.id() == id).findFirst();
+        if (end.filter(node -> votesWhileFenced(node, log)).isPresent()) {
+            return Process.RUNNING;
+        }
         return switch (end.map(NodeEnd::state).orElse(NodeEnd.State.NOT_SHOWN)) {
             case DOWN, FAILED_START, HALTED, NO_LOG -> Process.DOWN;
             case UNHEARD, UNANSWERED, PERHAPS_DOWN, BEHIND -> Process.SILENT;
             case UP, STARTING, PERHAPS_STARTING, WAITING, NOT_SHOWN -> bySigns(id, log, end.map(NodeEnd::vote)
                 .orElse(NodeEnd.Vote.NOT_SHOWN));
         };
+    }
+
+    /** A node whose broker is fenced looks down, but its controller can go on following. */
+    private boolean votesWhileFenced(NodeEnd node, Log log) {
+        long lastRecord = machines.of(node.id()).map(own -> own.copy().lastTime()).orElse(-1L);
+        boolean saidStopped = analysis.replicas().states().signs(node.id())
+            .filter(signs -> signs.has(NodeSigns.Sign.SAID_STOPPED))
+            .isPresent();
+        return node.broker() == Broker.Phase.FENCED && log == Log.CAUGHT_UP && !saidStopped && node.since() > 0
+            && lastRecord - node.since() > FOLLOWS_MS && analysis.last().timestamp() - lastRecord <= FOLLOWS_MS;
     }
 
     /** For a node whose own files show no end of its process. */
@@ -238,7 +254,7 @@ final class MemberFacts {
         Optional<Machine> machine = machines.of(id);
         boolean isVoter = voters.contains(id);
         boolean isController = role != Role.BROKER;
-        boolean autoJoin = isController && settings.flatMap(own -> own.value("controller.quorum.auto.join.enable"))
+        boolean autoJoin = isController && settings.flatMap(own -> own.value(AUTO_JOIN))
             .filter("true"::equalsIgnoreCase).isPresent() && Releases.of(analysis, id).possibly(Behaviour.JOINS_BY_ITSELF);
         Optional<Endpoint> old = addresses.recorded(id).filter(recorded -> disk == Disk.OWN && voters.size() > 1
             && addresses.isOutdated(id, recorded));
@@ -247,13 +263,15 @@ final class MemberFacts {
         traits.put(Trait.TWIN, machines.twinOf(id).isPresent());
         traits.put(Trait.CLONE, isController && machines.originalOf(id).isPresent());
         traits.put(Trait.OTHER_ID, machine.flatMap(Machine::otherId).isPresent() && machines.originalOf(id).isEmpty());
+        traits.put(Trait.HAS_REPLICAS, machine.filter(own -> own.copy().hasFolders()).isPresent()
+            && machines.originalOf(id).isEmpty() && Nodes.of(analysis).brokers().contains(id));
         traits.put(Trait.AUTO_JOIN, autoJoin);
         traits.put(Trait.REJOINED, autoJoin && listings.cameStraightBack(id));
         traits.put(Trait.RETIRED, isController && !isVoter && listings.hasVoted(id, machine.flatMap(Machine::directoryId)));
         traits.put(Trait.REGISTERED, listings.registration(id).isPresent());
         traits.put(Trait.NEW_PORT, old.isPresent() && !keepsPort);
         traits.put(Trait.NEW_HOST, old.isPresent() && keepsPort);
-        traits.put(Trait.NEEDS_RESTART, old.isPresent() && old.equals(addresses.registered(id)) && !lines.seeksLeader(id));
+        traits.put(Trait.NEEDS_RESTART, addresses.hasRegisteredAnother(id) && !lines.seeksLeader(id));
         traits.put(Trait.LOOPBACK, isController && addresses.advertisesLoopback(id));
         traits.put(Trait.UNNAMED, addresses.configured(id).filter(own -> !Addresses.hasHost(own)).isPresent());
         settings.ifPresent(own -> {

@@ -16,6 +16,8 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.KafkaCommand;
 import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.release.Behaviour;
+import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Endpoint;
@@ -253,8 +255,8 @@ final class RouteSteps {
 
     private Action restart(Move move, Member member) {
         String who = name(move, move.nodes()) + (move.nodes().size() > 1 ? ", one at a time" : "");
-        boolean servesPartitions = member.role() != Role.CONTROLLER && move.after().phase() == Phase.LED;
-        String more = (servesPartitions ? " Go on when no partition is under-replicated." : "") + (move.interrupts() ? OUTAGE
+        boolean servesPartitions = member.role() != Role.CONTROLLER && move.before().phase() == Phase.LED;
+        String more = (servesPartitions ? " Go on when its replicas are back in sync." : "") + (move.interrupts() ? OUTAGE
             : "");
         if (!move.before().refusesStoredVoters(member)) {
             return Action.of(Type.RESTART, "Restart " + who + "." + more);
@@ -268,8 +270,13 @@ final class RouteSteps {
         String who = name(move, move.nodes());
         Optional<String> disk = members.listings().seat(id).map(Voter::directoryId)
             .or(() -> members.machines().of(id).flatMap(Machine::directoryId)).map(DirectoryId::toString);
-        return Action.of(Type.ADMINISTER, "Remove " + (route.target().voters().contains(id) ? "the old entry of " : "") + who
-            + " from the voters.").run(tools.viaQuorum(KafkaTools.QUORUM, via(move)).then("remove-controller")
+        boolean mayJoinAgain = !move.member().isAway()
+            && Releases.of(members.analysis(), id).possibly(Behaviour.JOINS_BY_ITSELF) && members.machines().settings(id)
+            .filter(own -> own.has(MemberFacts.AUTO_JOIN) || own.leavesAtDefault(MemberFacts.AUTO_JOIN)).isEmpty();
+        String first = !mayJoinAgain ? "" : "If " + who + " has " + MemberFacts.AUTO_JOIN
+            + "=true, it would add itself again, so stop here and ask again with its server.properties. ";
+        return Action.of(Type.ADMINISTER, first + "Remove " + (route.target().voters().contains(id) ? "the old entry of " : "")
+            + who + " from the voters.").run(tools.viaQuorum(KafkaTools.QUORUM, via(move)).then("remove-controller")
             .with("--controller-id", id).with("--controller-directory-id", disk, KafkaCommand.Variable.DIRECTORY_ID));
     }
 

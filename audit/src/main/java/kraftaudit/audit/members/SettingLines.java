@@ -60,7 +60,7 @@ record SettingLines(List<String> lines, List<String> remarks) {
             remarks.addAll(keepOthers(own, member));
         }
         if (leaves && member.has(Trait.AUTO_JOIN)) {
-            lines.add("controller.quorum.auto.join.enable=false");
+            lines.add(MemberFacts.AUTO_JOIN + "=false");
         }
         String key = isDynamic ? Addresses.SERVERS : Addresses.VOTERS;
         List<String> entries = move.list().stream().map(id -> (isDynamic ? "" : id + "@") + text(where.apply(id))).toList();

@@ -10,9 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.Registrations;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Member;
@@ -109,10 +111,18 @@ public final class VoterRequest {
     }
 
     private void mustBeFree(int id, List<Integer> wanted) throws Refused {
+        String address = KafkaTools.hostAndPort(given.get(id));
+        Optional<Integer> broker = members.analysis().cluster().main().stream()
+            .flatMap(any -> Registrations.of(members.analysis()).current().stream())
+            .filter(one -> !one.controller() && one.endpoints().stream().map(KafkaTools::hostAndPort).anyMatch(address::equals))
+            .map(Registrations.Registration::node).findFirst();
+        if (broker.isPresent()) {
+            throw new Refused("broker " + broker.get() + " already listens at " + address);
+        }
         for (int other : quorum.ids(member -> member.id() != id && (wanted.contains(member.id()) || !member.isAway()))) {
             if (given.get(id).equals(given.get(other)) || members.addresses().of(other).equals(Optional.of(given.get(id)))) {
                 throw new Refused("controllers " + Math.min(id, other) + " and " + Math.max(id, other) + " would both be at "
-                    + KafkaTools.hostAndPort(given.get(id)));
+                    + address);
             }
         }
     }
@@ -133,6 +143,9 @@ public final class VoterRequest {
     public String change() {
         if (route.target().becomesDynamic() && route.target().voters().equals(quorum.voters())) {
             return "from a static to a dynamic quorum";
+        }
+        if (route.target().voters().equals(quorum.voters())) {
+            return "to a sound quorum of " + members.name(quorum, quorum.voters());
         }
         return "from " + (quorum.voters().size() == 1 ? "voter " : "voters ") + English.list(quorum.voters()) + " to "
             + English.list(route.target().voters()) + (route.target().becomesDynamic() ? " in a dynamic quorum" : "");
@@ -162,6 +175,16 @@ public final class VoterRequest {
         if (quorum.isDynamic() && !missing.isEmpty() && !live.isEmpty()) {
             sentences.add("Do not remove " + members.name(live) + " early: " + words.states(missing) + ", and Kafka accepts a "
                 + "removal even if it takes the majority away.");
+        }
+        List<Integer> brokers = Ids.minus(quorum.voters(voter -> voter.role() == Role.COMBINED), wanted);
+        if (!brokers.isEmpty()) {
+            sentences.add("The steps move no partitions, so " + members.name(brokers)
+                + Names.verb(brokers.size(), "is still needed as a broker.", "are still needed as brokers."));
+        }
+        if (route.moves().stream().anyMatch(move -> move.kind() == Kind.RESTART && move.member().role() == Role.COMBINED
+            && !move.before().isDynamic() && !move.member().inForce().containsAll(move.member().configured()))) {
+            sentences.add("If a new voter wins an election on the way, brokers with the old list are fenced until their restart, "
+                + "so partitions can be offline meanwhile.");
         }
         if (wanted.size() <= 2) {
             sentences.add("The new quorum cannot lose any voter.");

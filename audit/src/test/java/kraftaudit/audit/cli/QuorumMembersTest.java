@@ -186,6 +186,7 @@ class QuorumMembersTest {
         1,9                | no copy is of controller 9
         1,6                | node 6 is only a broker
         1,9=kafka-1:25093  | would both be at
+        1,9=kafka-6:25092  | broker 6 already listens
         1,9=0.0.0.0:9093   | nobody can connect
         1,9=OTHER://h:9093 | the listener CONTROLLER
         """)

@@ -20,7 +20,7 @@ final class SettingsDumps {
         + "|.*replication\\.factor|.*min\\.isr|min\\.insync\\.replicas|unclean\\.leader\\.election\\.enable"
         + "|broker\\.(session\\.timeout|heartbeat\\.interval)\\.ms|replica\\.lag\\.time\\.max\\.ms"
         + "|log\\.((local\\.)?retention|segment|roll|cleanup|cleaner\\.(enable|min|max|delete)).*"
-        + "|remote\\.log\\.storage\\.system\\.enable|auto\\.create\\.topics\\.enable");
+        + "|controller\\.quorum\\.auto\\.join\\.enable|remote\\.log\\.storage\\.system\\.enable|auto\\.create\\.topics\\.enable");
     private static final Set<String> KEYS = ServerSettings.KEYS.stream().filter(NEEDED.asMatchPredicate())
         .collect(Collectors.toUnmodifiableSet());
     private static final String EQUALS = " = ";

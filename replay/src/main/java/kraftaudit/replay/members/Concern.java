@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import kraftaudit.replay.members.Member.Disk;
 import kraftaudit.replay.members.Member.Log;
 import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Quorum.Phase;
 
@@ -73,7 +74,8 @@ public record Concern(Type type, List<Integer> nodes) {
                 || voter.disk() == Disk.OWN && voter.log() == Log.EMPTY && !voter.isRunning()
                 && voter.process() != Process.SILENT);
             case LOOPBACK -> quorum.voters(voter -> voter.has(Trait.LOOPBACK));
-            case REFUSED -> quorum.ids(member -> member.has(Trait.REFUSED) && !member.has(Trait.RETIRED));
+            case REFUSED -> quorum.ids(member -> member.has(Trait.REFUSED) && (!member.has(Trait.RETIRED)
+                || isInUse(quorum, member)));
             case WRONG_ADDRESSES -> quorum.ids(member -> isInUse(quorum, member) && member.has(Trait.WRONG_ADDRESSES)
                 && (!quorum.isDynamic() || !member.isRunning() || member.log() != Log.CAUGHT_UP));
             case STORED_VOTERS -> quorum.ids(member -> isInUse(quorum, member) && quorum.refusesStoredVoters(member));
@@ -90,7 +92,7 @@ public record Concern(Type type, List<Integer> nodes) {
     }
 
     private static boolean isInUse(Quorum quorum, Member member) {
-        return quorum.isVoter(member) || !member.isController() || member.isRunning();
+        return quorum.isVoter(member) || member.role() != Role.CONTROLLER || member.isRunning();
     }
 
     private static boolean hasOtherList(Quorum quorum, Member member) {

@@ -96,11 +96,22 @@ final class Draft {
 
     /** Makes a controller follow the leader with a sound disk and sound settings. */
     void bringIn(int node, List<Integer> list) {
-        int before = moves.size();
         // The only voter keeps even a cloned disk, because it can have records that nobody else has yet.
-        if (quorum.member(node).needsNewDisk() && !quorum.voters().equals(List.of(node))) {
+        boolean getsNewDisk = quorum.member(node).needsNewDisk() && !quorum.voters().equals(List.of(node));
+        if (getsNewDisk) {
             empty(node);
         }
+        follow(node, list);
+        if (getsNewDisk && quorum.member(node).has(Trait.HAS_REPLICAS)) {
+            // The first start only reports the new directory id. A partition without a leader gets one at the next.
+            takeAnnounced(Kind.RESTART, List.of(node));
+            take(Kind.AWAIT, node);
+        }
+    }
+
+    /** The same with the disk that it has. */
+    void follow(int node, List<Integer> list) {
+        int before = moves.size();
         prepare(node, list);
         run(List.of(node));
         if (moves.size() > before || quorum.member(node).log() != Log.CAUGHT_UP) {
@@ -121,7 +132,7 @@ final class Draft {
 
     /** Gives a node the settings and the format that it needs for a start. */
     void prepare(int node, List<Integer> list) {
-        take(Kind.VERIFY_DISK, among(List.of(node), member -> member.disk() == Disk.NOT_COPIED && member.isController()));
+        take(Kind.VERIFY_DISK, among(List.of(node), member -> member.disk() == Disk.NOT_COPIED && list.contains(node)));
         take(Kind.CONFIGURE, among(List.of(node), member -> needsSettings(member, list)), list);
         take(Kind.FORMAT, among(List.of(node), member -> member.disk() == Disk.BLANK));
     }

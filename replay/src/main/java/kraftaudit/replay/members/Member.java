@@ -95,6 +95,8 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         OTHER_ID,
         /** Its settings are those of a dynamic quorum although this one is static, or the other way round. */
         OTHER_KIND,
+        /** It has partition folders that belong to this cluster. */
+        HAS_REPLICAS,
         /** Nothing is known of it but its id and its address. */
         NEW_MACHINE,
         /** Its process may have older settings than its file. */

@@ -2,6 +2,7 @@ package kraftaudit.replay.members;
 
 import java.util.ArrayList;
 import java.util.List;
+import kraftaudit.replay.members.Member.Disk;
 import kraftaudit.replay.members.Member.Log;
 import kraftaudit.replay.members.Member.Process;
 import kraftaudit.replay.members.Member.Role;
@@ -15,7 +16,17 @@ final class StaticChanges {
 
     /** With one round of restarts. The invariants refuse that if the old and the new list can elect leaders apart. */
     static void atOnce(Draft draft, List<Integer> wanted) {
-        roll(draft, wanted, wanted);
+        List<Integer> leaving = Ids.minus(draft.now().voters(), wanted);
+        if (draft.among(leaving, StaticChanges::servesPartitions).isEmpty()) {
+            roll(draft, wanted, wanted);
+        } else {
+            // Its broker has to be back at once, and the fetches of that still count for those with the old list.
+            oneByOne(draft, wanted);
+        }
+    }
+
+    private static boolean servesPartitions(Member member) {
+        return member.role() == Role.COMBINED && (!member.isAway() || member.disk() != Disk.NOT_COPIED);
     }
 
     /** With a round for each voter. The majorities of two lists that differ by one voter always overlap. */
@@ -36,28 +47,35 @@ final class StaticChanges {
     private static void roll(Draft draft, List<Integer> list, List<Integer> wanted) {
         List<Integer> staying = draft.among(list, member -> member.counts() || wanted.contains(member.id()));
         List<Integer> leaving = draft.now().ids(member -> member.isController() && !list.contains(member.id())
-            && (draft.now().isVoter(member) || member.inForce().contains(member.id()) && member.process() != Process.DOWN));
+            && (draft.now().isVoter(member) || mayVote(member)));
         List<Integer> stillBrokers = draft.among(Ids.minus(leaving, wanted),
-            member -> member.role() == Role.COMBINED && member.isRunning());
+            StaticChanges::servesPartitions);
         boolean changesList = !draft.now().listsInForce().equals(List.of(list));
         List<Integer> needed = stopIfSpare(draft, leaving);
         moveAddresses(draft, list);
         if (needed.isEmpty()) {
+            stillBrokers.forEach(id -> draft.bringIn(id, Ids.union(list, wanted)));
             redirectBrokers(draft, list, wanted);
         }
-        draft.emptyLast(draft.among(staying, member -> !member.counts() || member.log() != Log.CAUGHT_UP))
-            .forEach(id -> draft.bringIn(id, list));
-        draft.leaderLast(staying).forEach(id -> draft.bringIn(id, list));
+        draft.among(staying, member -> member.counts() && member.log() != Log.CAUGHT_UP).forEach(id -> draft.follow(id, list));
+        draft.emptyLast(draft.among(staying, member -> !member.counts())).forEach(id -> draft.bringIn(id, list));
+        draft.leaderLast(staying).forEach(id -> draft.follow(id, list));
         draft.take(Kind.STOP, needed);
         if (changesList) {
             // What the old list has committed until now has to be on the new voters too.
             draft.take(Kind.AWAIT, staying);
         }
-        draft.among(staying, Member::needsNewDisk).forEach(id -> draft.bringIn(id, list));
+        // A clone that votes is only emptied at the end, when all voters work and have one list.
+        draft.among(staying, member -> member.needsNewDisk() && list.equals(wanted)).forEach(id -> draft.bringIn(id, list));
         if (!needed.isEmpty()) {
+            stillBrokers.forEach(id -> draft.bringIn(id, Ids.union(list, wanted)));
             redirectBrokers(draft, list, wanted);
         }
-        stillBrokers.forEach(id -> draft.bringIn(id, Ids.union(list, wanted)));
+    }
+
+    /** A broker that is down will be started again, with whatever list it has. */
+    private static boolean mayVote(Member member) {
+        return member.inForce().contains(member.id()) && (member.process() != Process.DOWN || servesPartitions(member));
     }
 
     /** Returns the nodes that have to keep running for now, because the old list has no majority without them. */

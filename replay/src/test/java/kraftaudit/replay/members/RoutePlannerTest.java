@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Move.Kind;
 import kraftaudit.replay.members.Quorum.Ability;
 import kraftaudit.replay.members.Route.Obstacle;
@@ -106,6 +107,18 @@ class RoutePlannerTest {
         }
         assertEquals(Map.of(), faults);
         assertEquals(Set.of("reached"), outcomes.keySet());
+    }
+
+    @Test
+    void aStaticVoterThatIsAlsoABrokerIsBackBeforeTheNextRestart() {
+        Quorum quorum = States.of(false, States.OLDEST, SOUND, List.of(Sort.BLANK))
+            .changing(List.of(1, 2, 3), voter -> voter.with(Role.COMBINED));
+        for (int bits = 1; bits < 16; bits++) {
+            Route route = RoutePlanner.plan(quorum, States.target(quorum, bits, false));
+            assertEquals(List.of(Optional.empty(), Optional.empty()), List.of(route.obstacle(), Judge.fault(quorum, route)));
+            assertTrue(route.moves().stream().filter(move -> move.kind() == Kind.RESTART || move.kind() == Kind.STOP)
+                .allMatch(move -> move.before().ids(Member::isRunning).containsAll(List.of(1, 2, 3))), shown(route));
+        }
     }
 
     /** Each of these has done harm on real Kafka, or was refused by it. Both the judge and the invariants have to object. */
