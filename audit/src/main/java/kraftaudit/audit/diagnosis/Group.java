@@ -105,6 +105,11 @@ final class Group {
             .flatMap(member -> member.finding().stream()).anyMatch(finding -> List.of("E13", "H14").contains(finding.ruleId()));
     }
 
+    /** Whether it has the diagnosis of the quorum's members. */
+    boolean isOfMembers() {
+        return members.stream().anyMatch(member -> member.assessment().rootCause() == Shared.MEMBERS);
+    }
+
     /** Whether it is about a voter whose log ends early, so that the quorum may be weaker than it seems. */
     boolean doubtsVoter() {
         return lead().urgency() == Urgency.UNCERTAIN && leadingRule().equals(Optional.of("H08"));

@@ -15,7 +15,7 @@ final class MemberGroups {
 
     static List<Group> folded(List<Group> groups) {
         List<Group> left = new ArrayList<>(groups);
-        for (Group own : groups.stream().filter(group -> group.lead().rootCause() == RootCause.Shared.MEMBERS).toList()) {
+        for (Group own : groups.stream().filter(Group::isOfMembers).toList()) {
             Members members = Members.of(own.cluster().orElseThrow().analysis());
             List<Group> others = left.stream().filter(other -> other != own && other.clusterId().equals(own.clusterId()))
                 .toList();

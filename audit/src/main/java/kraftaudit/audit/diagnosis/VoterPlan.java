@@ -6,7 +6,6 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
-import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.members.VoterRequest;
@@ -36,7 +35,7 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
 
     /** Another diagnosis that forbids a start, or that needs the files of a node repaired. */
     private static Optional<String> comesFirst(AuditReport report) {
-        return new Grouping(report).ranked().stream().filter(group -> group.lead().rootCause() != RootCause.Shared.MEMBERS)
+        return new Grouping(report).ranked().stream().filter(group -> !group.isOfMembers())
             .filter(group -> group.lead().urgency() == Urgency.ACT_NOW || group.actions().stream()
                 .anyMatch(action -> action.type().holdsBack() || action.type() == Action.Type.KEEP_DOWN))
             .findFirst().map(group -> "Something else comes first: " + group.lead().summary());

@@ -125,7 +125,8 @@ final class Addresses {
         if (sameHost && own.get().port() == old.port()) {
             return false;
         }
-        boolean otherPortOfItsHost = configured(id).isPresent() && hasHost(own.get()) && sameHost && listings.isDynamic();
+        boolean otherPortOfItsHost = configured(id).isPresent() && hasHost(own.get()) && sameHost
+            && (listings.isDynamic() || registered(id).isEmpty() && lines.isUnreachable(id, lines.started(id) + SETTLES_MS));
         boolean wasItsOwn = sameHost ? listings.firstRegistered(id, old).isPresent() : registered(id).equals(Optional.of(old));
         return otherPortOfItsHost || wasItsOwn || machines.twinOf(id).flatMap(Machine::address).equals(Optional.of(old))
             || (listings.isDynamic() || registered(id).isEmpty()) && failsWhileRunning(id);

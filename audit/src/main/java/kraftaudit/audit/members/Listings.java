@@ -107,6 +107,11 @@ final class Listings {
             .map(registration -> registration.at().timestamp()).findFirst();
     }
 
+    /** Whether controllers register in this cluster, and this one has not. */
+    boolean lacksRegistration(int id) {
+        return !registrations.isEmpty() && registration(id).isEmpty();
+    }
+
     boolean isController(int id) {
         return voters().contains(id) || registration(id).isPresent();
     }

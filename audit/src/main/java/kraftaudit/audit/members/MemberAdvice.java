@@ -19,6 +19,7 @@ import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.members.Concern;
@@ -75,7 +76,10 @@ public final class MemberAdvice {
         Set<Integer> named = new TreeSet<>(concerns.get(0).nodes());
         List<String> further = new ArrayList<>();
         for (Concern concern : concerns.subList(1, concerns.size())) {
-            if (named.addAll(concern.nodes())) {
+            // The sentence on what an election needs has named the missing voters already.
+            boolean isSaid = concern.type() == Concern.Type.NO_MAJORITY
+                && concerns.get(0).type() == Concern.Type.REMOVAL_TOOK_MAJORITY;
+            if (named.addAll(concern.nodes()) && !isSaid) {
                 further.add(IncidentWords.sentence(words.of(concern).what()));
             }
         }
@@ -83,9 +87,12 @@ public final class MemberAdvice {
             .filter(id -> lead.cause() != CauseKind.DISK_REPLACED || members.machines().of(id).isPresent()).toList();
         List<String> gist = new ArrayList<>(lead.why());
         gist.addAll(Math.min(1, gist.size()), further);
+        List<RootCause> outages = members.concerned(Concern.Type.WRONG_ADDRESSES, Concern.Type.REFUSED,
+            Concern.Type.STORED_VOTERS)
+            .stream().flatMap(id -> new AwayAtEnd(members.analysis()).incidents(id).stream()).toList();
         Route route = RoutePlanner.plan(quorum, Target.shownBy(quorum));
         return Optional.of(Assessment.of(lead.urgency(), RootCause.Shared.MEMBERS, IncidentWords.sentence(lead.what()))
-            .as(route.recovers() ? Assessment.Role.CAUSE_OF_ALL : Assessment.Role.CAUSE)
+            .joining(outages).as(route.recovers() ? Assessment.Role.CAUSE_OF_ALL : Assessment.Role.CAUSE)
             .about(List.copyOf(named)).because(lead.why()).because(further).inShort(gist)
             .blaming(new Blame(lead.cause(), blamed)).needs(actions(members, quorum, route)));
     }

@@ -271,7 +271,9 @@ final class MemberFacts {
         traits.put(Trait.REGISTERED, listings.registration(id).isPresent());
         traits.put(Trait.NEW_PORT, old.isPresent() && !keepsPort);
         traits.put(Trait.NEW_HOST, old.isPresent() && keepsPort);
-        traits.put(Trait.NEEDS_RESTART, addresses.hasRegisteredAnother(id) && !lines.seeksLeader(id));
+        // A controller whose registration has timed out never sends it again, and Kafka's tools cannot find it when it leads.
+        boolean hasNotRegistered = isController && machine.isPresent() && listings.lacksRegistration(id);
+        traits.put(Trait.NEEDS_RESTART, hasNotRegistered || addresses.hasRegisteredAnother(id) && !lines.seeksLeader(id));
         traits.put(Trait.LOOPBACK, isController && addresses.advertisesLoopback(id));
         traits.put(Trait.UNNAMED, addresses.configured(id).filter(own -> !Addresses.hasHost(own)).isPresent());
         settings.ifPresent(own -> {

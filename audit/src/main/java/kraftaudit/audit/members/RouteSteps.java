@@ -107,12 +107,16 @@ final class RouteSteps {
             case START -> List.of(Action.of(hasElected ? Type.START_LAST : Type.START, move.nodes(), "Start " + who
                 + (member.process() == Process.DOWN ? "." : ", or bring it back if it is frozen or cut off.")));
             case RESTART -> each(move, one -> restart(move, one));
-            case ADD -> List.of(Action.of(Type.ADMINISTER, move.nodes(), "On " + who + ": Add it to the voters."
+            case ADD -> List.of(Action.of(Type.ADMINISTER, move.nodes(),
+                "On " + who + ": Add it to the voters. If Kafka aborts that because the node is not ready, try again."
                 + (tools.securesControllers() ? " The file also needs a client's TLS or SASL settings, so use a copy." : ""))
                 .run(tools.addController(via(move))));
             case REMOVE -> List.of(remove(move));
             case UNREGISTER -> List.of(Action.of(Type.ADMINISTER, "Unregister " + who + ", so that it cannot block an upgrade.")
                 .run(tools.viaQuorum("kafka-cluster.sh unregister-controller", via(move)).with("--id", member.id())));
+            case LEAVE_OUT -> List.of(Action.of(Type.SHUT_DOWN, move.nodes(),
+                "Leave " + who + " stopped, and out of later audits. "
+                + "Such a controller needs the steps of `kraft-audit plan --voters` before it may start."));
             case MAKE_DYNAMIC -> List.of(Action.of(Type.ADMINISTER, "Make the quorum dynamic. This cannot be undone.")
                 .run(tools.viaQuorum("kafka-features.sh", via(move)).then("upgrade --feature kraft.version=1")));
             case RECOVER -> List.of(recover(move));
@@ -168,9 +172,14 @@ final class RouteSteps {
     }
 
     private Action describing(Move move, Type type, String text) {
-        boolean hasBroker = !move.after().ids(node -> node.role() != Role.CONTROLLER && !node.isAway()).isEmpty();
-        if (!tools.reachesControllers() && !hasBroker) {
-            return Action.of(type, move.nodes(), text + " Without a broker, this release shows that only in the controllers' "
+        boolean hasBroker = !move.after().ids(node -> node.role() != Role.CONTROLLER && !node.isAway()
+            && !node.has(Trait.WRONG_ADDRESSES) && !node.inForce().isEmpty()).isEmpty();
+        // The tools look for the leader where it has registered, and it needs its own entry in the static list to register.
+        boolean isLeaderHidden = move.before().leader().flatMap(move.before()::find)
+            .filter(leader -> leader.has(Trait.WRONG_ADDRESSES) && members.addresses().hasRegisteredAnother(leader.id()))
+            .isPresent();
+        if (tools.reachesControllers() ? isLeaderHidden : !hasBroker) {
+            return Action.of(type, move.nodes(), text + " Kafka's tools cannot ask this quorum now, so look at the controllers' "
                 + "raft-metrics (current-leader and log-end-offset).");
         }
         return Action.of(type, move.nodes(), text).run(tools.viaQuorum(KafkaTools.QUORUM, via(move))
@@ -213,7 +222,8 @@ final class RouteSteps {
     }
 
     private Action configure(Move move, Member member) {
-        boolean isLast = move.before() == route.moves().get(route.moves().size() - 1).before();
+        boolean isLast = route.moves().stream().dropWhile(other -> other.before() != move.before())
+            .noneMatch(later -> Set.of(Kind.START, Kind.RESTART, Kind.ADD).contains(later.kind()));
         return setting(move, isLast ? "Put this into server.properties, for the next start." : "Put this into server.properties.",
             SettingLines.of(members, move, member, this::address));
     }
@@ -239,7 +249,8 @@ final class RouteSteps {
     }
 
     private Action format(Move move) {
-        KafkaCommand command = KafkaTools.format(members.analysis().cluster().clusterIds().stream().findFirst());
+        List<String> clusterIds = members.analysis().cluster().clusterIds();
+        KafkaCommand command = KafkaTools.format(clusterIds.size() == 1 ? Optional.of(clusterIds.get(0)) : Optional.empty());
         String text = "Format the log directory.";
         if (move.kind() == Kind.FORMAT_FIRST) {
             command = command.then("--standalone");
@@ -256,8 +267,8 @@ final class RouteSteps {
     private Action restart(Move move, Member member) {
         String who = name(move, move.nodes()) + (move.nodes().size() > 1 ? ", one at a time" : "");
         boolean servesPartitions = member.role() != Role.CONTROLLER && move.before().phase() == Phase.LED;
-        String more = (servesPartitions ? " Go on when its replicas are back in sync." : "") + (move.interrupts() ? OUTAGE
-            : "");
+        String more = (servesPartitions ? " Go on when its replicas are back in sync." : "")
+            + (move.interrupts() ? OUTAGE : "");
         if (!move.before().refusesStoredVoters(member)) {
             return Action.of(Type.RESTART, "Restart " + who + "." + more);
         }
@@ -280,6 +291,13 @@ final class RouteSteps {
             .with("--controller-id", id).with("--controller-directory-id", disk, KafkaCommand.Variable.DIRECTORY_ID));
     }
 
+    /** A recovery needs the address of a voter unless the metadata has it. */
+    private String forRecovery(int id) {
+        Optional<Endpoint> known = members.addresses().recorded(id).or(() -> members.addresses().registered(id));
+        return address(id).equals(known) || address(id).isEmpty() ? Integer.toString(id)
+            : id + "=" + KafkaTools.hostAndPort(address(id).get());
+    }
+
     private Action recover(Move move) {
         Quorum quorum = move.before();
         List<Integer> absent = quorum.voters(voter -> voter.disk() == Disk.NOT_COPIED);
@@ -290,10 +308,7 @@ final class RouteSteps {
         String text = "If the old __cluster_metadata-0 of " + name(move, gone) + " can still be found, repeat the audit with it. "
             + "Otherwise " + (logsGrew ? "take new copies, and " : "") + "recover the quorum. This command changes nothing, and "
             + "shows what may be lost.";
-        List<String> entries = voters.stream().map(id -> id + address(id)
-            .filter(own -> !Optional.of(own).equals(members.addresses().recorded(id).or(() -> members.addresses()
-            .registered(id))))
-            .map(own -> "=" + KafkaTools.hostAndPort(own)).orElse("")).toList();
+        List<String> entries = voters.stream().map(this::forRecovery).toList();
         Purpose.Recovery plain = new Purpose.Recovery(voters);
         if (members.rivals().foreign().isEmpty() && String.join(",", entries).equals(plain.ids())) {
             return Action.recover(plain, text);

@@ -52,8 +52,9 @@ class IncompleteCopiesTest {
         unpack("power-loss", "node2/data/");
         Files.createDirectory(folder.resolve("node2/data"));
         String said = audit();
-        assertTrue(said.contains("--cluster-id=_PmkTccWaRrNq6G4qRJkZQ --no-initial-controllers"), said);
-        assertTrue(said.contains("On nodes 1 and 3, in any order: Make Kafka elect") && said.contains("Only then start node 2"),
+        assertTrue(said.contains("--cluster-id _PmkTccWaRrNq6G4qRJkZQ --ignore-formatted --no-initial-controllers"), said);
+        assertTrue(said.contains("On nodes 1 and 3, in any order: Make Kafka elect")
+            && said.matches(".*Start nodes 1 and 3.*Wait until the quorum has a leader.*Start node 2.*add-controller.*"),
             said);
         assertFalse(said.contains("Collect the files") || said.contains("by hand or with this command"), said);
     }

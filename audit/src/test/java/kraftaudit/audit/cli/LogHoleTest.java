@@ -50,7 +50,7 @@ class LogHoleTest {
     private void assertCutAt(long expected, boolean goesOn) {
         String said = Ran.run("partitions", "--stopped", "--topic", "orders-3", capture.toString()).flat();
         // Only this replica goes on to offset 741.
-        assertEquals(goesOn, said.matches(".*saves a copy of those messages: [^.]*orders-3 offsets [^.;]*741.*"), said);
+        assertEquals(goesOn, said.matches(".*saves a copy of those: [^.]*orders-3 offsets [^.;]*741.*"), said);
         Matcher end = END.matcher(said);
         assertEquals(expected, end.find() ? Long.parseLong(end.group(1)) : 0, said);
     }

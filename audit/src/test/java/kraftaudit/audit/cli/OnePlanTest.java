@@ -52,12 +52,17 @@ class OnePlanTest {
     @MethodSource("captures")
     void theOutputsAgreeAndTheStepsDoNotContradictEachOther(String name, boolean stopped) throws IOException {
         JsonNode report = new ObjectMapper().readTree(run(name, stopped, "audit", "--format", "json").out());
-        List<Urgency> urgencies = report.path("diagnoses").findValuesAsText("urgency").stream().map(Urgency::valueOf).toList();
-        assertEquals(urgencies.stream().sorted().toList(), urgencies, "the most urgent comes first");
+        List<Integer> ranks = new ArrayList<>();
+        for (JsonNode diagnosis : report.path("diagnoses")) {
+            Urgency urgency = Urgency.valueOf(diagnosis.path("urgency").asText());
+            boolean voterMayBeDown = urgency == Urgency.UNCERTAIN && diagnosis.at("/rules/0").asText().equals("H08");
+            ranks.add(voterMayBeDown ? 2 * Urgency.OVER.ordinal() - 1 : 2 * urgency.ordinal());
+        }
+        assertEquals(ranks.stream().sorted().toList(), ranks, "by urgency, but a voter that may be down before what is over");
         assertStepsCanBeFollowed(report.path("plan"));
 
         String audit = run(name, stopped, "audit").flat();
-        if (!urgencies.isEmpty()) {
+        if (!ranks.isEmpty()) {
             assertTrue(audit.contains(report.path("diagnoses").get(0).path("summary").asText()), audit);
         }
         if (!report.path("plan").isEmpty()) {

@@ -8,11 +8,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
+import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,7 +83,7 @@ class QuorumMembersTest {
             cure("stale-bootstrap --running", "DOWN", "bootstrap.servers names no voter", "START1 RESTART7"),
             cure("all-standalone", "ACT_NOW", "3 different", "SHUT_DOWN23 format2 START2 add2 format3 START3 add3"),
             cure("lists-one-differs --running", "AT_RISK", "other --initial-controllers", "remove3 add3"),
-            cure("static-add", "AT_RISK", "the quorum is static", "kraft.version=1 add2"),
+            cure("static-add", "AT_RISK", "the quorum is static", "kraft.version=1 RESTART2 add2"),
             cure("static-half-rolled --running", "AT_RISK", "not finished", "voters2 RESTART2 voters1 RESTART1"),
             cure("static-grow-old-node-down --stopped=1", "ACT_NOW", "own history is on controller 1",
             "SHUT_DOWN23 voters1 START1 "
@@ -147,7 +149,7 @@ class QuorumMembersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        stale-bootstrap --running --voters 1,2          | 0 | START1 RESTART7 remove4 SHUT_DOWN4
+        stale-bootstrap --running --voters 1,2          | 0 | START1 RESTART7 remove4 SHUT_DOWN4 SHUT_DOWN7
         replacement-finished --voters 1,2,9=new:9093    | 0 | advertised9 format9 START9 add9 remove4 SHUT_DOWN4
         replacement-finished --voters 1,2,4=new:9093    | 0 | remove4 advertised4 RESTART4 add4
         replacement-observer --voters 1,2,3=new:9093    | 0 | remove3 advertised3 format3 START3 add3
@@ -169,6 +171,43 @@ class QuorumMembersTest {
 
         assertTrue(said.contains("Do not remove controller 4 early: controller 1 is down"), said);
         assertTrue(said.contains("1. Check that the quorum has a leader, that its voters are still 1, 2 and 4"), said);
+    }
+
+    /** On real Kafka, add-controller succeeded with the port of the settings, on which nobody listened yet. */
+    @Test
+    void anObserverWithAnEditedAddressRestartsBeforeItIsAdded(@TempDir Path copies) throws Exception {
+        Samples.copy(capture("observers-only"), copies);
+        Files.writeString(copies.resolve("node2/server.properties"),
+            "\nlisteners=CONTROLLER://kafka-2:9999\nadvertised.listeners=CONTROLLER://kafka-2:9999\n", StandardOpenOption.APPEND);
+
+        assertEquals("RESTART2 add2 add3", changes(Ran.run("plan", copies.toString(), "--voters=1,2,3", "--format=json").json()));
+    }
+
+    @Test
+    void autoJoinIsKnownFromTheTextLog(@TempDir Path copies) throws Exception {
+        Samples.copy(capture("auto-join-undoes-removal"), copies);
+        Files.delete(copies.resolve("node3/server.properties"));
+
+        assertEquals("remove4 SHUT_DOWN3 remove3", changes(Ran.run("plan", copies.toString(), "--voters=1,2",
+            "--format=json").json()));
+    }
+
+    @Test
+    void aNewClusterWithDifferentListsBeginsWithOneVoter(@TempDir Path copies) throws Exception {
+        Samples.copy(capture("lists-one-differs"), copies);
+        try (Stream<Path> files = Files.walk(copies)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (!file.toString().matches(".*\\.(properties|checkpoint)")) {
+                    Files.delete(file);
+                }
+            }
+        }
+        assertFalse(changes(Ran.run("plan", copies.toString(), "--format=json").json()).contains("format"), "1 and 2 can elect");
+        Files.writeString(copies.resolve("node2/data/meta.properties"), "directory.id=kRaftAuditDirectory20A\n",
+            StandardOpenOption.APPEND);
+
+        assertEquals("SHUT_DOWN123 format1 START1 format2 START2 add2 format3 START3 add3",
+            changes(Ran.run("plan", copies.toString(), "--format=json").json()));
     }
 
     @Test

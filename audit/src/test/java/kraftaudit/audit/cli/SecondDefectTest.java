@@ -146,7 +146,7 @@ class SecondDefectTest {
     @Test
     void aControllerOfADynamicQuorumGetsAFormatCommandThatKafkaAccepts() {
         has(plan(crash("jbod-format-flags"), "--stopped"),
-            "--ignore-formatted --cluster-id=_PmkTccWaRrNq6G4qRJkZQ --no-initial-controllers");
+            "--cluster-id _PmkTccWaRrNq6G4qRJkZQ --ignore-formatted --no-initial-controllers");
     }
 
     /** With retention.bytes, real Kafka deleted 10 of the 13 remote segments. */
@@ -334,8 +334,8 @@ class SecondDefectTest {
         has(plan(folder, "--stopped"), "On broker 13: Copy the whole log directories, by hand or with this command, and add them "
             + "to a new audit");
         collect(folder.resolve("node13.tar"), disk, settings);
-        has(plan(folder, "--stopped"), "Make Kafka elect the most complete replica", "Start controller 1 and brokers 11, 12 "
-            + "and 13");
+        has(plan(folder, "--stopped"), "Make Kafka elect the most complete replica", "Start controller 1 and brokers 11 and 12",
+            "Start broker 13");
     }
 
     @Test

@@ -145,6 +145,11 @@ final class QuorumOperator {
         if (twin.find()) {
             machines.retire(Integer.parseInt(twin.group(1)), true);
         }
+        for (int node : nodes) {
+            if (text.contains("out of later audits") && !wanted.contains(node) && machines.present().contains(node)) {
+                machines.retire(node, true);
+            }
+        }
         if (action.equals("WAIT") && !view.catchUp(nodes, QuorumView.PATIENCE_SECONDS)) {
             throw new IllegalStateException("waited in vain: " + text);
         }
@@ -188,7 +193,7 @@ final class QuorumOperator {
         return line.matches("[a-z.]+=\\S*");
     }
 
-    /** A command that only looks may be repeated, as during a wait. Any other has to succeed at once. */
+    /** A command that only looks may be repeated, as during a wait, and an addition says so. Any other has to succeed at once. */
     private void run(int node, List<String> commands) throws Exception {
         for (String command : commands.stream().filter(line -> !isSetting(line)).toList()) {
             Matcher product = PRODUCT.matcher(command);
@@ -196,7 +201,8 @@ final class QuorumOperator {
                 product(product.group(1), product.group(2).replace("--output ", "--output " + machines.work() + "/"));
             } else if (!command.startsWith("kraft-audit collect")) {
                 String filled = command.replace("/path/outside/log-dirs", "$OLD");
-                machines.run(node, command.contains(" describe ") ? filled + " || { sleep 5; " + filled + "; }" : filled);
+                machines.run(node, command.matches(".* (describe .*|add-controller)") ? filled + " || { sleep 5; " + filled
+                    + "; }" : filled);
             }
         }
     }

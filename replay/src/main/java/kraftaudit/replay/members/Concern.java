@@ -110,8 +110,8 @@ public record Concern(Type type, List<Integer> nodes) {
     }
 
     private static List<Integer> belowStrength(Quorum quorum) {
-        int allowed = (quorum.voters().size() + quorum.spares().size() - 1) / 2;
-        return quorum.phase() == Phase.LED && quorum.toleratedAtBest() < allowed ? Ids.union(quorum.missing(), quorum.spares())
+        return quorum.phase() == Phase.LED && quorum.toleratedAtBest() < quorum.allowedFailures()
+            ? Ids.union(quorum.missing(), quorum.spares())
             : List.of();
     }
 }

@@ -57,7 +57,8 @@ final class Election {
 
     /**
      * The voters to start; none if they are too few. A voter that was not copied counts only if it is still wanted. Of an even
-     * number of voters, half have every committed record between them, so an empty one may complete their majority.
+     * number of voters, half have every committed record between them, so an empty one may complete their majority. That does not
+     * hold during a voter change.
      */
     private static List<Integer> electors(Quorum quorum, Target target) {
         int majority = Quorum.majorityOf(quorum.voters());
@@ -72,7 +73,7 @@ final class Election {
         }
         List<Integer> empty = quorum.voters(voter -> !withUncopied.contains(voter.id())
             && (voter.disk() == Disk.OWN || !quorum.isDynamic() && voter.disk() != Disk.NOT_COPIED));
-        if (2 * withUncopied.size() == quorum.voters().size() && !empty.isEmpty()) {
+        if (2 * withUncopied.size() == quorum.voters().size() && quorum.voters().equals(quorum.committed()) && !empty.isEmpty()) {
             return Ids.union(withUncopied, empty.subList(0, 1));
         }
         return List.of();

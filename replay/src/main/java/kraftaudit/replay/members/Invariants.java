@@ -67,7 +67,7 @@ final class Invariants {
      * up, and too few of the old voters to meet every majority that can have committed something.
      */
     private static List<List<Integer>> forgetfulLists(Quorum quorum) {
-        int mayHaveMissed = quorum.voters().size() - Quorum.majorityOf(quorum.voters());
+        int mayHaveMissed = (Math.max(quorum.voters().size(), quorum.committed().size()) - 1) / 2;
         List<Integer> caughtUp = quorum.ids(member -> member.log() == Log.CAUGHT_UP);
         return quorum.listsInForce().stream().filter(list -> {
             List<Integer> lagging = Ids.minus(quorum.counting(list), caughtUp);

@@ -99,7 +99,7 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         HAS_REPLICAS,
         /** Nothing is known of it but its id and its address. */
         NEW_MACHINE,
-        /** Its process may have older settings than its file. */
+        /** Its process may have older settings than its file, or has failed to register. */
         NEEDS_RESTART
     }
 

@@ -54,6 +54,8 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         AWAIT_JOIN,
         REMOVE,
         UNREGISTER,
+        /** Never start a controller with the disk and the settings that it has. */
+        LEAVE_OUT,
         MAKE_DYNAMIC,
         /** Hand over to a recovery. No step follows. */
         RECOVER
@@ -107,7 +109,7 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
             case REMOVE, AWAIT_JOIN -> member.with(member.disk() == Disk.REPLACED ? Disk.OWN : member.disk())
                 .without(Trait.NEW_PORT, Trait.NEW_HOST);
             case UNREGISTER -> member.without(Trait.REGISTERED);
-            case ADD, MAKE_DYNAMIC, RECOVER -> member;
+            case ADD, LEAVE_OUT, MAKE_DYNAMIC, RECOVER -> member;
         };
     }
 

@@ -122,6 +122,11 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
             && (member.isRunning() || member.has(Trait.CLONE) || member.disk() == Disk.FOREIGN));
     }
 
+    /** How many failures it would tolerate if its spares voted too. */
+    int allowedFailures() {
+        return (voters.size() + spares().size() - 1) / 2;
+    }
+
     /** The voters that are shown to have everything that they ever acknowledged. */
     public List<Integer> holders() {
         return voters(voter -> voter.disk() == Disk.OWN && voter.log() != Log.EMPTY);

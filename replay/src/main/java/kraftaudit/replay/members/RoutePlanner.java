@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import kraftaudit.replay.members.Member.Disk;
 import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Move.Kind;
 import kraftaudit.replay.members.Quorum.Ability;
@@ -76,7 +78,19 @@ public final class RoutePlanner {
         for (int broker : draft.now().ids(member -> !member.isController() && member.disk() == Disk.FOREIGN)) {
             draft.bringIn(broker, target.voters());
         }
+        stopUnused(draft, quorum.voters(voter -> !voter.needsNewDisk()));
         return draft.route();
+    }
+
+    /** Controllers that could strengthen the quorum, and are not wanted for that, would pass for a change that is half done. */
+    private static void stopUnused(Draft draft, List<Integer> formerVoters) {
+        Quorum end = draft.now();
+        List<Integer> unused = draft.among(end.spares(), spare -> spare.isRunning() && spare.role() == Role.CONTROLLER);
+        if (!end.isDynamic() || end.allowedFailures() > (end.voters().size() - 1) / 2) {
+            draft.take(Kind.STOP, draft.among(unused, spare -> end.isDynamic() || spare.has(Trait.OTHER_KIND)));
+        }
+        draft.take(Kind.LEAVE_OUT, Ids.minus(draft.now().ids(member -> member.isController() && member.process() == Process.DOWN
+            && !end.isVoter(member) && !member.has(Trait.RETIRED) && (member.needsNewDisk() || !end.isDynamic())), formerVoters));
     }
 
     private static boolean cannotFollow(Member voter) {

@@ -72,7 +72,8 @@ final class Judge {
             inForce[member.id()] = mask(member.inForce());
             configured[member.id()] = mask(member.configured());
         }
-        majorities(voters, voters).forEach(majority -> holders.add(majority));
+        holders.addAll(majorities(voters, voters));
+        holders.addAll(majorities(mask(quorum.committed()), -1));
         forget(those(member -> member.log() == Log.EMPTY) | unlisted | secretlyEmpty);
         led = quorum.phase() == Phase.LED && !electorates(0).isEmpty();
         if (led) {
@@ -129,6 +130,7 @@ final class Judge {
         switch (move.kind()) {
             case VERIFY, AWAIT -> await(nodes);
             case VERIFY_DISK -> check((nodes & secretlyEmpty) == 0);
+            case LEAVE_OUT -> require((nodes & running) == 0, "a node that is left out still runs");
             case STOP_TWIN -> twins &= ~nodes;
             case STOP -> stop(move, nodes);
             case SAVE -> unsaved &= ~nodes;
@@ -171,6 +173,7 @@ final class Judge {
 
     private void await(int nodes) {
         check((nodes & ~running) == 0 && !electorates(led || Integer.bitCount(voters) == 1 ? 0 : unreachable).isEmpty());
+        require(led || dangers().isEmpty() || !dynamic, "a leader without a committed record can be elected");
         led = true;
         learn(nodes);
     }

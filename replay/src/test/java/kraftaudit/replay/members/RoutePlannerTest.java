@@ -44,7 +44,7 @@ class RoutePlannerTest {
                 for (int further = 0; further <= 2; further++) {
                     int controllers = size + further;
                     States.choices(Sort.ofOthers(), further).stream().filter(any -> WHOLE || controllers <= 2
-                        || random.nextInt(30) == 0)
+                        || random.nextInt(40) == 0)
                         .forEach(others -> judge(dynamic, voters, others, controllers <= (WHOLE ? 3 : 2)));
                 }
             }
@@ -77,7 +77,7 @@ class RoutePlannerTest {
         for (Set<Ability> release : everyTarget ? releases : List.of(releases.get(random.nextInt(2)))) {
             Quorum state = States.of(dynamic, release, voters, others);
             int sets = 1 << state.members().size();
-            for (Quorum quorum : Stream.of(state, States.leaderless(state)).distinct().toList()) {
+            for (Quorum quorum : Stream.of(state, States.leaderless(state), States.duringRemoval(state)).distinct().toList()) {
                 IntStream chosen = everyTarget ? IntStream.range(1, sets) : IntStream.of(random.nextInt(1, sets));
                 Stream.concat(Stream.of(Target.shownBy(quorum)),
                     chosen.mapToObj(bits -> States.target(quorum, bits, !release.isEmpty() && random.nextInt(4) == 0)))

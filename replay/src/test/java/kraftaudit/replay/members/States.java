@@ -91,6 +91,14 @@ final class States {
             member -> member.with(Log.BEHIND));
     }
 
+    /** Without a leader, and with the removal of the first further controller written but not committed. */
+    static Quorum duringRemoval(Quorum state) {
+        Quorum quorum = leaderless(state);
+        return new Quorum(quorum.isDynamic(), quorum.abilities(), quorum.phase(), quorum.voters(),
+            quorum.ids(member -> member.id() <= quorum.voters().size() + (quorum.isDynamic() ? 1 : 0)), quorum.leader(),
+            quorum.members());
+    }
+
     /** All ways to choose some sorts, whatever their order. */
     static List<List<Sort>> choices(List<Sort> sorts, int count) {
         if (count == 0) {
