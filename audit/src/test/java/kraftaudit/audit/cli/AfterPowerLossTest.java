@@ -51,7 +51,9 @@ class AfterPowerLossTest {
         String said = plan();
         assertTrue(said.matches(".*node 2 could become the leader of orders-3, although it lacks offsets \\d+ to " + (base - 1)
             + "\\..*"), said);
-        assertTrue(said.matches(".*saves a copy of those[^.]*orders-3 offsets 596 to 741\\..*"), said);
+        assertTrue(said.matches(".*this plan only saves orders-3 offsets \\d+ to " + (base - 1) + "\\..*"), said);
+        String otherWay = Ran.run("plan", "--stopped", "--accept-loss", capture.toString()).flat();
+        assertTrue(otherWay.contains("orders-3 offsets 596 to 741"), otherWay);
     }
 
     /** Broker 2's checkpoint has the high watermark 602 for it. */

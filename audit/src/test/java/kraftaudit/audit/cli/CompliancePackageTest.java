@@ -102,7 +102,8 @@ class CompliancePackageTest {
             new String[] {"timeline", "--format", "svg", sample});
         for (var command : commands.entrySet()) {
             assertEquals(Ran.run(command.getValue()).out().replace(" " + sample, " COPIES"),
-                new String(written.get(command.getKey()), StandardCharsets.UTF_8), command.getKey());
+                new String(written.get(command.getKey()), StandardCharsets.UTF_8)
+                    .replaceFirst("  In these commands COPIES stands for .*\n", ""), command.getKey());
         }
         SortedMap<String, byte[]> after = contents(SAMPLE);
         assertEquals(before.keySet(), after.keySet());

@@ -49,7 +49,7 @@ class CopyTimesTest {
     @Test
     void theVotersAtATimeInAGapAreUnknown() {
         String within = ask("voters --at 2026-12-21T08:00");
-        assertTrue(within.contains(": unknown") && within.contains("not examined no copy holds"), within);
+        assertTrue(within.contains("at that time: not examined") && within.contains("no copy holds these records"), within);
         assertTrue(ask("voters --at 2026-12-21T14:00").matches("Committed voters at that time: 1, 2, 3 .*"));
     }
 
