@@ -27,6 +27,11 @@ record Machine(NodeCopy copy, Analysis history) {
         return log().filter(log -> !log.held().isEmpty() || !log.checkpoints().isEmpty()).isPresent();
     }
 
+    /** Whether it shows no record only because its segments could not be read, or were not copied. */
+    boolean isUnread() {
+        return !hasRecords() && log().filter(log -> !log.scan().readWholeLog()).isPresent();
+    }
+
     boolean isBlank() {
         return copy.disks().get(0).scan().isEmpty() && copy.disks().get(0).files().isEmpty();
     }

@@ -14,6 +14,8 @@ import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.HeldOffsets;
 
 /** Decides which copied machine is which node. The node id on a disk does not settle that, because disks get cloned. */
 final class Machines {
@@ -60,7 +62,8 @@ final class Machines {
         }
         List<Machine> live = claimants.stream().filter(this::isLive).toList();
         // One that has gone on without the other has acknowledged records in the voter's name, and so has to stay.
-        claimants.sort(Comparator.comparingLong((Machine machine) -> isLive(machine) ? Long.MIN_VALUE
+        claimants.sort(Comparator.comparingLong(this::contradictions)
+            .thenComparingLong((Machine machine) -> isLive(machine) ? Long.MIN_VALUE
             : -machine.copy().lastTime())
             .thenComparingInt(machine -> seniority(id, machine)));
         if (claimants.size() > 1 && listings.isController(id) && ranTogether(id, claimants.get(0), claimants.get(1))) {
@@ -69,9 +72,24 @@ final class Machines {
         } else {
             claimants.stream().max(Comparator.comparing((Machine machine) -> live.contains(machine) && isCurrent(machine)
                 && !listings.hasOtherDisk(id, machine)).thenComparing(machine -> machine.copy() == newest.copy()))
-                .filter(machine -> !lacksMetadataDirectory(id, machine))
+                .filter(machine -> !lacksMetadataDirectory(id, machine) && !machine.isUnread())
                 .ifPresent(machine -> byId.put(id, machine));
         }
+    }
+
+    /** How many other nodes have records that its log excludes. Twins can both lead, and then the one that is followed stays. */
+    private long contradictions(Machine machine) {
+        return analysis.cluster().series().current().stream().filter(other -> other.id().nodeId()
+            .orElse(-1) != machine.copy().id())
+            .filter(other -> machine.log().filter(own -> own.held().divergence(other.held()).isPresent()).isPresent()).count();
+    }
+
+    /** Whether there is a twin, and the logs of all other machines agree. */
+    boolean onlyTwinsDiverge() {
+        List<HeldOffsets> logs = byId.values().stream().filter(machine -> machine.history() == analysis)
+            .flatMap(machine -> machine.log().stream()).map(CopyHistory::held).toList();
+        return !twins.isEmpty()
+            && logs.stream().allMatch(one -> logs.stream().allMatch(other -> one.divergence(other).isEmpty()));
     }
 
     /** Whether its log goes on until the end. */
@@ -146,6 +164,7 @@ final class Machines {
     }
 
     Optional<ServerSettings> settings(int id) {
-        return of(id).flatMap(machine -> machine.copy().settings()).or(() -> Optional.ofNullable(analysis.settings().get(id)));
+        return of(id).flatMap(machine -> machine.copy().settings())
+            .or(() -> Optional.ofNullable(analysis.settings().get(id)).filter(own -> own.nodeId().orElse(id) == id));
     }
 }

@@ -109,7 +109,7 @@ final class MemberFacts {
     }
 
     private Phase phase(Quorum quorum) {
-        if (analysis.cluster().conflict()) {
+        if (analysis.cluster().conflict() && !machines.onlyTwinsDiverge()) {
             return Phase.SPLIT;
         }
         List<Integer> campaigning = QuorumSigns.atEnd(analysis).campaigning();
@@ -193,8 +193,9 @@ final class MemberFacts {
 
     private Process process(int id, Log log) {
         Optional<Machine> machine = machines.of(id);
-        if (machine.isEmpty() && analysis.nodes().stream().anyMatch(copy -> copy.id() < 0)) {
-            // The copy that does not name its node can be this one's.
+        if (machine.isEmpty() && analysis.nodes().stream().anyMatch(copy -> copy.id() < 0
+            || copy.id() == id && new Machine(copy, analysis).isUnread())) {
+            // A copy that cannot be read, or does not name its node, can be that of a sound voter.
             return Process.UNKNOWN;
         }
         if (analysis.cluster().options().stopped()) {

@@ -34,7 +34,8 @@ public final class MemberSymptoms {
         }
         return switch (rule) {
             case "R03", "R07" -> !members.rivals().foreign().isEmpty();
-            case "R02" -> !members.concerned(Concern.Type.UNSAVED).isEmpty();
+            case "R01", "R05" -> members.machines().onlyTwinsDiverge();
+            case "R02" -> members.machines().onlyTwinsDiverge() || !members.concerned(Concern.Type.UNSAVED).isEmpty();
             case "I07", "R04" -> !members.concerned(Concern.Type.CLONE, Concern.Type.TWIN).isEmpty();
             case "H07", "H09" -> !Collections.disjoint(members.concerned(Concern.Type.TWIN), nodes);
             case "E13", "R08" -> explainsLostLeader(members);
@@ -70,7 +71,9 @@ public final class MemberSymptoms {
             return peer.filter(quorum.voters(voter -> voter.isAway() && voter.disk() == Disk.NOT_COPIED)::contains).isPresent();
         }
         boolean isOwn = log.nodeId().stream().allMatch(concerned::contains) && !concerned.isEmpty();
-        return peer.filter(concerned::contains).isPresent() || isOwn && (isAboutPeer || LOGGED.contains(event.kind()));
+        boolean isOfBootstrapServer = follows && !concerned.isEmpty() && event.is("NODE_UNREACHABLE") && peer.isEmpty();
+        return peer.filter(concerned::contains).isPresent() || isOfBootstrapServer || isOwn
+            && (isAboutPeer || LOGGED.contains(event.kind()));
     }
 
     /** Whether the calls to a voter that works stopped failing when the voters record last changed, or earlier. */

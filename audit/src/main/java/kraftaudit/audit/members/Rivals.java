@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
-import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.state.Origin;
 
 /**
@@ -69,6 +68,6 @@ record Rivals(Analysis kept, List<Analysis> foreign) {
     }
 
     private static List<Integer> ids(Analysis history) {
-        return history.nodes().stream().map(NodeCopy::id).toList();
+        return history.nodes().stream().map(copy -> new Machine(copy, history).otherId().orElse(copy.id())).toList();
     }
 }

@@ -49,8 +49,6 @@ class AfterPowerLossTest {
         assertFalse(plan().contains("orders-3 offsets"), plan());
         Files.write(first, Arrays.copyOf(bytes, 1000));
         String said = plan();
-        assertTrue(said.matches(".*node 2 could become the leader of orders-3, although it lacks offsets \\d+ to " + (base - 1)
-            + "\\..*"), said);
         assertTrue(said.matches(".*this plan only saves orders-3 offsets \\d+ to " + (base - 1) + "\\..*"), said);
         String otherWay = Ran.run("plan", "--stopped", "--accept-loss", capture.toString()).flat();
         assertTrue(otherWay.contains("orders-3 offsets 596 to 741"), otherWay);

@@ -72,6 +72,8 @@ class QuorumMembersTest {
             cure("clone-unedited --running", "AT_RISK", "clone of the disk of node 2", "format6 START6 add6"),
             cure("clone-same-node-id --running", "ACT_NOW", "Two machines", "SHUT_DOWN remove1 RESTART1 add1"),
             cure("same-directory-id-loses-write --stopped=1", "ACT_NOW", "may have been committed", "cp1 START1"),
+            cure("twin-of-the-leader", "ACT_NOW", "Two machines", "SHUT_DOWN remove2 SHUT_DOWN2 add4"),
+            cure("emptied-during-removal", "DOWN", "removing controller 2", "HOLD SHUT_DOWN3 recover 1,2,3"),
             cure("observers-only", "AT_RISK", "2 and 3 only observe", "add2 add3"),
             cure("replacement-observer --running", "AT_RISK", "4 only observes", "remove3 SHUT_DOWN3 add4"),
             cure("auto-join-undoes-removal", "AT_RISK", "auto-join undid", "remove4"),

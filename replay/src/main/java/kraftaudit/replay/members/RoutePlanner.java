@@ -78,14 +78,16 @@ public final class RoutePlanner {
         for (int broker : draft.now().ids(member -> !member.isController() && member.disk() == Disk.FOREIGN)) {
             draft.bringIn(broker, target.voters());
         }
-        stopUnused(draft, quorum.voters(voter -> !voter.needsNewDisk()));
+        stopUnused(draft, quorum);
         return draft.route();
     }
 
     /** Controllers that could strengthen the quorum, and are not wanted for that, would pass for a change that is half done. */
-    private static void stopUnused(Draft draft, List<Integer> formerVoters) {
+    private static void stopUnused(Draft draft, Quorum first) {
+        List<Integer> formerVoters = first.voters(voter -> !voter.needsNewDisk());
         Quorum end = draft.now();
-        List<Integer> unused = draft.among(end.spares(), spare -> spare.isRunning() && spare.role() == Role.CONTROLLER);
+        List<Integer> unused = draft.among(Ids.common(end.spares(), first.spares()), spare -> spare.isRunning()
+            && spare.role() == Role.CONTROLLER);
         if (!end.isDynamic() || end.allowedFailures() > (end.voters().size() - 1) / 2) {
             draft.take(Kind.STOP, draft.among(unused, spare -> end.isDynamic() || spare.has(Trait.OTHER_KIND)));
         }
