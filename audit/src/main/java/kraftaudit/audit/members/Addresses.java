@@ -167,7 +167,9 @@ final class Addresses {
     boolean namesNoVoter(ServerSettings settings) {
         List<String> known = listings.controllers().stream().flatMap(id -> listings.addresses(id).stream()
             .filter(address -> !listings.voters().contains(id) || isOutdated(id, address))).map(KafkaTools::hostAndPort).toList();
-        return !settings.controllers().isEmpty() && known.containsAll(settings.controllers())
+        Optional<String> own = advertised(settings).map(KafkaTools::hostAndPort);
+        List<String> asked = settings.controllers().stream().filter(address -> !own.equals(Optional.of(address))).toList();
+        return !asked.isEmpty() && known.containsAll(asked)
             && Collections.disjoint(named(settings), listings.voters());
     }
 

@@ -201,6 +201,10 @@ final class ConcernWords {
     }
 
     private Told foreign(List<Integer> ids) {
+        if (ids.stream().map(this::machine).allMatch(members.machines()::followedTwin)) {
+            return new Told(Urgency.ACT_NOW, CauseKind.DISK_RESTORED, verb(ids, "has", "have")
+                + " records from the other machine");
+        }
         List<Integer> founders = Ids.common(ids, quorum.ids(Member::isController));
         String how = "Empty controllers elected a leader among themselves, or would, by their " + Addresses.VOTERS + ".";
         Optional<VoterSet> initial = founders.stream().flatMap(id -> machine(id).initialVoters().stream()).findFirst();

@@ -16,6 +16,7 @@ import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.members.Ids;
 
 /** Decides which copied machine is which node. The node id on a disk does not settle that, because disks get cloned. */
 final class Machines {
@@ -77,19 +78,26 @@ final class Machines {
         }
     }
 
-    /** How many other nodes have records that its log excludes. Twins can both lead, and then the one that is followed stays. */
+    /** How many other voters have records that its log excludes. Twins can both lead, and then the one that is followed stays. */
     private long contradictions(Machine machine) {
-        return analysis.cluster().series().current().stream().filter(other -> other.id().nodeId()
-            .orElse(-1) != machine.copy().id())
+        List<Integer> others = Ids.minus(listings.voters(), List.of(machine.copy().id()));
+        return analysis.cluster().series().current().stream().filter(other -> others.contains(other.id().nodeId().orElse(-1)))
             .filter(other -> machine.log().filter(own -> own.held().divergence(other.held()).isPresent()).isPresent()).count();
     }
 
-    /** Whether there is a twin, and the logs of all other machines agree. */
+    /** Whether there is a twin, and the logs of the voters agree without it. */
     boolean onlyTwinsDiverge() {
-        List<HeldOffsets> logs = byId.values().stream().filter(machine -> machine.history() == analysis)
+        List<HeldOffsets> logs = listings.voters().stream().flatMap(id -> of(id).stream())
+            .filter(machine -> machine.history() == analysis)
             .flatMap(machine -> machine.log().stream()).map(CopyHistory::held).toList();
         return !twins.isEmpty()
             && logs.stream().allMatch(one -> logs.stream().allMatch(other -> one.divergence(other).isEmpty()));
+    }
+
+    /** Whether an observer has followed the twin that is to stop. Kafka cannot see that, because both led the same epoch. */
+    boolean followedTwin(Machine observer) {
+        return onlyTwinsDiverge() && twins.keySet().stream().flatMap(id -> byId.get(id).log().stream())
+            .anyMatch(kept -> observer.log().filter(own -> own.held().forkWithinEpoch(kept.held()).isPresent()).isPresent());
     }
 
     /** Whether its log goes on until the end. */

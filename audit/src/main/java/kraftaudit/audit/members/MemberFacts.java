@@ -78,6 +78,11 @@ final class MemberFacts {
         Quorum quorum = new Quorum(listings.isDynamic(), abilities(), Phase.NOT_SHOWN, voters,
             Ids.common(listings.committed(), ids), leader, ids.stream().map(this::member).toList());
         Phase phase = phase(quorum);
+        if (phase == Phase.LEADERLESS) {
+            // Only a log that grows shows which of two twins runs.
+            quorum = quorum.changing(quorum.ids(member -> member.has(Trait.TWIN) && member.isRunning()),
+                member -> member.with(Process.UNKNOWN));
+        }
         // Without a leader, the longest copy need not be the longest log.
         return Optional.of(quorum.with(phase).changing(quorum.ids(member -> member.log() == Log.CAUGHT_UP
             && (phase == Phase.LEADERLESS || !member.isRunning())), member -> member.with(Log.BEHIND)));
@@ -160,7 +165,7 @@ final class MemberFacts {
     }
 
     private Disk disk(int id, Machine machine, Role role) {
-        if (machine.history() != analysis) {
+        if (machine.history() != analysis || machines.followedTwin(machine)) {
             return Disk.FOREIGN;
         }
         if (role == Role.BROKER) {
@@ -179,7 +184,7 @@ final class MemberFacts {
     }
 
     private Log log(Machine machine) {
-        if (machine.history() != analysis || !machine.hasRecords()) {
+        if (machine.history() != analysis || !machine.hasRecords() || machines.followedTwin(machine)) {
             return Log.EMPTY;
         }
         CopyHistory copy = machine.log().orElseThrow();

@@ -77,7 +77,7 @@ public record Concern(Type type, List<Integer> nodes) {
             case REFUSED -> quorum.ids(member -> member.has(Trait.REFUSED) && (!member.has(Trait.RETIRED)
                 || isInUse(quorum, member)));
             case WRONG_ADDRESSES -> quorum.ids(member -> isInUse(quorum, member) && member.has(Trait.WRONG_ADDRESSES)
-                && (!quorum.isDynamic() || !member.isRunning() || member.log() != Log.CAUGHT_UP));
+                && (!quorum.isDynamic() || quorum.isVoter(member) || !member.isRunning() || member.log() != Log.CAUGHT_UP));
             case STORED_VOTERS -> quorum.ids(member -> isInUse(quorum, member) && quorum.refusesStoredVoters(member));
             case NO_LIST -> quorum.ids(member -> !quorum.isDynamic() && member.isController() && isInUse(quorum, member)
                 && member.has(Trait.OTHER_KIND));
@@ -92,7 +92,8 @@ public record Concern(Type type, List<Integer> nodes) {
     }
 
     private static boolean isInUse(Quorum quorum, Member member) {
-        return quorum.isVoter(member) || member.role() != Role.CONTROLLER || member.isRunning();
+        return quorum.isVoter(member) || member.role() != Role.CONTROLLER || member.isRunning()
+            || member.process() == Process.SILENT && !member.has(Trait.RETIRED);
     }
 
     private static boolean hasOtherList(Quorum quorum, Member member) {

@@ -119,7 +119,8 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
     /** The controllers that could vote and do not. One that somebody removed or shut down is not waiting for that. */
     public List<Integer> spares() {
         return ids(member -> member.isController() && !isVoter(member) && !member.has(Trait.RETIRED)
-            && (member.isRunning() || member.has(Trait.CLONE) || member.disk() == Disk.FOREIGN));
+            && (member.isRunning() || member.has(Trait.CLONE) || member.disk() == Disk.FOREIGN
+            || member.process() == Process.SILENT && member.has(Trait.WRONG_ADDRESSES)));
     }
 
     /** How many failures it would tolerate if its spares voted too. */
