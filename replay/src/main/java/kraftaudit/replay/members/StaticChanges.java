@@ -51,7 +51,10 @@ final class StaticChanges {
         List<Integer> stillBrokers = draft.among(Ids.minus(leaving, wanted),
             StaticChanges::servesPartitions);
         boolean changesList = !draft.now().listsInForce().equals(List.of(list));
-        List<Integer> needed = stopIfSpare(draft, leaving);
+        // A voter that leaves in a later round may be running unseen, and could elect a leader by its old list.
+        List<Integer> unseen = draft.among(Ids.minus(list, staying),
+            member -> member.process() == Process.UNKNOWN && !member.inForce().equals(list));
+        List<Integer> needed = stopIfSpare(draft, Ids.union(leaving, unseen));
         moveAddresses(draft, list);
         if (needed.isEmpty()) {
             stillBrokers.forEach(id -> draft.bringIn(id, Ids.union(list, wanted)));

@@ -61,6 +61,12 @@ class RoutePlannerTest {
         assertSafeAndRarelyBlocked();
     }
 
+    @Test
+    void aVoterWithoutACopyMayStillRunWithTheOldList() {
+        judge(false, List.of(Sort.NOT_COPIED, Sort.ROLLED, Sort.ROLLED), List.of(Sort.DOWN, Sort.EMPTY), true);
+        assertEquals(Map.of(), faults);
+    }
+
     private List<Sort> some(List<Sort> sorts, int count) {
         return Stream.generate(() -> sorts.get(random.nextBoolean() ? 0 : random.nextInt(sorts.size()))).limit(count).toList();
     }
