@@ -51,7 +51,7 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
             analyses.stream().map(analysis -> analysis.upgradingTo(release)).toList(), textLogs);
     }
 
-    /** The same capture, for a plan that takes the other way in some partitions of which no replica has every message. */
+    /** The same capture, with {@code --accept-loss} for these partitions. */
     public CaptureInput acceptingLossIn(Set<String> partitions) {
         return partitions.isEmpty() ? this : new CaptureInput(capture, clusters, profile, schemas, files,
             analyses.stream().map(analysis -> analysis.acceptingLossIn(partitions)).toList(), textLogs);

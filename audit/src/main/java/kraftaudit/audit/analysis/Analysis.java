@@ -143,7 +143,7 @@ public final class Analysis {
         return after;
     }
 
-    /** The same history, for a plan that takes the other way in some partitions of which no replica has every message. */
+    /** The same history, with {@code --accept-loss} for these partitions. */
     public Analysis acceptingLossIn(Set<String> partitions) {
         Analysis accepting = new Analysis(cluster, schemas, profile, progress, nodes, upgrade, all, logged, textLogs);
         accepting.lossAccepted = Set.copyOf(partitions);

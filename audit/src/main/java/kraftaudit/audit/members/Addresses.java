@@ -91,6 +91,10 @@ final class Addresses {
         return machines.settings(id).flatMap(Addresses::advertised);
     }
 
+    private Optional<Endpoint> bound(int id) {
+        return machines.settings(id).flatMap(settings -> inSetting(settings, BOUND));
+    }
+
     /** Where the static list of one node has another. */
     Optional<Endpoint> listed(int id, int by) {
         return machines.settings(by).flatMap(settings -> entry(settings, VOTERS, id + "@", listener));
@@ -104,10 +108,9 @@ final class Addresses {
     Optional<Endpoint> of(int id) {
         Stream<Endpoint> used = (listings.isDynamic() ? recorded(id).stream() : listed(id)).filter(old -> !isOutdated(id, old));
         boolean keepsSeat = machines.of(id).filter(machine -> listings.hasOtherDisk(id, machine)).isEmpty();
-        Stream<Endpoint> bound = machines.settings(id).flatMap(settings -> inSetting(settings, BOUND)).stream();
         Stream<Endpoint> onKnownHost = Stream.concat(registered(id).stream(), recorded(id).stream())
             .map(known -> new Endpoint(listener, known.host(), configured(id).orElse(known).port()));
-        return Stream.of(keepsSeat ? used : Stream.<Endpoint>empty(), configured(id).stream(), bound, onKnownHost)
+        return Stream.of(keepsSeat ? used : Stream.<Endpoint>empty(), configured(id).stream(), bound(id).stream(), onKnownHost)
             .flatMap(some -> some).filter(Addresses::hasHost)
             .filter(address -> !isLoopback(address) || !advertisesLoopback(id)).findFirst();
     }
@@ -134,8 +137,7 @@ final class Addresses {
 
     /** Whether the process that registered last had another address than the node's settings have now. */
     boolean hasRegisteredAnother(int id) {
-        List<Endpoint> own = Stream.of(configured(id), machines.settings(id).flatMap(settings -> inSetting(settings, BOUND)))
-            .flatMap(Optional::stream).toList();
+        List<Endpoint> own = Stream.of(configured(id), bound(id)).flatMap(Optional::stream).toList();
         return configured(id).isPresent() && registered(id).filter(last -> own.stream().noneMatch(address ->
             address.port() == last.port() && (!hasHost(address) || address.host().equalsIgnoreCase(last.host())))).isPresent();
     }
@@ -173,7 +175,7 @@ final class Addresses {
             && Collections.disjoint(named(settings), listings.voters());
     }
 
-    /** The static voters that a node's list has at an address that is no longer theirs. */
+    /** The static voters whose addresses are out of date in a node's list. */
     List<Integer> misplacedBy(int node) {
         return listings.voters().stream().filter(id -> listed(id, node).filter(old -> isOutdated(id, old)).isPresent()).toList();
     }

@@ -48,7 +48,7 @@ record FileCommands(Members members, Member member) {
         return List.of(inDirectory(directory(), "mv " + String.join(" ", names) + " " + ASIDE));
     }
 
-    /** The epoch and the vote stay. Kafka refuses a leader that is no voter, so such a one is forgotten. */
+    /** The epoch and the vote stay. The leader is cleared if it is no longer a voter, because Kafka would refuse it. */
     KafkaCommand rewriteState() {
         String file = FileNames.METADATA_FOLDER + "/quorum-state";
         String voters = member.configured().stream().map(id -> "{\"voterId\":" + id + "}").collect(Collectors.joining(","));

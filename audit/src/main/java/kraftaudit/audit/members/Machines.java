@@ -61,17 +61,15 @@ final class Machines {
                 claimants.add(machine);
             }
         }
-        List<Machine> live = claimants.stream().filter(this::isLive).toList();
         // One that has gone on without the other has acknowledged records in the voter's name, and so has to stay.
         claimants.sort(Comparator.comparingLong(this::contradictions)
-            .thenComparingLong((Machine machine) -> isLive(machine) ? Long.MIN_VALUE
-            : -machine.copy().lastTime())
+            .thenComparingLong((Machine machine) -> isLive(machine) ? Long.MIN_VALUE : -machine.copy().lastTime())
             .thenComparingInt(machine -> seniority(id, machine)));
         if (claimants.size() > 1 && listings.isController(id) && ranTogether(id, claimants.get(0), claimants.get(1))) {
             byId.put(id, claimants.get(0));
             twins.put(id, claimants.get(1));
         } else {
-            claimants.stream().max(Comparator.comparing((Machine machine) -> live.contains(machine) && isCurrent(machine)
+            claimants.stream().max(Comparator.comparing((Machine machine) -> isLive(machine) && isCurrent(machine)
                 && !listings.hasOtherDisk(id, machine)).thenComparing(machine -> machine.copy() == newest.copy()))
                 .filter(machine -> !lacksMetadataDirectory(id, machine) && !machine.isUnread())
                 .ifPresent(machine -> byId.put(id, machine));
@@ -87,11 +85,13 @@ final class Machines {
 
     /** Whether there is a twin, and the logs of the voters agree without it. */
     boolean onlyTwinsDiverge() {
+        if (twins.isEmpty()) {
+            return false;
+        }
         List<HeldOffsets> logs = listings.voters().stream().flatMap(id -> of(id).stream())
             .filter(machine -> machine.history() == analysis)
             .flatMap(machine -> machine.log().stream()).map(CopyHistory::held).toList();
-        return !twins.isEmpty()
-            && logs.stream().allMatch(one -> logs.stream().allMatch(other -> one.divergence(other).isEmpty()));
+        return logs.stream().allMatch(one -> logs.stream().allMatch(other -> one.divergence(other).isEmpty()));
     }
 
     /** Whether an observer has followed the twin that is to stop. Kafka cannot see that, because both led the same epoch. */

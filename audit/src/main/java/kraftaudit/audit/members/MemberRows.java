@@ -52,9 +52,9 @@ public record MemberRows(Members members) implements NodeTable.Membership {
         } else if (quorum.tolerated() == 0) {
             return "cannot lose another voter if " + members.name(unseen) + Names.verb(unseen.size(), "is", "are") + " down";
         }
-        return "can lose " + (unseen.isEmpty() ? "" : "at least ") + quorum.tolerated() + (quorum.missing().isEmpty() ? ""
-            : " more")
-            + all;
+        String atLeast = unseen.isEmpty() ? "" : "at least ";
+        String more = quorum.missing().isEmpty() ? "" : " more";
+        return "can lose " + atLeast + quorum.tolerated() + more + all;
     }
 
     @Override

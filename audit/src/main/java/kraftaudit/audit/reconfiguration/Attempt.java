@@ -12,7 +12,7 @@ import kraftaudit.replay.cluster.LogLine;
 /**
  * A change of the voters as one source shows it.
  *
- * @param place  the offset of its record, or without one that of the voters that it would have changed
+ * @param place  the offset of its record; for an aborted change, the offset of the voters in force
  * @param latest the time by which it had happened; {@link Long#MAX_VALUE} if nothing shows one
  */
 record Attempt(long place, long latest, OptionalLong timestamp, OptionalInt epoch, Effect effect, Source source,

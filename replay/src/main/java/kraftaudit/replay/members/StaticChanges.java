@@ -48,8 +48,7 @@ final class StaticChanges {
         List<Integer> staying = draft.among(list, member -> member.counts() || wanted.contains(member.id()));
         List<Integer> leaving = draft.now().ids(member -> member.isController() && !list.contains(member.id())
             && (draft.now().isVoter(member) || mayVote(member)));
-        List<Integer> stillBrokers = draft.among(Ids.minus(leaving, wanted),
-            StaticChanges::servesPartitions);
+        List<Integer> stillBrokers = draft.among(Ids.minus(leaving, wanted), StaticChanges::servesPartitions);
         boolean changesList = !draft.now().listsInForce().equals(List.of(list));
         // A voter that leaves in a later round may be running unseen, and could elect a leader by its old list.
         List<Integer> unseen = draft.among(Ids.minus(list, staying),
