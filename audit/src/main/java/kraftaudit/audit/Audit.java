@@ -7,8 +7,11 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.event.Place;
@@ -23,23 +26,25 @@ public final class Audit {
     public static AuditReport audit(List<Rule> rules, CaptureInput whole) {
         List<ClusterReport> reports = whole.clusters().stream().map(cluster -> {
             ClusterInput input = new ClusterInput(cluster, whole);
+            Analysis period = input.period();
+            Optional<PeriodFilter> filter = period == period.whole() ? Optional.empty() : Optional.of(new PeriodFilter(period));
             List<RuleOutcome> outcomes = rules.stream().filter(r -> !r.onCapture())
-                .map(r -> new RuleOutcome(r, onCluster(r, input))).toList();
-            return new ClusterReport(cluster, outcomes, findingsOf(outcomes), PartitionLeaders.UNKNOWN, input.analysis(),
-                input.textLogs());
+                .map(r -> new RuleOutcome(r, onCluster(r, input, filter))).toList();
+            return new ClusterReport(cluster, outcomes, findingsOf(outcomes), PartitionLeaders.UNKNOWN,
+                filter.map(PeriodFilter::reported).orElse(period), input.textLogs());
         }).toList();
         List<RuleOutcome> shared = rules.stream().filter(Rule::onCapture).map(r -> new RuleOutcome(r, onCapture(r, whole)))
             .toList();
         return new AuditReport(whole.capture(), whole.profile(), reports, shared, whole.files());
     }
 
-    static Outcome onCluster(Rule rule, ClusterInput input) {
+    static Outcome onCluster(Rule rule, ClusterInput input, Optional<PeriodFilter> filter) {
         for (Need need : rule.needs()) {
             if (!need.isMet(input.cluster())) {
                 return new Outcome.NotApplicable("needs " + need.thing());
             }
         }
-        return guarded(rule, input.profile(), verdict -> ((Check.OnCluster) rule.check()).check(input, verdict));
+        return guarded(rule, input.profile(), filter, verdict -> ((Check.OnCluster) rule.check()).check(input, verdict));
     }
 
     static Outcome onCapture(Rule rule, CaptureInput input) {
@@ -48,12 +53,13 @@ public final class Audit {
                 return new Outcome.NotApplicable("needs " + need.thing());
             }
         }
-        return guarded(rule, input.profile(), verdict -> ((Check.OnCapture) rule.check()).check(input, verdict));
+        return guarded(rule, input.profile(), Optional.empty(),
+            verdict -> ((Check.OnCapture) rule.check()).check(input, verdict));
     }
 
     /** If one rule fails, the others still run. */
-    private static Outcome guarded(Rule rule, Profile profile, java.util.function.Consumer<Verdict> check) {
-        Verdict verdict = new Verdict(rule, profile.tentative() && rule.needs().contains(Need.PROFILE));
+    private static Outcome guarded(Rule rule, Profile profile, Optional<PeriodFilter> filter, Consumer<Verdict> check) {
+        Verdict verdict = new Verdict(rule, profile.tentative() && rule.needs().contains(Need.PROFILE), filter);
         try {
             check.accept(verdict);
         } catch (CancellationException cancelled) {

@@ -5,10 +5,12 @@ import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.replay.nodes.Interval;
 
 /** Collects what a rule sees. Findings come before doubts, and doubts before "not applicable". */
 public final class Verdict {
@@ -21,6 +23,7 @@ public final class Verdict {
 
     private final Rule rule;
     private final boolean tentative;
+    private final Optional<PeriodFilter> filter;
     private final List<Finding> findings = new ArrayList<>();
     private final Set<String> doubts = new LinkedHashSet<>();
     private final Set<String> absences = new LinkedHashSet<>();
@@ -35,7 +38,8 @@ public final class Verdict {
      * @param tentative whether the rule depends on a profile that no release follows yet; then no finding is worse than
      *                  IRREGULAR
      */
-    Verdict(Rule rule, boolean tentative) {
+    Verdict(Rule rule, boolean tentative, Optional<PeriodFilter> filter) {
+        this.filter = filter;
         this.rule = rule;
         this.tentative = tentative;
     }
@@ -64,26 +68,38 @@ public final class Verdict {
     @SuppressWarnings("exports")
     public void broken(Severity severity, Where where, String subject, String expected, String found,
         List<Assessment> assessments) {
-        add(severity, where, subject, expected, found, assessments, List.of());
+        add(finding(severity, where, subject, expected, found, assessments, List.of()), Optional.empty());
+    }
+
+    /** A finding about a fault that was present for some time. */
+    @SuppressWarnings("exports")
+    public void brokenDuring(Interval time, Severity severity, Where where, String found, List<Assessment> assessments) {
+        add(finding(severity, where, "", "", found, assessments, List.of()), Optional.of(time));
     }
 
     /** A finding with the rule's own severity, whose subject names some nodes. */
     public void brokenBy(List<Integer> nodes, Where where, String subject, String expected, String found) {
-        add(rule.severity(), where, subject, expected, found, List.of(), nodes);
+        add(finding(rule.severity(), where, subject, expected, found, List.of(), nodes), Optional.empty());
     }
 
-    private void add(Severity severity, Where where, String subject, String expected, String found, List<Assessment> assessments,
-        List<Integer> nodes) {
+    private Finding finding(Severity severity, Where where, String subject, String expected, String found,
+        List<Assessment> assessments, List<Integer> nodes) {
         Severity capped = tentative && severity.atLeast(Severity.IRREGULAR) ? Severity.IRREGULAR : severity;
         String words = tentative ? END_OF_CLAUSE.matcher(found).replaceFirst(" (provisional)$0") : found;
-        Finding finding = new Finding(rule, capped, where, subject, expected, words, 1, assessments, nodes);
+        return new Finding(rule, capped, where, subject, expected, words, 1, assessments, nodes);
+    }
+
+    private void add(Finding finding, Optional<Interval> time) {
+        if (filter.isPresent() && !filter.get().keeps(finding, time)) {
+            return;
+        }
         if (findings.size() < FINDINGS_KEPT) {
             findings.add(finding);
             return;
         }
         firstOfMore.putIfAbsent(finding.severity(), finding);
         more.merge(finding.severity(), 1L, Long::sum);
-        assessmentsOfMore.computeIfAbsent(finding.severity(), key -> new ArrayList<>()).addAll(assessments);
+        assessmentsOfMore.computeIfAbsent(finding.severity(), key -> new ArrayList<>()).addAll(finding.assessments());
     }
 
     /** Something that the files do not decide. */

@@ -64,7 +64,7 @@ record HealthJudge(Trial trial, Canary canary, Map<String, Long> figures) {
             + missedEarly);
         assertTrue(PartitionLeaders.of(analysis).isMissing() || outages.stream().noneMatch(one ->
             one.problem() == Outage.Problem.NO_LEADER && one.to().isPresent()));
-        IncidentsText.write(new Page(Style.PLAIN), ChosenIncidents.of(analysis), "", List.of(), true);
+        IncidentsText.write(new Page(Style.PLAIN), ChosenIncidents.of(analysis), "", true);
         analysis.unplanned().forEach(incident -> assertTrue(IncidentWords.headline(incident, "a loss").endsWith(".")));
     }
 

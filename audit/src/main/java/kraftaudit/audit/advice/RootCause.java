@@ -22,6 +22,8 @@ public sealed interface RootCause {
         BEGUN_RECOVERY,
         BLOCKED_BY_REPAIR,
         OVERTAKEN_REPAIR,
+        /** The copies hold no record of the period that was asked for. */
+        PERIOD_NOT_EXAMINED,
         /** Only the operator can tell, so the headline asks. */
         RUNNING_OR_CRASHED
     }

@@ -36,6 +36,7 @@ import kraftaudit.replay.crash.AssumedRecovery;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absences;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.ClusterState;
@@ -61,6 +62,9 @@ public final class Analysis {
     private Walked walked;
     private Optional<AssumedRecovery> recovery = Optional.empty();
     private Set<String> lossAccepted = Set.of();
+    private Analysis whole = this;
+    private Interval times = Interval.ALWAYS;
+    private boolean precedesTrouble;
 
     private Analysis(CaptureHistory cluster, Schemas schemas, Profile profile, IntConsumer progress, CapturedNodes nodes,
         Optional<Release> upgrade, List<Analysis> all, Map<Integer, ServerSettings> logged, TextLogs textLogs) {
@@ -132,13 +136,13 @@ public final class Analysis {
     /** The same history, ending in the state that a recovered quorum starts with. */
     @SuppressWarnings("exports")
     public Analysis after(AssumedRecovery assumed) {
-        Walked all = walked();
+        Walked all = whole.walked();
         Analysis after = new Analysis(cluster, schemas, profile, progress, nodes, Optional.empty(), this.all, logged, textLogs);
         after.recovery = Optional.of(assumed);
         after.lossAccepted = lossAccepted;
         after.walked = new Walked(Optional.of(assumed.state()), all.last(), all.coverage(), all.health(), all.journal(),
             all.incidents(), all.checkpoints(), all.unreplayable(), all.failure(), all.acls());
-        after.derived.put(Replicas.class, new Replicas(cluster, nodes, after.topics(), journal().changes(), elections,
+        after.derived.put(Replicas.class, new Replicas(cluster, nodes, after.topics(), all.journal().changes(), elections,
             assumed.wentBack()));
         return after;
     }
@@ -175,8 +179,13 @@ public final class Analysis {
         return all.stream().filter(other -> other.cluster != cluster).toList();
     }
 
-    /** A conclusion that is drawn once and then kept. */
+    /** A conclusion that is drawn once, from the {@link #whole} history, and then kept. */
     public <T> T derived(Class<T> type, Function<Analysis, T> conclusion) {
+        return whole.derivedForPeriod(type, conclusion);
+    }
+
+    /** Like {@link #derived}, for a conclusion that differs from one period to another. */
+    public <T> T derivedForPeriod(Class<T> type, Function<Analysis, T> conclusion) {
         // Not computeIfAbsent: one conclusion can ask for another.
         if (!derived.containsKey(type)) {
             derived.putIfAbsent(type, conclusion.apply(this));
@@ -245,7 +254,7 @@ public final class Analysis {
 
     /** The partition folders, held against the state at the end. */
     public Replicas replicas() {
-        return derived(Replicas.class, self -> new Replicas(cluster, nodes, topics(), journal().changes(), elections));
+        return derived(Replicas.class, self -> new Replicas(cluster, nodes, topics(), self.journal().changes(), elections));
     }
 
     /** The state at the end, if it has the cluster's topics. */
@@ -292,14 +301,44 @@ public final class Analysis {
 
     /** The same history with only the coverage, the changes and the incidents of a period. */
     public Analysis narrowed(Coverage coverage, Journal journal, List<Incident> incidents) {
+        Interval covered = coverage.from()
+            .map(first -> new Interval(first.timestamp(), coverage.until().orElse(last()).timestamp())).orElse(Interval.ALWAYS);
+        return narrowed(coverage, journal, incidents, covered);
+    }
+
+    /** @param during the times of the period, which select the faults that are in no incident */
+    @SuppressWarnings("exports")
+    public Analysis narrowed(Coverage coverage, Journal journal, List<Incident> incidents, Interval during) {
         Walked all = walked();
         Analysis part = new Analysis(cluster, schemas, profile, progress, nodes, upgrade, this.all, logged, textLogs);
-        // What the nodes hold now does not depend on the period.
-        part.derived.putAll(derived);
-        part.derived.put(Replicas.class, replicas());
+        part.whole = whole;
+        part.times = during;
         part.walked = new Walked(all.end(), all.last(), coverage, all.health(), journal, incidents, all.checkpoints(),
             all.unreplayable(), all.failure(), all.acls());
         return part;
+    }
+
+    /** The analysis that was {@link #narrowed} to this one, or else this one. Only it shows the present. */
+    public Analysis whole() {
+        return whole;
+    }
+
+    /** The times to which it was {@link #narrowed}. */
+    @SuppressWarnings("exports")
+    public Interval times() {
+        return times;
+    }
+
+    /** The same period, marked for {@link #precedesTrouble}. */
+    public Analysis precedingTrouble() {
+        Analysis marked = narrowed(coverage(), journal(), incidents(), times);
+        marked.precedesTrouble = true;
+        return marked;
+    }
+
+    /** Whether an audit of its period has left out later trouble that still needs action. */
+    public boolean precedesTrouble() {
+        return precedesTrouble;
     }
 
     /** Every checkpoint of every copy that records lead up to, against the state there. Those of one copy are in their order. */

@@ -25,6 +25,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -62,8 +63,21 @@ final class Doubts {
             && !recovery.missing().isEmpty()) {
             doubts.add(missingVoters(report.analysis(), recovery));
         }
-        MemberAdvice.ofAbsence(report.analysis()).ifPresent(doubts::add);
+        if (!report.analysis().precedesTrouble()) {
+            MemberAdvice.ofAbsence(report.analysis().whole()).ifPresent(doubts::add);
+        }
+        outsideLog(report.analysis()).ifPresent(doubts::add);
         return doubts;
+    }
+
+    private static Optional<Assessment> outsideLog(Analysis period) {
+        Coverage all = period.whole().coverage();
+        if (period.coverage().from().isPresent() || all.from().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Assessment.of(Urgency.UNCERTAIN, RootCause.Shared.PERIOD_NOT_EXAMINED,
+            "Nothing of this period was examined, because the copies hold no metadata record of it.")
+            .because(Overview.period(all).map(times -> "Their records are from " + times + ".").stream().toList()));
     }
 
     private static String withoutRecords(Analysis analysis) {

@@ -8,6 +8,8 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.nodes.Interval;
 
 /**
  * The part of the log that {@code --at}, or {@code --since} and {@code --until}, choose.
@@ -76,6 +78,23 @@ public record Period(long from, long to, OptionalLong timeFrom, OptionalLong tim
             }
         }
         return this;
+    }
+
+    /** Its times, also if it was given as offsets. An offset in a gap or at an end of the log leaves that side open. */
+    @SuppressWarnings("exports")
+    public Interval interval(CaptureHistory history) throws IOException {
+        if (timeFrom.isPresent()) {
+            long until = timeTo.orElse(Long.MAX_VALUE);
+            return new Interval(timeFrom.getAsLong(), until == Long.MAX_VALUE ? until : until - 1);
+        }
+        if (history.main().isEmpty() || history.main().get().held().isEmpty()) {
+            return Interval.ALWAYS;
+        }
+        HeldOffsets held = history.main().get().held();
+        LogClock clock = new LogClock(history, history.main().get());
+        long first = from <= held.startOffset() ? Long.MIN_VALUE : clock.timeAt(Math.min(from, held.endOffset() - 1));
+        long last = to >= held.endOffset() ? -1 : clock.timeAt(Math.max(to - 1, held.startOffset()));
+        return new Interval(first, last < 0 ? Long.MAX_VALUE : last);
     }
 
     /** Whether nothing was written in it. */

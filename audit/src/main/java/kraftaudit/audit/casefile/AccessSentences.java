@@ -2,7 +2,6 @@ package kraftaudit.audit.casefile;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.words.Names;
@@ -18,11 +17,12 @@ import kraftaudit.replay.access.ResourceType;
 public final class AccessSentences {
     private static final int NAMED = 4;
     private static final int RIGHTS_NAMED = 3;
+    private static final int TEMPORARY_NAMED = 2;
 
     private AccessSentences() {
     }
 
-    /** Who gained and lost which rights, as the names and values of page one. */
+    /** Who gained and lost which rights between the two ends of the period, as the names and values of page one. */
     public static List<List<String>> brief(AccessSummary access) {
         if (access.changes().isEmpty()) {
             return List.of(List.of("Access", access.atEnd().isPresent()
@@ -30,8 +30,13 @@ public final class AccessSentences {
                 : "The copies do not show the access rules."));
         }
         List<List<String>> facts = new ArrayList<>();
-        facts.add(List.of("Gained access", rights(access, true)));
-        facts.add(List.of("Lost access", rights(access, false)));
+        NetAccess net = NetAccess.of(access);
+        facts.add(List.of("Gained access", rights(access, net, true)));
+        facts.add(List.of("Lost access", rights(access, net, false)));
+        if (!net.temporary().isEmpty()) {
+            facts.add(List.of("Temporary", listed(net.temporary().stream().limit(TEMPORARY_NAMED).map(AccessSentences::temporary)
+                .toList(), net.temporary().size())));
+        }
         long unknown = access.changes().stream().filter(change -> change.principal().isEmpty()).count();
         if (unknown > 0) {
             facts.add(List.of("Unknown", "The copies do not show whom " + Names.count(unknown, "removed rule") + " concerned."));
@@ -40,27 +45,51 @@ public final class AccessSentences {
     }
 
     /** The most powerful few, and everybody who gained control of the cluster. */
-    private static String rights(AccessSummary access, boolean gained) {
-        List<AccessSummary.Change> changes = access.ranked().stream()
-            .filter(change -> change.principal().isPresent() && change.gains() == gained).toList();
-        List<String> rights = clauses(changes.stream());
-        if (rights.isEmpty()) {
-            return "Nobody.";
+    private static String rights(AccessSummary access, NetAccess net, boolean gained) {
+        List<AccessSummary.Change> changes = net.lasting().stream().filter(change -> change.gains() == gained).toList();
+        if (changes.isEmpty()) {
+            return net.temporary().stream().anyMatch(undone -> undone.first().gains() == gained)
+                ? "Nobody, apart from temporary changes." : "Nobody, in the records that were examined.";
         }
-        int control = gained ? clauses(changes.stream().filter(change -> change.power() == Power.CONTROL)).size() : 0;
-        int named = Math.min(Math.max(RIGHTS_NAMED, control), rights.size());
-        int more = rights.size() - named;
-        String first = String.join("; ", rights.subList(0, named));
-        if (more == 0) {
-            return first + ".";
-        }
-        boolean newcomers = gained && !access.newcomers().isEmpty();
-        return first + "; and " + Names.number(more) + " more, which access-changes.csv lists."
-            + (newcomers ? " New in this period: " + some(access.newcomers()) + "." : "");
+        long control = gained ? changes.stream().filter(change -> change.power() == Power.CONTROL).count() : 0;
+        List<String> named = changes.stream().limit(Math.max(RIGHTS_NAMED, control))
+            .map(change -> change.principal().orElseThrow() + " " + what(change) + overruled(change, access)).toList();
+        boolean newcomers = gained && named.size() < changes.size() && !access.newcomers().isEmpty();
+        return listed(named, changes.size()) + (newcomers ? " New in this period: " + some(access.newcomers()) + "." : "");
     }
 
-    private static List<String> clauses(Stream<AccessSummary.Change> changes) {
-        return changes.map(change -> change.principal().orElseThrow() + " " + what(change)).distinct().toList();
+    private static String listed(List<String> named, int all) {
+        int more = all - named.size();
+        return String.join("; ", named)
+            + (more == 0 ? "." : "; and " + Names.number(more) + " more, which access-changes.csv lists.");
+    }
+
+    /** Words for a change that another rule makes void; empty if there is no such rule. */
+    private static String overruled(AccessSummary.Change change, AccessSummary access) {
+        Acl changed = change.change().acl().orElseThrow();
+        List<Acl> wider = access.after().stream().filter(acl -> acl.includes(changed)).toList();
+        boolean denied = wider.stream().anyMatch(acl -> !acl.allows());
+        if (change.gains()) {
+            return denied ? " (but another rule denies it)" : "";
+        }
+        return denied || wider.isEmpty() ? "" : " (but another rule still allows it)";
+    }
+
+    private static String temporary(NetAccess.Undone undone) {
+        AclChange first = undone.first().change();
+        Acl acl = first.acl().orElseThrow();
+        String verb;
+        if (acl.allows()) {
+            verb = first.added() ? " had " : " was without ";
+        } else {
+            verb = first.added() ? " was denied " : " was not denied ";
+        }
+        return acl.binding().principal() + verb + right(acl) + (undone.repeatedly() ? " at times" : "") + " from " + when(first)
+            + " until " + when(undone.last().change()) + doubt(undone.last());
+    }
+
+    private static String doubt(AccessSummary.Change change) {
+        return change.status().filter(status -> status != Status.PROVEN).isPresent() ? " (not proven committed)" : "";
     }
 
     private static String some(List<String> principals) {
@@ -93,7 +122,7 @@ public final class AccessSentences {
 
     /** Such as {@code gained READ on topic orders}. */
     public static String what(AccessSummary.Change change) {
-        String doubt = change.status().filter(status -> status != Status.PROVEN).isPresent() ? " (not proven committed)" : "";
+        String doubt = doubt(change);
         if (change.change().acl().isEmpty()) {
             return "a rule was removed whose content no copy shows" + doubt;
         }
@@ -104,10 +133,14 @@ public final class AccessSentences {
         } else {
             verb = change.change().added() ? "is now denied " : "is no longer denied ";
         }
+        return verb + right(acl) + doubt;
+    }
+
+    private static String right(Acl acl) {
         String host = acl.binding().host().equals(Hosts.ANY) ? "" : " from " + acl.binding().host();
         String operation = Operation.of(acl.binding().operation()).map(known -> known == Operation.ALL ? "all operations"
             : known.name()).orElse("an unknown operation");
-        return verb + operation + " on " + resource(acl.resource()) + host + doubt;
+        return operation + " on " + resource(acl.resource()) + host;
     }
 
     private static String resource(Resource resource) {

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
-import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.access.Acl;
 import kraftaudit.replay.access.AclChange;
@@ -21,14 +21,17 @@ import kraftaudit.replay.cluster.Coverage;
  * The ACLs of a cluster at the end of a period, and how they changed during it.
  *
  * @param atEnd    empty if no copy shows the ACLs of that moment
- * @param atStart  the principals that had an ACL when the period began
+ * @param before   the known ACLs before the first of the changes
+ * @param after    the known ACLs after the last of them
  * @param changes  in the order of the log
  * @param settings those that the ACLs do not show
  */
-public record AccessSummary(Optional<List<Acl>> atEnd, Set<String> atStart, List<Change> changes, Authorizer settings) {
+public record AccessSummary(Optional<List<Acl>> atEnd, List<Acl> before, List<Acl> after, List<Change> changes,
+    Authorizer settings) {
     public AccessSummary {
         atEnd = atEnd.map(List::copyOf);
-        atStart = Set.copyOf(atStart);
+        before = List.copyOf(before);
+        after = List.copyOf(after);
         changes = List.copyOf(changes);
     }
 
@@ -65,9 +68,8 @@ public record AccessSummary(Optional<List<Acl>> atEnd, Set<String> atStart, List
             ? Optional.of(analysis.acls().at(last.getAsLong())) : Optional.empty();
         long first = Math.max(from, examined.stream().flatMapToLong(row -> row.first().stream()).min().orElse(0));
         long beforeChanges = changes.isEmpty() ? first : Math.min(first, changes.get(0).change().at().offset());
-        Set<String> atStart = analysis.acls().at(beforeChanges).stream().map(acl -> acl.binding().principal())
-            .collect(Collectors.toSet());
-        return new AccessSummary(atEnd, atStart, changes, Authorizer.of(analysis.settingsFiles(false)));
+        return new AccessSummary(atEnd, analysis.acls().at(beforeChanges), analysis.acls().at(to), changes,
+            Authorizer.of(analysis.settingsFiles(false)));
     }
 
     private static boolean showsAllAcls(Analysis analysis, long highWatermark) {
@@ -89,9 +91,12 @@ public record AccessSummary(Optional<List<Acl>> atEnd, Set<String> atStart, List
             .thenComparing(change -> change.principal().filter(newcomers::contains).isEmpty())).toList();
     }
 
-    /** Those who gained a right and had no ACL when the period began. */
+    /** Those who gained a right that they still have, and had no ACL when the period began. */
     public List<String> newcomers() {
+        Set<String> known = before.stream().map(acl -> acl.binding().principal()).collect(Collectors.toSet());
+        Set<String> allowed = after.stream().filter(Acl::allows).map(acl -> acl.binding().principal())
+            .collect(Collectors.toSet());
         return changes.stream().filter(Change::gains).flatMap(change -> change.principal().stream()).distinct()
-            .filter(principal -> !atStart.contains(principal)).toList();
+            .filter(principal -> allowed.contains(principal) && !known.contains(principal)).toList();
     }
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import kraftaudit.audit.English;
+import kraftaudit.audit.Family;
 import kraftaudit.audit.Lookalikes;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Profiles;
@@ -61,11 +61,25 @@ public final class QuorumSentences {
         if (missing().isEmpty()) {
             return bounds + (examined.size() == rows.size() ? ". The copies cover all of it." : ". The copies cover the rest.");
         }
+        return bounds + ". The copies cover " + TimeWords.lasted(duration(examined)) + " (" + percent() + ").";
+    }
+
+    /** Rounded down, so that a gap never disappears in 100%. */
+    private String percent() {
         long covered = duration(examined);
         long all = Math.max(1, covered + duration(missing()));
-        // Rounded down, so that a gap never disappears in 100%.
-        double percent = Math.min(99.9, Math.floor(1000.0 * covered / all) / 10);
-        return bounds + ". The copies cover " + TimeWords.lasted(covered) + String.format(Locale.ROOT, " (%.1f%%).", percent);
+        return String.format(Locale.ROOT, "%.1f%%", Math.min(99.9, Math.floor(1000.0 * covered / all) / 10));
+    }
+
+    /** How much of the period the result is about; empty if it is all of it. */
+    public Optional<String> share() {
+        if (examined.isEmpty()) {
+            return Optional.of("none");
+        }
+        if (missing().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(missing().stream().allMatch(row -> row.from() >= 0 && row.until() >= 0) ? percent() : "only a part");
     }
 
     private List<QuorumRow> missing() {
@@ -118,8 +132,24 @@ public final class QuorumSentences {
         return When.text(row.from()) + " to " + When.text(row.until()) + " (" + TimeWords.lasted(duration(List.of(row))) + ")";
     }
 
-    /** Who the voters were, and whether that is proven. */
+    /** Who the voters were, and whether that is proven. A failure comes first. */
     public String voters() {
+        List<String> failures = new ArrayList<>();
+        if (!where(facts -> facts.voters().disputed()).isEmpty()) {
+            Split.all(cluster.report().cluster()).forEach(split -> failures.add(split.sentence()));
+        }
+        if (examined.stream().anyMatch(row -> row.brokenRules().contains("E12"))) {
+            failures.add("A leader was elected without a majority of the voters.");
+        }
+        List<String> broken = examined.stream().flatMap(row -> row.brokenRules(Family.V).stream()).distinct().toList();
+        if (failures.isEmpty() && !broken.isEmpty()) {
+            failures.add("The records of the voters break " + English.and(broken) + ".");
+        }
+        return failures.isEmpty() ? onMainBranch()
+            : "FAILS. " + String.join(" ", failures) + " In the main history: " + onMainBranch();
+    }
+
+    private String onMainBranch() {
         List<QuorumRow> known = where(facts -> facts.voters().votersAreKnown());
         if (known.isEmpty()) {
             return isAllBeforeCluster() ? "The period ends before the cluster's first record."
@@ -145,13 +175,6 @@ public final class QuorumSentences {
             text += " For the end of the log, the voters are not proven.";
         } else if (!isStatic) {
             text += unprovenTail(known.get(known.size() - 1));
-        }
-        if (examined.stream().anyMatch(row -> row.brokenRules().contains("E12"))) {
-            text += " But a leader was elected without a majority of them.";
-        }
-        if (!where(facts -> facts.voters().disputed()).isEmpty()) {
-            text += Split.all(cluster.report().cluster()).stream().map(split -> " " + split.sentence())
-                .collect(Collectors.joining());
         }
         List<Reconfiguration> lost = cluster.table().changes().stream()
             .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST).toList();

@@ -23,6 +23,7 @@ import kraftaudit.audit.files.CompliancePackage;
 import kraftaudit.audit.files.Manifest;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.RunFacts;
+import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.process.ProgressLine;
 import kraftaudit.audit.report.AnswersText;
@@ -39,8 +40,6 @@ import kraftaudit.audit.report.Style;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.start.UpgradeChecks;
-import kraftaudit.audit.timeline.ClusterLanes;
-import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
@@ -59,7 +58,7 @@ import picocli.CommandLine.Option;
     footer = {"", "Examples:", "  kraft-audit audit /captures/incident-42",
     "  kraft-audit audit --stopped --format json node1 node2 node3",
         "  kraft-audit audit --fail-on violation --profile my-profile.json node1",
-        "  kraft-audit audit --at 02:13 /captures/incident-42",
+        "  kraft-audit audit --since -26h --max-age 26h --strict --fail-on uncertain /captures",
         "  kraft-audit audit --output case-42 --case \"Case 42\" --examiner \"Platform team\" incident-42.tar.gz",
         "  kraft-audit audit --since 2026-10-01 --until 2026-12-31 --with-access --output q4 /captures",
         "  kraft-audit audit --each --jobs 8 --format csv /captures > all.csv"})
@@ -120,6 +119,9 @@ final class AuditCommand extends CaptureCommand {
             + "${COMPLETION-CANDIDATES} (default irregular)")
     private AuditThreshold failOn = AuditThreshold.IRREGULAR;
 
+    @Mixin
+    private EvidenceOptions evidence = new EvidenceOptions();
+
     @Override
     public Formats formats() {
         return new Formats(AuditCsv.HEADER,
@@ -145,10 +147,6 @@ final class AuditCommand extends CaptureCommand {
             throw new WrongUsage("--upgrade-to: expected a release of Kafka from 3.0 to "
                 + Release.parse(MetadataVersions.name(MetadataVersions.highestKnown())).orElseThrow() + ", got '" + upgrade.get()
                 + "'");
-        }
-        if (period.isGiven() && !caseFolder.isGiven() && (format != Format.TEXT || details || each)) {
-            throw new WrongUsage("--at, --since and --until go with the short report or --output; `kraft-audit timeline` has "
-                + "them for every format");
         }
         if (authorizer.isGiven() && !caseFolder.tables().contains(CompliancePackage.Table.ACCESS)) {
             throw new WrongUsage("--super-users and --allow-everyone go with --with-access");
@@ -222,16 +220,24 @@ final class AuditCommand extends CaptureCommand {
         }
         RunFacts facts = caseFolder.facts(args, started, paths).readWith(readingOptions());
         CaptureInput capture = load(CaptureFinder.findGiven(archives.given(paths)), settings, writing.isPresent());
-        List<Period> periods = period.isGiven() ? period.of(capture.clusters()) : List.of();
-        if (periods.stream().anyMatch(one -> one.timeFrom().orElse(0) >= one.timeTo().orElse(1) || one.from() > one.to())) {
-            throw new WrongUsage("the period ends before it begins");
-        }
-        PeriodTables chosen = PeriodTables.of(capture, periods, authorizer.given(), output().csvRaw());
+        PeriodTables chosen = chosen(capture);
         AuditReport report = Rules.check(chosen.narrowed());
-        int code = exitCode(report, failOn);
+        int code = exitCode(chosen, report);
         String hash = writing.isEmpty() ? ""
             : CompliancePackage.write(writing.get(), prefix, chosen, report, caseFolder.tables(), code, facts);
         return new Audited(report, code, hash, chosen.sections());
+    }
+
+    private PeriodTables chosen(CaptureInput capture) throws IOException, WrongUsage {
+        PeriodTables chosen = period.tables(capture, authorizer.given(), output().csvRaw());
+        if (chosen.accounts().stream().map(PeriodAccount::period).anyMatch(this::isReversed)) {
+            throw new WrongUsage("the period ends before it begins");
+        }
+        return chosen;
+    }
+
+    private boolean isReversed(Period one) {
+        return isGiven("--until") && (one.timeFrom().orElse(0) >= one.timeTo().orElse(1) || one.from() > one.to());
     }
 
     // ---- many captures ----
@@ -311,26 +317,30 @@ final class AuditCommand extends CaptureCommand {
             if (alone.nodes().isEmpty() || !isGiven("--fail-on")) {
                 return ExitCode.INPUT;
             }
-            return failOn.isReachedBy(alone.worst()) ? ExitCode.FINDINGS : ExitCode.NOTHING;
+            return evidence.isGiven() || failOn.isReachedBy(alone.worst()) ? ExitCode.FINDINGS : ExitCode.NOTHING;
         }
-        AuditReport report = Rules.check(capture);
+        PeriodTables chosen = chosen(capture);
+        AuditReport report = Rules.check(chosen.narrowed());
         print(switch (format) {
-            case TEXT -> text(capture, report);
+            case TEXT -> text(report);
             case CSV -> AuditCsv.render(report, output().csvRaw());
             case JSON -> Json.write(Documents.audit(report, readingOptions()));
             case SARIF -> Sarif.render(report, readingOptions());
         });
-        return exitCode(report, failOn);
+        return exitCode(chosen, report);
     }
 
-    private String text(CaptureInput capture, AuditReport report) throws WrongUsage, IOException {
-        if (period.isGiven()) {
-            List<Timeline> timelines = report.clusters().stream().map(cluster -> ClusterLanes.of(capture, cluster)).toList();
-            return AnswersText.render(Answers.of(report), timelines, period.of(capture.clusters()), output().style());
-        }
+    private String text(AuditReport report) throws WrongUsage {
         String paths = NextCommand.paths(input().paths(), readingOptions());
         return details ? AuditText.render(report, paths, output().style())
             : AnswersText.render(Answers.of(report), paths, output().style());
+    }
+
+    private int exitCode(PeriodTables chosen, AuditReport report) throws IOException {
+        List<String> unmet = evidence.unmet(chosen, report, started);
+        tellOfMissing(unmet);
+        int code = exitCode(report, failOn);
+        return code == ExitCode.NOTHING && !unmet.isEmpty() ? ExitCode.FINDINGS : code;
     }
 
     /** The most serious reason decides: a rule that failed itself, then a capture without a readable log, then findings. */

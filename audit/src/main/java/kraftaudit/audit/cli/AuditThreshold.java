@@ -20,7 +20,8 @@ enum AuditThreshold {
         if (compareTo(NEVER) <= 0) {
             return isReachedBy(report.worst());
         }
-        return Answers.of(report).triage().urgency().filter(worst -> worst.compareTo(Urgency.valueOf(name())) <= 0).isPresent();
+        return Answers.of(report).triage().diagnoses().stream()
+            .anyMatch(diagnosis -> diagnosis.urgency().compareTo(Urgency.valueOf(name())) <= 0);
     }
 
     /** Settings alone have no diagnoses. What is wrong with them keeps a node down, at worst. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kraftaudit.audit.Finding;
+import kraftaudit.audit.Severity;
 import picocli.CommandLine.Option;
 
 /** {@code --fail-on} for commands that answer a question, and so exit with 0 unless they are told otherwise. */
@@ -14,7 +15,12 @@ final class FailOnOption {
 
     /** @param findings is asked only if the option needs them */
     int exitCode(Supplier<Stream<Finding>> findings) {
-        return failing(findings).isEmpty() ? ExitCode.NOTHING : ExitCode.FINDINGS;
+        return exitCodeFor(() -> findings.get().map(Finding::severity));
+    }
+
+    int exitCodeFor(Supplier<Stream<Severity>> severities) {
+        boolean fails = failOn != AuditCommand.FailOn.NEVER && severities.get().anyMatch(failOn::failsOn);
+        return fails ? ExitCode.FINDINGS : ExitCode.NOTHING;
     }
 
     /** The findings that make the command exit with 1. */

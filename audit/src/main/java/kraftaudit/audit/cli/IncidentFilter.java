@@ -6,10 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.Period;
-import kraftaudit.audit.changes.Wanted;
-import kraftaudit.audit.incidents.ChosenIncidents;
+import kraftaudit.audit.incidents.FaultFilter;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Kind;
 import picocli.CommandLine.ITypeConverter;
@@ -45,18 +42,8 @@ final class IncidentFilter extends WantedOptions {
         return given.stream().filter(Kind.class::isInstance).map(Kind.class::cast).collect(Collectors.toSet());
     }
 
-    boolean isAll() {
-        return given.isEmpty() && wanted().isAll();
-    }
-
-    ChosenIncidents choose(Analysis analysis, Period period) {
-        Wanted wanted = wanted();
-        ChosenIncidents aboutThings = ChosenIncidents.of(analysis, period, wanted);
-        if (given.stream().noneMatch(Incident.Type.class::isInstance)) {
-            return aboutThings;
-        }
-        Set<Incident> also = wanted.kinds().isEmpty() ? Set.of() : Set.copyOf(aboutThings.incidents());
-        return ChosenIncidents.of(analysis, period, new Wanted(Set.of(), wanted.name(), wanted.broker(), wanted.principal()))
-            .only(incident -> given.contains(incident.type()) || also.contains(incident));
+    FaultFilter filter() {
+        return new FaultFilter(wanted(), given.stream().filter(Incident.Type.class::isInstance).map(Incident.Type.class::cast)
+            .collect(Collectors.toSet()));
     }
 }

@@ -5,27 +5,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.Finding;
-import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.incidents.ChosenIncidents;
+import kraftaudit.audit.incidents.FaultFilter;
 import kraftaudit.audit.incidents.IncidentsCsv;
 import kraftaudit.audit.incidents.IncidentsDocument;
 import kraftaudit.audit.incidents.IncidentsDocument.ClusterIncidents;
 import kraftaudit.audit.incidents.IncidentsText;
-import kraftaudit.audit.incidents.Unrecorded;
+import kraftaudit.audit.period.PeriodAccount;
+import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.words.CoverageWords;
-import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.access.Authorizer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,42 +70,34 @@ final class IncidentsCommand extends CaptureCommand {
     @Override
     int answer(CaptureInput capture) throws IOException {
         List<ChosenIncidents> clusters = new ArrayList<>();
-        List<ClusterIncidents> entries = new ArrayList<>();
         Page page = new Page(output().style());
-        boolean whole = !period.isGiven() && wanted.isAll();
-        for (CaptureHistory cluster : capture.clusters()) {
-            Period part = period.of(cluster).withGap(cluster);
-            Analysis analysis = capture.analysis(cluster).orThrow();
-            ChosenIncidents chosen = wanted.choose(analysis, part);
-            List<String> outside = MissingLog.outside(cluster, part.timeFrom(), part.timeTo());
+        PeriodTables periods = period.tables(capture, Authorizer.UNKNOWN, output().csvRaw());
+        FaultFilter filter = wanted.filter();
+        for (PeriodAccount account : periods.accounts()) {
+            Period part = account.period();
+            ChosenIncidents chosen = ChosenIncidents.of(account.narrowed().orThrow(), filter);
+            List<String> outside = MissingLog.outside(chosen.cluster(), part.timeFrom(), part.timeTo());
             if (format.format() == FormatOption.Format.TEXT) {
                 IncidentsText.write(clusters.isEmpty() ? page : page.blank(), chosen,
-                    (period.isGiven() ? part.given() : "") + (wanted.isAll() ? "" : " for these options"),
-                    whole ? Unrecorded.sentences(analysis) : List.of(), details);
+                    (period.isGiven() ? part.given() : "") + (filter.equals(FaultFilter.ALL) ? "" : " for these options"),
+                    details);
                 outside.forEach(sentence -> page.line(0, 2, sentence));
             } else {
                 tellOfMissing(outside);
                 tellOfMissing(CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()));
-            }
-            if (format.format() == FormatOption.Format.JSON) {
-                entries.add(ClusterIncidents.of(chosen, whole ? Optional.of(Unrecorded.of(analysis)) : Optional.empty()));
-            } else if (format.format() == FormatOption.Format.CSV && whole) {
-                tellOfMissing(Unrecorded.of(analysis).stream().map(fault -> "in no incident: " + fault.clause()).toList());
             }
             clusters.add(chosen);
         }
         print(switch (format.format()) {
             case TEXT -> page.toString();
             case CSV -> IncidentsCsv.render(clusters, output().csvRaw());
-            case JSON -> Json.write(IncidentsDocument.of(entries));
+            case JSON -> Json.write(IncidentsDocument.of(clusters.stream().map(ClusterIncidents::of).toList()));
         });
-        return failOn.exitCode(() -> findings(capture, clusters));
+        return failOn.exitCodeFor(() -> severities(Rules.check(periods.narrowed()), clusters));
     }
 
-    /** The findings about the incidents that were shown. */
-    private static Stream<Finding> findings(CaptureInput capture, List<ChosenIncidents> clusters) {
-        Set<Incident> shown = clusters.stream().flatMap(cluster -> cluster.incidents().stream()).collect(Collectors.toSet());
-        return Rules.check(capture).findings().stream()
-            .filter(finding -> finding.assessments().stream().flatMap(one -> one.incident().stream()).anyMatch(shown::contains));
+    private static Stream<Severity> severities(AuditReport audit, List<ChosenIncidents> shown) {
+        return IntStream.range(0, shown.size()).mapToObj(i -> shown.get(i).worst(audit.clusters().get(i)))
+            .flatMap(Optional::stream);
     }
 }

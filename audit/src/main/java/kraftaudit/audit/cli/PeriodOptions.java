@@ -7,9 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.access.Authorizer;
 import picocli.CommandLine.Option;
 
 /** The part of the log that a command looks at. */
@@ -48,6 +51,11 @@ final class PeriodOptions {
             parts.add(of(cluster));
         }
         return parts;
+    }
+
+    /** What the copies hold of the period. */
+    PeriodTables tables(CaptureInput capture, Authorizer authorizer, boolean csvRaw) throws IOException {
+        return PeriodTables.of(capture, isGiven() ? of(capture.clusters()) : List.of(), authorizer, csvRaw);
     }
 
     /** The part of the log if only offsets were given: no log has to be read for that. */

@@ -42,6 +42,10 @@ import kraftaudit.replay.nodes.NodeEnd;
 
 /** Makes the diagnoses and the plan for a report. */
 public final class Diagnoser {
+    /** Steps for only a part of what is wrong could do harm. */
+    private static final Action AUDIT_PRESENT = Action.of(Action.Type.CHECK, "Trouble that began after this period is not over. "
+        + "Before you start or change anything, audit the present.").tool("audit", "");
+
     private final AuditReport report;
     private final String folder;
     private final List<PlanStep> steps = new ArrayList<>();
@@ -91,7 +95,7 @@ public final class Diagnoser {
         boolean emergency = groups.stream().anyMatch(group -> group.lead().urgency() == Urgency.ACT_NOW);
         clusters.forEach((id, cluster) -> plan(cluster, clusters.size() > 1, groups.stream()
             .filter(group -> group.cluster().map(ClusterReport::clusterId).orElse(first).equals(id))
-            .flatMap(group -> Stream.concat(actions(group, emergency).map(action -> labelled(action, group, groups.get(0))),
+            .flatMap(group -> Stream.concat(actions(group, emergency).map(action -> labelled(action, group, headline(groups))),
                 mayLeaveTransactionOpen(group) ? Stream.of(new KafkaTools(cluster.analysis()).findHanging())
                     : Stream.empty())).toList()));
         List<Diagnosis> diagnoses = groups.stream().map(group -> group.diagnosis(ids -> group.cluster()
@@ -137,6 +141,11 @@ public final class Diagnoser {
             + "and ask whether any work was planned.");
     }
 
+    private static Group headline(List<Group> groups) {
+        return groups.stream().filter(group -> group.lead().rootCause() != Shared.RUNNING_OR_CRASHED).findFirst()
+            .orElse(groups.get(0));
+    }
+
     /** A reader takes every step for the remedy of the headline, unless the step says otherwise. */
     private static Action labelled(Action action, Group group, Group headline) {
         boolean isPrecaution = action.type() == Action.Type.FOLLOW_UP && !action.text().isEmpty()
@@ -146,8 +155,9 @@ public final class Diagnoser {
 
     private void plan(ClusterReport cluster, boolean several, List<Action> actions) {
         String name = cluster.clusterId().isEmpty() ? "of unknown id" : cluster.clusterId();
-        Analysis analysis = cluster.analysis();
-        List<Action> all = Repairs.of(analysis, actions).actions();
+        Analysis analysis = cluster.analysis().whole();
+        List<Action> all = cluster.analysis().precedesTrouble() ? List.of(AUDIT_PRESENT)
+            : Repairs.of(analysis, actions).actions();
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
         Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), worded, cluster.clusterId(),
             several ? "Cluster " + name + ": " : "", steps.size() + 1, new StepWords.Commands(analysis.upgrade(),

@@ -23,6 +23,7 @@ import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.NodeEnd;
 
@@ -110,9 +111,16 @@ final class Group {
         return members.stream().anyMatch(member -> member.assessment().rootCause() == Shared.MEMBERS);
     }
 
-    /** Whether it is about a voter whose log ends early, so that the quorum may be weaker than it seems. */
-    boolean doubtsVoter() {
-        return lead().urgency() == Urgency.UNCERTAIN && leadingRule().equals(Optional.of("H08"));
+    /** Whether it is a doubt that must not hide behind what is over: messages may be lost, or a node may still be down. */
+    boolean isGraveDoubt() {
+        Assessment lead = lead();
+        if (lead.urgency() != Urgency.UNCERTAIN) {
+            return false;
+        }
+        boolean ofMessages = !lead.partitions().isEmpty() && !(lead.rootCause() instanceof RootCause.OfIncident);
+        boolean ofNode = leadingRule().filter(List.of("E13", "H08")::contains).isPresent()
+            || incident().stream().flatMap(incident -> incident.absences().stream()).anyMatch(Absence::lasts);
+        return ofMessages || ofNode || lead.rootCause() == Shared.PERIOD_NOT_EXAMINED;
     }
 
     /** Such errors can be about another node, which is down. */

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
@@ -168,7 +170,7 @@ final class Grouping {
     }
 
     /**
-     * The most urgent first, but a voter that may be down before what is over.
+     * The most urgent first, but what may still be wrong before what is over.
      * Among equals a lost quorum comes first, then the worse incident, and otherwise the graver finding.
      * Of what is over, the causes stand before their consequences.
      */
@@ -192,7 +194,9 @@ final class Grouping {
             urgencies.put(group, urgency);
             order.put(group, group.incident().map(places::get).orElse(urgency == Urgency.OVER ? Integer.MAX_VALUE : -1));
         }
-        ranked.sort(Comparator.comparing((Group group) -> !urgencies.get(group).isPressing() && !group.doubtsVoter())
+        Set<Group> leading = ranked.stream().filter(group -> urgencies.get(group).isPressing() || group.isGraveDoubt())
+            .collect(Collectors.toSet());
+        ranked.sort(Comparator.comparing((Group group) -> !leading.contains(group))
             .thenComparing(urgencies::get)
             .thenComparing(group -> urgencies.get(group) == Urgency.OVER && group.lead().role() == Role.CONSEQUENCE)
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && !group.stopsQuorum())

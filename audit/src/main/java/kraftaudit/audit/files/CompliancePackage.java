@@ -110,7 +110,10 @@ public final class CompliancePackage {
         Map<String, byte[]> outputs = new LinkedHashMap<>();
         Set<String> streamed = new HashSet<>(Set.of(GAPS, Evidence.TABLE, Evidence.CHECKSUMS, MANIFEST));
         more.forEach(table -> streamed.addAll(table.files.keySet()));
-        outputs(period, report, clusters(folder, period, report), facts.caseFile(), streamed)
+        Evidence evidence = new Evidence(capture.files());
+        Manifest.Output evidenceList = write(folder, prefix, Evidence.TABLE,
+            (tabulated, out) -> evidence.table(period.csvRaw(), out), period);
+        outputs(period, report, clusters(folder, period, report), facts.caseFile(), streamed, evidenceList.sha256())
             .forEach((name, text) -> outputs.put(name, text.getBytes(StandardCharsets.UTF_8)));
         if (outputs.containsKey(Script.NAME)) {
             outputs.put(FixProgram.jar().name(), FixProgram.bytes());
@@ -118,8 +121,7 @@ public final class CompliancePackage {
         List<Manifest.Output> listed = new ArrayList<>(
             outputs.entrySet().stream().map(e -> output(e.getKey(), e.getValue())).toList());
         listed.add(write(folder, prefix, GAPS, PeriodTables::gaps, period));
-        Evidence evidence = new Evidence(capture.files());
-        listed.add(write(folder, prefix, Evidence.TABLE, (tabulated, out) -> evidence.table(period.csvRaw(), out), period));
+        listed.add(evidenceList);
         listed.add(write(folder, prefix, Evidence.CHECKSUMS,
             (tabulated, out) -> evidence.checksums(facts.inputs(), facts.archives(), out), period));
         for (Table table : more) {
@@ -201,7 +203,7 @@ public final class CompliancePackage {
 
     /** The files that are the same, byte for byte, in every run on the same input and with the same date. */
     private static Map<String, String> outputs(PeriodTables period, AuditReport report, List<ClusterCase> clusters,
-        CaseFile caseFile, Set<String> otherFiles) {
+        CaseFile caseFile, Set<String> otherFiles, String evidenceHash) {
         CaptureInput capture = period.narrowed();
         boolean csvRaw = period.csvRaw();
         List<Timeline> timelines = new ArrayList<>();
@@ -241,7 +243,8 @@ public final class CompliancePackage {
         outputs.put("columns.html", AuditHtml.columns(Stream.concat(outputs.keySet().stream(), otherFiles.stream())
             .collect(Collectors.toSet())));
         Set<String> files = Stream.concat(outputs.keySet().stream(), otherFiles.stream()).collect(Collectors.toSet());
-        outputs.put("report.html", AuditHtml.ofCaseFolder(report, timelines, caseFile, period.sections(), clusters, files));
+        outputs.put("report.html", AuditHtml.ofCaseFolder(report, timelines, caseFile, period.sections(), clusters, files,
+            Optional.of(evidenceHash)));
         return outputs;
     }
 

@@ -19,9 +19,11 @@ import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Chronicle;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.NodeStates;
+import kraftaudit.replay.nodes.Reachability;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Action;
@@ -72,6 +74,14 @@ public final class Histories {
 
     public Chronicle chronicle() {
         return chronicle;
+    }
+
+    /** When a fault was present. A leader that was cut off can stay out of reach after its absence. */
+    public Interval interval(Absence fault) {
+        if (fault.lasts() || absences.reach(fault) != Reachability.RESTORED) {
+            return Interval.since(fault.from());
+        }
+        return Interval.at(fault.from()).with(Interval.at(fault.notice().back().orElseThrow()));
     }
 
     /** An incident with all that the chronicle knows about its faults. */
@@ -126,7 +136,7 @@ public final class Histories {
         List<NodeHistory> all = ids.stream().map(this::node).toList();
         List<NodeHistory> gone = all.stream().filter(node -> node.liveness() != Liveness.WAITING
             || chronicle.lasting(node.id()).isPresent()).toList();
-        return Blame.worst((gone.isEmpty() ? all : gone).stream().map(NodeHistory::blame).toList());
+        return Blame.worst((gone.isEmpty() ? all : gone).stream().map(chronicle::blame).toList());
     }
 
     /**

@@ -48,7 +48,7 @@ public final class QuorumSigns {
         List<Ballot> ballots = copies.stream().flatMap(copy -> state(copy).stream()
             .map(state -> new Ballot(copy.id().nodeId().orElse(-1), state.leaderEpoch(), state.leaderId().isPresent(),
                 copy.epochs().stream().mapToLong(EpochSpan::lastTimestamp).max().orElse(-1)))).toList();
-        List<Integer> behind = analysis.unplanned().stream()
+        List<Integer> behind = analysis.whole().unplanned().stream()
             .flatMap(incident -> incident.nodes(Episode.Type.VOTER_DOWN).stream()).toList();
         List<Integer> ids = voters(analysis, copies);
         List<Integer> gone = gone(analysis, ids);

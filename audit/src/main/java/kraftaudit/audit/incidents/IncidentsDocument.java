@@ -22,14 +22,14 @@ import kraftaudit.replay.state.Origin;
 public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> clusters) {
     /**
      * @param assumedMinIsr whether 1 was assumed where nothing in the capture sets min.insync.replicas
-     * @param unrecorded    null if a period or a filter was given
+     * @param unrecorded    the faults that are in no incident
      */
     public record ClusterIncidents(String clusterId, AnswersDocument.CoverageAnswer coverage, boolean assumedMinIsr,
         List<IncidentEntry> incidents, Optional<List<UnrecordedFault>> unrecorded) {
-        public static ClusterIncidents of(ChosenIncidents cluster, Optional<List<Unrecorded>> unrecorded) {
+        public static ClusterIncidents of(ChosenIncidents cluster) {
             return new ClusterIncidents(cluster.clusterId(), AnswersDocument.CoverageAnswer.of(cluster.coverage()),
                 cluster.assumedMinIsr(), entries(cluster),
-                unrecorded.map(faults -> faults.stream().map(UnrecordedFault::of).toList()));
+                Optional.of(cluster.unrecorded().stream().map(UnrecordedFault::of).toList()));
         }
     }
 

@@ -25,14 +25,17 @@ public final class IncidentsText {
 
     /**
      * @param chosenBy   words for a period or a filter, to follow "No incident"; empty if there is none
-     * @param unrecorded see {@link Unrecorded#sentences}
      * @param details    whether to tell the course of each incident, and to list the routine
      */
-    public static void write(Page page, ChosenIncidents chosen, String chosenBy, List<String> unrecorded, boolean details) {
+    public static void write(Page page, ChosenIncidents chosen, String chosenBy, boolean details) {
+        List<String> unrecorded = chosen.unrecorded().stream().map(fault -> IncidentWords.sentence(fault.clause())).toList();
         List<Incident> incidents = chosen.incidents().stream().filter(incident -> !incident.planned()).toList();
         page.line(0, 2, Words.cluster(chosen.cluster()) + Overview.period(chosen.coverage()).map(period -> ", " + period)
             .orElse(""));
-        String none = unrecorded.isEmpty() ? "No incident was found" : "The metadata log records no incident, but other files do";
+        String none = "The metadata log records no incident, but other files do";
+        if (unrecorded.isEmpty()) {
+            none = chosen.coverage().from().isEmpty() ? "No record could be examined" : "No incident was found";
+        }
         page.line(0, 2, (incidents.isEmpty() ? none : English.count(incidents.size(), "incident")) + chosenBy
             + (incidents.size() > 1 ? ", worst first." : "."));
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));

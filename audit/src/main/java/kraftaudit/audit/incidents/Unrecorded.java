@@ -1,9 +1,12 @@
 package kraftaudit.audit.incidents;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.StatedCause;
@@ -14,38 +17,41 @@ import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.words.AbsenceWords;
-import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Chronicle;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.WrongAddress;
 
 /**
  * A fault that left no record, so that it is in no incident or passes for routine.
  *
- * @param time   when it began, in milliseconds since 1970; negative if that is unknown
+ * @param nodes  those that it struck; none if it is about the whole quorum
  * @param clause what happened
  */
 @SuppressWarnings("exports")
-public record Unrecorded(Blame blame, long time, boolean lasts, String clause) {
+public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, boolean lasts, String clause) {
     /**
      * The times when a node was away, the errors with a known cause that it logged while it served or tried to start, and the
-     * nodes that are down for no known fault.
+     * nodes that are down for no known fault. Only those that overlap the period of the analysis.
      */
     public static List<Unrecorded> of(Analysis analysis) {
         Nodes nodes = Nodes.of(analysis);
         Chronicle chronicle = Histories.of(analysis).chronicle();
         Stream<Unrecorded> away = chronicle.unrecorded().stream().filter(fault -> !fault.isCausedByLeader())
-            .map(fault -> new Unrecorded(fault.blame(), fault.from(), fault.lasts(),
+            .map(fault -> new Unrecorded(fault.blame(), List.of(fault.node()), Histories.of(analysis).interval(fault),
+                fault.lasts(),
                 StatedCause.error(fault).map(StatedCause::words).orElseGet(() -> AbsenceWords.dated(fault, nodes::name))));
         Stream<Unrecorded> logged = Troubles.of(analysis).stream().filter(trouble -> standsAlone(trouble, chronicle))
             .filter(trouble -> !LogTrouble.isOutdated(analysis.cluster(), trouble.node()))
-            .map(trouble -> new Unrecorded(trouble.blame(), trouble.began().millis(), trouble.lasts(),
+            .map(trouble -> new Unrecorded(trouble.blame(), List.of(trouble.node().nodeId().getAsInt()),
+                Troubles.interval(trouble, analysis), trouble.lasts(),
                 Stories.of(trouble, nodes.name(List.of(trouble.node().nodeId().getAsInt()))).clause()));
         Stream<Unrecorded> down = ClusterEnd.of(analysis).nodes().stream().filter(new AwayAtEnd(analysis)::isDownUnnoticed)
-            .map(end -> new Unrecorded(new Blame(end.cause(), List.of(end.id())), end.since(), true,
-                nodes.name(List.of(end.id())) + " is down at the end"));
-        return Stream.of(away, logged, down).flatMap(faults -> faults).toList();
+            .map(end -> new Unrecorded(new Blame(end.cause(), List.of(end.id())), List.of(end.id()), Interval.since(end.since()),
+                true, nodes.name(List.of(end.id())) + " is down at the end"));
+        return Stream.of(away, logged, down).flatMap(faults -> faults).filter(fault -> fault.during.overlaps(analysis.times()))
+            .toList();
     }
 
     private static boolean standsAlone(LogTrouble trouble, Chronicle chronicle) {
@@ -60,12 +66,24 @@ public record Unrecorded(Blame blame, long time, boolean lasts, String clause) {
                 && (fault.lasts() && trouble.lasts() || fault.family() == kind && fault.covers(trouble.began().millis())));
     }
 
-    /** A sentence for each, and one for a quorum that is lost at the end. */
-    public static List<String> sentences(Analysis analysis) {
-        List<String> clauses = new ArrayList<>(of(analysis).stream().map(Unrecorded::clause).toList());
-        if (QuorumEnd.of(analysis).isLeaderless()) {
-            clauses.add("the quorum has no leader at the end");
+    /** The faults {@link #of} the nodes, and one for a quorum that is lost at the end. */
+    static List<Unrecorded> withQuorum(Analysis analysis) {
+        List<Unrecorded> faults = new ArrayList<>(of(analysis));
+        Interval afterLog = Interval.since(analysis.last().timestamp());
+        if (QuorumEnd.of(analysis).isLeaderless() && afterLog.overlaps(analysis.times())) {
+            faults.add(new Unrecorded(Blame.NONE, List.of(), afterLog, true, "the quorum has no leader at the end"));
         }
-        return clauses.stream().distinct().map(IncidentWords::sentence).toList();
+        return faults.stream().distinct().toList();
+    }
+
+    /** When it began, in milliseconds since 1970; negative if that is unknown. */
+    public long time() {
+        return Math.max(-1, during.first());
+    }
+
+    /** Whether it lasts, and an assessment says what its nodes or the quorum need. */
+    boolean isAssessedBy(Assessment assessment) {
+        boolean isOpen = assessment.urgency() == Urgency.DOWN || assessment.urgency() == Urgency.AT_RISK;
+        return lasts && isOpen && (nodes.isEmpty() || !Collections.disjoint(nodes, assessment.nodes()));
     }
 }

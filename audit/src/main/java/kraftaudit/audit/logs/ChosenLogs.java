@@ -58,7 +58,11 @@ public record ChosenLogs(List<Node> nodes, List<LogTrouble> trouble, List<TextLo
                 && (principal.isEmpty() || event.filter(this::namesPrincipal).isPresent());
         }
 
+        /** Trouble that lasts belongs to every period that ends after its first line. */
         private boolean wants(LogTrouble trouble) {
+            if (trouble.lasts() && from != Long.MIN_VALUE) {
+                return new Filter(Long.MIN_VALUE, until, nodes, kinds, topic, principal).wants(trouble);
+            }
             return trouble.events().stream()
                 .anyMatch(event -> wants(event.first(), event.last(), event.kind(), Optional.of(event)))
                 || trouble.endings().stream().anyMatch(ending -> wants(ending.at(), ending.at(), LogRow.END, ending.cause()))

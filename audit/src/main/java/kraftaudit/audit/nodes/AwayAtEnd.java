@@ -23,7 +23,7 @@ public final class AwayAtEnd {
     private final Optional<Absence> lastStraw;
 
     public AwayAtEnd(Analysis analysis) {
-        this.analysis = analysis;
+        this.analysis = analysis.whole();
         histories = Histories.of(analysis);
         quorum = QuorumSigns.atEnd(analysis);
         lastStraw = unrecorded()

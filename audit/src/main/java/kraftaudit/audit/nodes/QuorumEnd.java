@@ -55,7 +55,7 @@ public enum QuorumEnd {
     }
 
     private static boolean wasShutDownInOrder(Analysis analysis, Nodes nodes) {
-        boolean planned = analysis.incidents().stream()
+        boolean planned = analysis.whole().incidents().stream()
             .anyMatch(incident -> incident.type() == Incident.Type.FULL_SHUTDOWN && incident.lasts());
         boolean isStarting = nodes.brokers().stream().anyMatch(id -> nodes.liveness(id) == Liveness.RUNNING);
         boolean brokersStopped = planned && !isStarting || !nodes.brokers().isEmpty()

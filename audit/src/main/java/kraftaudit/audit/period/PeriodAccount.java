@@ -10,11 +10,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
-import kraftaudit.audit.changes.Wanted;
-import kraftaudit.audit.incidents.ChosenIncidents;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
 
@@ -33,12 +33,14 @@ public final class PeriodAccount {
     /** The times that were asked for; 0 and {@link Long#MAX_VALUE} for none. */
     private final long since;
     private final long until;
+    private final Interval times;
     private final List<Stretch> stretches = new ArrayList<>();
 
     /** @throws IOException if a file can no longer be read */
     public PeriodAccount(Analysis analysis, Period period) throws IOException {
         this.analysis = analysis;
         this.period = period;
+        this.times = period.interval(analysis.cluster());
         this.since = period.timeFrom().orElse(0);
         this.until = period.timeTo().orElse(Long.MAX_VALUE);
         if (analysis.coverage().from().isPresent()) {
@@ -141,10 +143,23 @@ public final class PeriodAccount {
     /** The history with only the incidents, the changes and the coverage of the period. */
     public Analysis narrowed() {
         return isWhole() ? analysis : analysis.narrowed(coverage(), analysis.journal().within(offsets().from(), offsets().to()),
-            ChosenIncidents.of(analysis, period, Wanted.ALL).incidents());
+            analysis.incidents().stream().filter(this::overlaps).toList(), times);
+    }
+
+    /** An incident that lasts at the end of the log goes on for all that the files show. */
+    private boolean overlaps(Incident incident) {
+        if (period.timeFrom().isPresent()) {
+            long ended = incident.lasts() ? Long.MAX_VALUE : incident.until().timestamp();
+            return times.overlaps(new Interval(incident.began(), ended));
+        }
+        boolean hasBegun = incident.from().offset() < period.to() || period.to() > analysis.last().offset();
+        return hasBegun && (incident.lasts() || Math.max(incident.from().offset(), incident.until().offset()) >= period.from());
     }
 
     private Coverage coverage() {
+        if (analysis.coverage().from().isEmpty()) {
+            return analysis.coverage();
+        }
         List<Stretch> held = stretches.stream().filter(Stretch::isHeld).toList();
         if (held.isEmpty()) {
             return Coverage.none(Coverage.Reason.OUTSIDE_LOG);

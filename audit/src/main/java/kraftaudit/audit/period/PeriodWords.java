@@ -35,7 +35,7 @@ public final class PeriodWords {
                 coverage(account, stretch) + (note(stretch).isEmpty() ? "" : ": " + note(stretch))));
         }
         return Optional.of(new PeriodSection(Words.cluster(account.analysis().cluster()) + ": the period", summary(account), rows,
-            account.isWhole() ? "" : "Incidents, routine, the timeline and the tables of voters, changes and access are those of "
+            account.isWhole() ? "" : "Faults, routine, the timeline and the tables of voters, changes and access are those of "
                 + "the period. Rules were applied to every file, and answers about the present come from the newest copies."));
     }
 

@@ -61,7 +61,7 @@ public final class AuditHtml {
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
-        return new AuditHtml(report, clusters, caseFile).document(timelines, caseFile, periods, Set.of());
+        return new AuditHtml(report, clusters, caseFile).document(timelines, caseFile, periods, Set.of(), Optional.empty());
     }
 
     /**
@@ -72,7 +72,14 @@ public final class AuditHtml {
     @SuppressWarnings("exports")
     public static String ofCaseFolder(AuditReport report, List<Timeline> timelines, CaseFile caseFile,
         List<PeriodSection> periods, List<ClusterCase> clusters, Set<String> files) {
-        return new AuditHtml(report, clusters, caseFile).document(timelines, caseFile, periods, files);
+        return ofCaseFolder(report, timelines, caseFile, periods, clusters, files, Optional.empty());
+    }
+
+    /** @param evidence the SHA-256 of the folder's list of evidence */
+    @SuppressWarnings("exports")
+    public static String ofCaseFolder(AuditReport report, List<Timeline> timelines, CaseFile caseFile,
+        List<PeriodSection> periods, List<ClusterCase> clusters, Set<String> files, Optional<String> evidence) {
+        return new AuditHtml(report, clusters, caseFile).document(timelines, caseFile, periods, files, evidence);
     }
 
     /** The columns.html of a case folder, given the names of its other files. */
@@ -80,12 +87,13 @@ public final class AuditHtml {
         return ColumnsHtml.render(files);
     }
 
-    private String document(List<Timeline> timelines, CaseFile caseFile, List<PeriodSection> periods, Set<String> files) {
+    private String document(List<Timeline> timelines, CaseFile caseFile, List<PeriodSection> periods, Set<String> files,
+        Optional<String> evidence) {
         String ids = String.join(", ", clusters.stream().map(cluster -> PageOneHtml.name(cluster.report())).toList());
         page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft audit of " + ids,
             caseFile.date().map(date -> "Audit of " + date).orElse(""));
         PageOneHtml pageOne = new PageOneHtml(page, answers, clusters);
-        pageOne.write(caseFile, !files.isEmpty());
+        pageOne.write(caseFile, !files.isEmpty(), evidence);
         int contents = page.mark();
 
         TriageHtml.write(page, answers.triage());

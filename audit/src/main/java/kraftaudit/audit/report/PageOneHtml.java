@@ -2,10 +2,15 @@ package kraftaudit.audit.report;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
@@ -13,9 +18,10 @@ import kraftaudit.audit.answers.FindingLine;
 import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.QuorumSentences;
-import kraftaudit.audit.quorum.rows.ClusterIdWords;
+import kraftaudit.audit.evidence.Evidence;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.Names;
@@ -24,11 +30,11 @@ import kraftaudit.audit.words.Names;
  * The first page of the HTML report, for a reader who may read nothing else. It prints what others have concluded.
  *
  * <p>It is one printed page for any input: every text has a limit of lines, and the limits add up to less than the page. A text
- * that may be longer is repeated later. The latest rows of the table are printed if there is room left for them.
+ * that may be longer is repeated later. The room that is left goes to further diagnoses, and then to the table.
  */
 final class PageOneHtml {
     private static final int ROWS = 5;
-    private static final int FURTHER_DIAGNOSES = 2;
+    private static final int FURTHER_DIAGNOSES = 20;
     private static final int CAPTURES = 4;
     private static final int CLUSTERS = 7;
     /** A longer name would make the row of its signature higher. */
@@ -72,8 +78,11 @@ final class PageOneHtml {
         };
     }
 
-    /** @param inFolder whether the report is part of a case folder */
-    void write(CaseFile caseFile, boolean inFolder) {
+    /**
+     * @param inFolder whether the report is part of a case folder
+     * @param evidence the SHA-256 of that folder's list of evidence
+     */
+    void write(CaseFile caseFile, boolean inFolder, Optional<String> evidence) {
         boolean single = clusters.size() == 1;
         page.open("header").element("h1", "Audit of a Kafka cluster's metadata log");
         page.clamped("h2", 1).text(single ? Words.cluster(clusters.get(0).report().clusterId())
@@ -98,6 +107,8 @@ final class PageOneHtml {
         page.open("p", "small").coded("Kafka records its configuration and access rules in a log, on which a few nodes must "
             + "agree: the voters, also called controllers. This audit read copies of their files, not the running cluster."
             + (inFolder ? " `kraft-audit verify` checks that this folder and the copies are unchanged." : "")).close("p");
+        evidence.ifPresent(hash -> page.open("p", "small").text("SHA-256 of the list of evidence (" + Evidence.TABLE + "): ")
+            .inline("code", hash).close("p"));
         String signer = caseFile.examiner().filter(name -> name.length() <= SIGNER).orElse("");
         page.table("signatures", List.of(List.of("", "name", "date", "signature"), List.of("Examined by", signer, "", ""),
             List.of("Reviewed by", "", "", "")), List.of(), List.of());
@@ -174,7 +185,7 @@ final class PageOneHtml {
         List<Entry> facts = new ArrayList<>();
         facts.add(new Entry("Period", sentences.period(), 3, true));
         sentences.notCovered().ifPresent(times -> facts.add(new Entry("Not covered", times, 3, true)));
-        add(facts, AccessSentences.brief(clusters.get(index).access()), false, List.of(5, 2, 1));
+        add(facts, AccessSentences.brief(clusters.get(index).access()), false, List.of(4, 2, 2, 1));
         facts.add(new Entry("Findings", findings.isEmpty() ? "none" : AnswersText.counts(findings), 1, true));
         add(facts, AnswersText.examined(answers, index), true, List.of(2, 3, 1));
         return facts;
@@ -209,40 +220,53 @@ final class PageOneHtml {
         List<Diagnosis> diagnoses = answers.triage().diagnoses();
         page.open("div", "verdict " + answers.tone().map(Severity::word).orElse("good"));
         page.clamped("p", 3).inline("strong", answers.tone().map(PageOneHtml::sign).orElse("✓") + " Result: "
-            + answers.triage().urgency().map(urgency -> meaning(urgency) + " ").orElse(""))
+            + answers.triage().urgency().map(urgency -> meaning(urgency, diagnoses) + " ").orElse(""))
             .coded(answers.lead()).close("p");
         if (diagnoses.isEmpty()) {
             Stream.of(new Entry("Result", answers.lead(), 3, true)).filter(Entry::mayBeCut).forEach(cut::add);
         }
+        page.clamped("p", 1).text(coverage()).close("p");
         page.open("div", "also");
-        List<Diagnosis> further = diagnoses.stream().skip(1).limit(FURTHER_DIAGNOSES).toList();
-        for (Diagnosis diagnosis : further) {
-            page.clamped("p", 2).inline("strong", diagnosis.urgency().label() + ": ").coded(diagnosis.summary()).close("p");
+        for (Diagnosis diagnosis : diagnoses.stream().skip(1).limit(FURTHER_DIAGNOSES).toList()) {
+            page.open("p").inline("strong", diagnosis.urgency().label() + ": ").coded(diagnosis.summary()).close("p");
         }
-        List<String> notes = new ArrayList<>();
-        if (clusters.stream().anyMatch(cluster -> new QuorumSentences(cluster).notCovered().isPresent())) {
-            notes.add("The result says nothing about the times that are not covered.");
+        page.close("div");
+        if (diagnoses.size() > 1 || !answers.triage().plan().isEmpty()) {
+            page.clamped("p", 1).text(counts(diagnoses) + "The next page has the causes"
+                + (answers.triage().plan().isEmpty() ? "." : " and what to do.")).close("p");
         }
-        int more = diagnoses.size() - 1 - further.size();
-        if (more > 0 || !answers.triage().plan().isEmpty()) {
-            notes.add("The next page has " + (more > 0 ? more + " more, " : "") + "the causes"
-                + (answers.triage().plan().isEmpty() ? "." : " and what to do."));
+        page.close("div");
+    }
+
+    /** True however many of them the printed page has room for. */
+    private static String counts(List<Diagnosis> diagnoses) {
+        Map<Urgency, Long> counts = diagnoses.stream()
+            .collect(Collectors.groupingBy(Diagnosis::urgency, LinkedHashMap::new, Collectors.counting()));
+        return diagnoses.size() < 2 ? "" : "In all: "
+            + English.list(counts.entrySet().stream().map(same -> same.getValue() + " " + same.getKey().label()).toList()) + ". ";
+    }
+
+    private String coverage() {
+        List<String> shares = clusters.stream().flatMap(cluster -> new QuorumSentences(cluster).share().stream()).toList();
+        if (shares.isEmpty()) {
+            return "The copies cover the whole period.";
         }
-        if (!notes.isEmpty()) {
-            page.element("p", String.join(" ", notes));
-        }
-        page.close("div").close("div");
+        return "The copies cover " + (clusters.size() == 1 ? shares.get(0) : "only a part")
+            + " of the period. The result says nothing about the times that are not covered.";
     }
 
     /** What it says about the whole capture that its most urgent diagnosis has this urgency. */
-    private static String meaning(Urgency urgency) {
+    private static String meaning(Urgency urgency, List<Diagnosis> all) {
+        if (!urgency.isPressing() && all.stream().anyMatch(other -> other.urgency() != urgency)) {
+            return "there was trouble, and something is still uncertain.";
+        }
         return switch (urgency) {
             case ACT_NOW -> "action is needed now.";
             case LOST -> "something was lost.";
             case DOWN -> "part of the cluster does not work.";
             case AT_RISK -> "something needs attention.";
             case OVER -> "there was trouble, and it is over.";
-            case UNCERTAIN -> "no problem is known, but something is uncertain.";
+            case UNCERTAIN -> "something is uncertain.";
         };
     }
 }

@@ -16,7 +16,6 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.quote.Quote;
-import kraftaudit.replay.health.Incident;
 
 /** The diagnoses and the plan as text. Every command that advises prints them with this. */
 public final class TriageText {
@@ -111,10 +110,9 @@ public final class TriageText {
         }
     }
 
-    /** A possible loss ranks last because it is uncertain, not because it matters least. */
+    /** A possible loss ranks late because it is uncertain, not because it matters less. */
     private static boolean isNeverFolded(Diagnosis diagnosis) {
-        boolean possibleLoss = diagnosis.urgency() == Urgency.UNCERTAIN
-            && diagnosis.incident().filter(Incident::mayLoseData).isPresent();
+        boolean possibleLoss = diagnosis.urgency() == Urgency.UNCERTAIN && !diagnosis.partitions().isEmpty();
         return diagnosis.urgency().isPressing() || possibleLoss;
     }
 

@@ -36,7 +36,7 @@ final class ChangedAddresses {
                 .at(wrong.process().first().millis()).blaming(wrong.blame(wrong.node()))
                 .shownBy(List.of(wrong.calls().line().toString())).because(story.rest().orElseThrow())
                 .needs(lasts ? List.of(Action.of(Action.Type.CHANGE_SETTING, ids, Stories.CORRECT_ADDRESS)) : List.of());
-            verdict.broken(lasts ? Severity.IRREGULAR : Severity.NOTE, Where.nowhere(), "", "",
+            verdict.brokenDuring(wrong.interval(), lasts ? Severity.IRREGULAR : Severity.NOTE, Where.nowhere(),
                 story.headline() + " (" + wrong.calls().line() + ")", List.of(assessment));
         }
     }

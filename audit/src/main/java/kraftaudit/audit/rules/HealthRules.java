@@ -85,7 +85,7 @@ final class HealthRules {
             if (id.equals("H08")) {
                 UnfinishedNodes.checkFetches(input, verdict);
             }
-            cover(analysis, id.equals("H01"), verdict);
+            cover(input.period(), id.equals("H01"), verdict);
         });
     }
 
@@ -100,7 +100,7 @@ final class HealthRules {
         Assessment own = IncidentAssessments.of(input.analysis(), incident);
         boolean outage = incident.episodes().stream().anyMatch(Episode::isOutage);
         Assessment.Role underPattern = outage ? Assessment.Role.CONSEQUENCE : Assessment.Role.DETAIL;
-        return RepeatedTrouble.of(input.analysis(), RootCause.of(incident)).map(all -> List.of(all, own.as(underPattern)))
+        return RepeatedTrouble.of(input.period(), RootCause.of(incident)).map(all -> List.of(all, own.as(underPattern)))
             .orElse(List.of(own));
     }
 
@@ -111,7 +111,7 @@ final class HealthRules {
                     assess(input, incident));
             }
         }
-        cover(input.analysis(), false, verdict);
+        cover(input.period(), false, verdict);
     }
 
     private static void leadersStay(ClusterInput input, Verdict verdict) {
@@ -120,7 +120,7 @@ final class HealthRules {
             return;
         }
         verdict.examined(input.analysis().absences().terms().size());
-        RepeatedTrouble.report(input.analysis(), fault -> fault.lostTerm().isPresent(), verdict);
+        RepeatedTrouble.report(input.period(), fault -> fault.lostTerm().isPresent(), verdict);
     }
 
     private static String words(Incident incident, Episode first, boolean lasts) {

@@ -93,7 +93,7 @@ final class LoggedTrouble {
             }
         }
         ChangedAddresses.check(input, verdict);
-        RepeatedTrouble.report(input.analysis(), fault -> fault.lostTerm().isEmpty(), verdict);
+        RepeatedTrouble.report(input.period(), fault -> fault.lostTerm().isEmpty(), verdict);
     }
 
     /** The nodes whose text logs say why they do not work at the end. Nobody has to be sent to read those. */
@@ -143,9 +143,10 @@ final class LoggedTrouble {
             urgency.map(known -> assess(trouble, known, shared, outdated)).stream().toList());
     }
 
-    private static void broken(Verdict verdict, Severity severity, LogTrouble trouble, List<Assessment> assessments) {
+    private void broken(Verdict verdict, Severity severity, LogTrouble trouble, List<Assessment> assessments) {
         Where when = new Where("", OptionalLong.empty(), OptionalInt.empty(), trouble.began().utc(), Optional.empty(), false);
-        verdict.broken(severity, when, "", "", Stories.of(trouble).clause() + " (" + cause(trouble).line() + ")", assessments);
+        verdict.brokenDuring(Troubles.interval(trouble, input.analysis()), severity, when,
+            Stories.of(trouble).clause() + " (" + cause(trouble).line() + ")", assessments);
     }
 
     /** Empty if it is only a note. */

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
@@ -57,7 +59,9 @@ final class RepeatedTrouble {
     private record Occasion(RootCause root, List<Absence> faults) {
     }
 
-    private RepeatedTrouble(Analysis analysis) {
+    /** The whole history decides whether a series is over, and only the occasions of the period are told. */
+    private RepeatedTrouble(Analysis period) {
+        Analysis analysis = period.whole();
         Map<Pattern, List<Occasion>> alike = new LinkedHashMap<>();
         for (Incident incident : analysis.unplanned()) {
             if (canRepeat(incident)) {
@@ -69,10 +73,14 @@ final class RepeatedTrouble {
             alike.computeIfAbsent(Pattern.of(List.of(fault), analysis.absences().reach(fault)),
                 key -> new ArrayList<>()).add(new Occasion(new RootCause.OfFault(fault), List.of(fault)));
         }
-        alike.forEach((pattern, occasions) -> {
+        Set<RootCause> chosen = Stream.concat(period.unplanned().stream().map(RootCause::of),
+            unrecorded(period).stream().map(RootCause.OfFault::new)).collect(Collectors.toSet());
+        alike.forEach((pattern, series) -> {
+            List<Occasion> occasions = series.stream().filter(occasion -> chosen.contains(occasion.root())).toList();
             boolean isOneIncident = occasions.size() == 1 && occasions.get(0).root() instanceof RootCause.OfIncident;
-            if (!isOneIncident || mayGoOn(analysis, occasions)) {
-                Assessment all = assess(analysis, pattern, occasions);
+            boolean mayGoOn = mayGoOn(analysis, series);
+            if (!occasions.isEmpty() && (!isOneIncident || mayGoOn)) {
+                Assessment all = assess(analysis, pattern, occasions, mayGoOn);
                 occasions.forEach(occasion -> byRoot.put(occasion.root(), all));
             }
         });
@@ -81,12 +89,12 @@ final class RepeatedTrouble {
     /** Those that are over, and that neither a record nor a logged error tells. */
     private static List<Absence> unrecorded(Analysis analysis) {
         return Histories.of(analysis).chronicle().unrecorded().stream().filter(fault -> !fault.lasts() && !fault.isStated())
-            .toList();
+            .filter(fault -> Histories.of(analysis).interval(fault).overlaps(analysis.times())).toList();
     }
 
     /** The diagnosis that an incident has in common with other trouble; empty if it stands alone. */
     static Optional<Assessment> of(Analysis analysis, RootCause root) {
-        return Optional.ofNullable(analysis.derived(RepeatedTrouble.class, RepeatedTrouble::new).byRoot.get(root));
+        return Optional.ofNullable(analysis.derivedForPeriod(RepeatedTrouble.class, RepeatedTrouble::new).byRoot.get(root));
     }
 
     /** Reports some of the faults that are in no incident. */
@@ -96,7 +104,8 @@ final class RepeatedTrouble {
         alike.forEach((assessment, faults) -> {
             Where first = new Where("", OptionalLong.empty(), OptionalInt.empty(), OptionalLong.of(faults.get(0).from()),
                 Optional.empty(), false);
-            verdict.broken(Severity.NOTE, first, "", "", String.join(", ", AbsenceWords.clauses(faults)), List.of(assessment));
+            verdict.brokenDuring(Histories.of(analysis).interval(faults.get(0)), Severity.NOTE, first,
+                String.join(", ", AbsenceWords.clauses(faults)), List.of(assessment));
         });
     }
 
@@ -109,7 +118,7 @@ final class RepeatedTrouble {
         return !incident.lasts() && !incident.mayLoseData() && oneCause && (stalls || kind == CauseKind.KILLED);
     }
 
-    private static Assessment assess(Analysis analysis, Pattern pattern, List<Occasion> occasions) {
+    private static Assessment assess(Analysis analysis, Pattern pattern, List<Occasion> occasions, boolean mayGoOn) {
         Nodes nodes = Nodes.of(analysis);
         List<Absence> absences = occasions.stream().flatMap(occasion -> occasion.faults().stream())
             .sorted(Comparator.comparingLong(Absence::from)).toList();
@@ -120,7 +129,7 @@ final class RepeatedTrouble {
         Urgency urgency = switch (pattern.reach()) {
             case BROKEN -> Urgency.AT_RISK;
             case NOT_SHOWN -> Urgency.UNCERTAIN;
-            case RESTORED -> mayGoOn(analysis, occasions) ? Urgency.UNCERTAIN : Urgency.OVER;
+            case RESTORED -> mayGoOn ? Urgency.UNCERTAIN : Urgency.OVER;
         };
         Blame blame = Blame.of(absences);
         Assessment assessment = Assessment.of(urgency, occasions.stream().map(Occasion::root).toList(),

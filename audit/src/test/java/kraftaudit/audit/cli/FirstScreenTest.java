@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVFormat;
@@ -32,8 +33,9 @@ class FirstScreenTest {
         brokers-removed | audit | 3 partitions are offline > Start broker 2 | unregister
         disk-replaced | audit | Node 2 has a new disk > add-controller | no vote in that set
         stalled-vm | audit | froze for 14 s (3 times) > offline for up to 14 s | went down
-        pauses | audit | for at least > Kafka kept running | went down
-        power-loss-after | plan | 19 partitions were offline for up to 53 s | for up to 4 s
+        pauses | audit | UNCERTAIN > may have lost messages > OVER > for at least | went down
+        pauses | audit --details | for at least > the processes kept running | went down
+        power-loss-after | audit --details | 19 partitions were offline for up to 53 s | for up to 4 s
         power-loss-after | incidents | 19 partitions | truncates its log
         short-tail-after | incidents | broker 3 stopped sending heartbeats | rolling restart
         short-tail-before | audit | ACT NOW > The quorum may have no leader > Also | It is over
@@ -41,7 +43,8 @@ class FirstScreenTest {
         power-loss-collected | audit | Do not start nodes 1, 2 and 3 yet > Leave Kafka stopped > kraft-audit collect | Start node
         """)
     void saysWhatHappened(String capture, String command, String inOrder, String never) {
-        String said = Ran.run(command, Captures.folder(capture).toString()).flat();
+        String said = Ran.run(Stream.concat(Stream.of(command.split(" ")), Stream.of(Captures.folder(capture).toString()))
+            .toArray(String[]::new)).flat();
         int from = 0;
         for (String part : inOrder.split(" > ")) {
             from = said.indexOf(part, from);

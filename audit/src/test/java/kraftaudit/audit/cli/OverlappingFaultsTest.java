@@ -50,7 +50,7 @@ class OverlappingFaultsTest {
         JsonNode faults = Ran.run("incidents", "--format", "json", input("killed-and-frozen")).json()
             .at("/clusters/0/unrecorded");
 
-        assertEquals(List.of("FROZEN [1] 2026-12-28T20:22:51 true"), faults.valueStream()
+        assertEquals(List.of("FROZEN [1] 2026-12-28T20:22:51 true", "NOT_SHOWN [] 2026-12-28T20:22:54 true"), faults.valueStream()
             .map(fault -> fault.get("causeKind").asText() + " " + fault.get("causeNodes") + " "
                 + fault.get("began").asText().split("\\.")[0] + " " + fault.get("lasts")).toList());
     }
@@ -111,7 +111,7 @@ class OverlappingFaultsTest {
 
     @Test
     void aSeriesOfKillsIsNotOneLongOutage() throws Exception {
-        assertHas(first(audit(input("kills-and-unclean-election")), "cause"), "n5/logs/server.log:2234",
+        assertHas(audit(input("kills-and-unclean-election")).at("/diagnoses/1/cause").asText(), "n5/logs/server.log:2234",
             "The last one ended at 2026-12-28 20:54:07Z");
         assertHas(Ran.run("incidents", input("kills-and-unclean-election")).flat(), "(on and off)", "at least 1 min 50 s");
     }

@@ -76,11 +76,12 @@ class PrintedReportTest {
 
     @Test
     void noTextCanPushTheSignaturesOffThePage() throws Exception {
-        // Besides those of the week: the rows that only some captures have, and two further diagnoses.
+        // Besides those of the week: the rows that only some captures have, and many further diagnoses.
         String fullest = pageOne(quarter)
+            .replace("<dt>Findings", "<dt>Temporary</dt><dd class=\"clamped\" style=\"--lines: 2\"></dd><dt>Findings")
             .replace("<dt>Findings", "<dt>Unknown</dt><dd class=\"clamped\" style=\"--lines: 1\"></dd><dt>Findings")
             .replaceFirst("(?s)(<div class=\"also\">).*?(</div>)",
-                "$1" + "<p class=\"clamped\" style=\"--lines: 2\"></p>".repeat(2) + "<p>" + "note ".repeat(35) + "</p>$2");
+                "$1" + "<p class=\"clamped\" style=\"--lines: 2\"></p>".repeat(20) + "<p>" + "note ".repeat(35) + "</p>$2");
         assertEquals(1, pages(endless(fullest)));
         assertTrue(pages(endless(fullest).replace("class=\"clamped\"", "")) > 1, "the browser shows when it does not fit");
     }

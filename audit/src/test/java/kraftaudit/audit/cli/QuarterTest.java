@@ -83,7 +83,7 @@ class QuarterTest {
         assertTrue(column(rows, "from").containsAll(column(table("quarter/coverage.csv"), "from")));
         String pageOne = CaseReportTest.pageOne(Files.readString(folder.resolve("quarter/report.html")));
         for (String answer : List.of("Not covered 2027-01-12 01:", "(6 d 10 h)", "Nodes 1, 2, 3, at every examined moment",
-            "Cluster id check Not applicable", "User:newcomer", "Lost access User:contractor lost READ on topic clickstream-0")) {
+            "Cluster id check Not applicable", "User:newcomer", "User:contractor had READ on topic clickstream-0 from")) {
             assertTrue(pageOne.contains(answer), answer + " in " + pageOne);
         }
         List<CSVRecord> grants = table("quarter/access-changes.csv").stream()

@@ -41,4 +41,11 @@ public record Acl(DirectoryId id, AclBinding binding, Resource resource, Origin 
             && (resource.covers(request.resource()) || request.resource().covers(resource))
             && (Hosts.covers(binding.host(), request.host()) || Hosts.covers(request.host(), binding.host()));
     }
+
+    /** Whether it applies to every request that another ACL names. */
+    public boolean includes(Acl other) {
+        boolean sameOperation = binding.operation() == other.binding.operation() || binding.operation() == Operation.ALL.code();
+        return sameOperation && isFor(other.binding.principal()) && resource.covers(other.resource)
+            && Hosts.covers(binding.host(), other.binding.host());
+    }
 }

@@ -58,4 +58,10 @@ public final class Chronicle {
     public Optional<Absence> lasting(int node) {
         return faults().stream().filter(fault -> fault.node() == node && fault.lasts()).findFirst();
     }
+
+    /** Why a node is down at the end. The other nodes can show that what looks like a kill was a power loss. */
+    public Blame blame(NodeHistory node) {
+        Blame own = node.blame();
+        return own.kind() == CauseKind.KILLED ? lasting(node.id()).map(Absence::blame).orElse(own) : own;
+    }
 }

@@ -36,7 +36,7 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
      * @param broker its broker's last phase
      * @param since when that began; negative if it is unknown
      */
-    public NodeEnd of(NodeHistory node, Optional<NodeSigns> signs, Broker.Phase broker, long since) {
+    public NodeEnd of(NodeHistory node, Chronicle chronicle, Optional<NodeSigns> signs, Broker.Phase broker, long since) {
         Optional<KafkaProcess> newest = newest(node.id(), signs);
         long outOfService = broker.isDown() ? since : -1;
         boolean isShown = signs.isPresent() || broker != Broker.Phase.UNREGISTERED || newest.isPresent();
@@ -48,7 +48,12 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
             condition = new Condition(State.BEHIND, signs.get().lastRecord());
         }
         boolean failed = condition.state() == State.FAILED_START || condition.state() == State.HALTED;
-        CauseKind cause = failed ? CauseKind.of(newest.orElseThrow().ending().orElseThrow()) : node.blame().kind();
+        CauseKind cause = failed ? CauseKind.of(newest.orElseThrow().ending().orElseThrow())
+            : chronicle.blame(node).kind();
+        Optional<Absence> fault = chronicle.lasting(node.id());
+        if (fault.isPresent() && (condition.state() == State.DOWN || condition.state() == State.UNHEARD)) {
+            condition = new Condition(condition.state(), fault.get().from());
+        }
         return new NodeEnd(node.id(), condition.state(), condition.since(), condition.state() == State.UP ? CauseKind.NOT_SHOWN
             : cause, newest.flatMap(KafkaProcess::startup), vote(node, condition.state(), signs, newest), broker);
     }

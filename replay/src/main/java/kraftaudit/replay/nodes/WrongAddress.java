@@ -126,4 +126,9 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
     private static boolean differ(KafkaProcess earlier, KafkaProcess later) {
         return !earlier.settings().orElseThrow().value(ADVERTISED).equals(later.settings().orElseThrow().value(ADVERTISED));
     }
+
+    /** From the start with that address until it was corrected. */
+    public Interval interval() {
+        return new Interval(process.first().millis(), corrected().map(LogTime::millis).orElse(Long.MAX_VALUE));
+    }
 }

@@ -24,6 +24,7 @@ import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Comeback;
 import kraftaudit.replay.nodes.CutStarts;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Unanswered;
@@ -62,6 +63,22 @@ public record Troubles(List<LogTrouble> all) {
             .map(trouble -> trouble.kind() == Kind.VANISHED ? withSharedCause(trouble, logs) : trouble)
             .sorted(Comparator.comparing(LogTrouble::isPast).thenComparing(LogTrouble::kind)
                 .thenComparing(trouble -> trouble.missing().isEmpty())).toList();
+    }
+
+    /** When some trouble was present, with all of the faults that it tells. */
+    public static Interval interval(LogTrouble trouble, Analysis cluster) {
+        long began = trouble.began().utc().orElse(-1);
+        boolean isOpen = trouble.lasts() || trouble.kind() == Kind.FAILED_EARLIER && !trouble.isRestarted();
+        boolean isCurrent = !LogTrouble.isOutdated(cluster.cluster(), trouble.node());
+        Interval own = isOpen && isCurrent ? Interval.since(began) : Interval.at(began);
+        if (trouble.missing().orElse(null) instanceof WrongAddress wrong) {
+            return wrong.interval();
+        }
+        Histories histories = Histories.of(cluster);
+        Stream<Interval> lines = Stream.concat(trouble.endings().stream().map(Ending::at), trouble.events().stream()
+            .map(LogEvent::last)).map(time -> Interval.at(time.utc().orElse(-1)));
+        return Stream.concat(lines, histories.chronicle().faults().stream().filter(trouble::tells).map(histories::interval))
+            .reduce(own, Interval::with);
     }
 
     /** The text log of an idle broker can end with failed heartbeats. Had they gone on, the controller would have fenced it. */

@@ -1,0 +1,88 @@
+package kraftaudit.audit.cli;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.period.PeriodAccount;
+import kraftaudit.audit.period.PeriodTables;
+import kraftaudit.audit.period.Stretch;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.ClusterIdCheck;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.report.Words;
+import kraftaudit.audit.words.TimeWords;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** What a scheduled audit demands of the copies, so that it cannot pass for lack of evidence. */
+final class EvidenceOptions {
+
+    @Option(names = "--strict",
+        description = "also exit 1 if nothing of the period was examined, the copies have a gap in it, or the check of the "
+            + "voters or the cluster id is undecided")
+    private boolean strict;
+
+    @Option(names = "--max-age", paramLabel = "DURATION", converter = AgeConverter.class,
+        description = "also exit 1 if the newest metadata record is older than this, such as 26h, by this machine's clock")
+    private Optional<Duration> maxAge = Optional.empty();
+
+    static final class AgeConverter implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String value) {
+            String expected = "expected a duration such as 90m, 26h or 7d, got '" + value + "'";
+            try {
+                if (Moment.parse("-" + value.strip()) instanceof Moment.Before before) {
+                    return Duration.between(before.time(Instant.EPOCH), Instant.EPOCH);
+                }
+            } catch (IllegalArgumentException noDuration) {
+                throw new TypeConversionException(expected);
+            }
+            throw new TypeConversionException(expected);
+        }
+    }
+
+    boolean isGiven() {
+        return strict || maxAge.isPresent();
+    }
+
+    /** A sentence for each demand that the copies do not meet. */
+    List<String> unmet(PeriodTables periods, AuditReport report, Instant now) throws IOException {
+        List<String> unmet = new ArrayList<>();
+        for (int i = 0; i < report.clusters().size(); i++) {
+            ClusterReport cluster = report.clusters().get(i);
+            String name = Words.cluster(cluster.cluster());
+            if (strict) {
+                doubts(periods.accounts().get(i), cluster).forEach(doubt -> unmet.add(name + " fails --strict: " + doubt));
+            }
+            long newest = cluster.analysis().last().timestamp();
+            if (maxAge.isPresent() && now.minus(maxAge.get()).isAfter(Instant.ofEpochMilli(newest))) {
+                unmet.add(name + " fails --max-age: "
+                    + (TimeWords.isTime(newest) ? "its newest record is from " + TimeWords.second(newest) : "it has no record"));
+            }
+        }
+        return unmet;
+    }
+
+    private static List<String> doubts(PeriodAccount account, ClusterReport cluster) throws IOException {
+        if (account.lastHeld().isEmpty()) {
+            return List.of("no record of the period was examined");
+        }
+        List<String> doubts = new ArrayList<>();
+        account.stretches().stream().filter(stretch -> stretch.extent() == Stretch.Extent.GAP).forEach(gap -> doubts.add(
+            "no copy holds " + Period.ofOffsets(gap.fromOffset().orElseThrow(), gap.untilOffset().orElseThrow()).text()));
+        QuorumTable whole = QuorumTable.of(cluster);
+        QuorumTable table = account.isWhole() ? whole : whole.within(account.offsets());
+        table.rows().stream().filter(row -> row.result() == QuorumRow.Result.UNDECIDED).findFirst().ifPresent(row -> doubts.add(
+            "the check of the " + (row.clusterIdResult() == ClusterIdCheck.Result.UNDECIDED ? "cluster id" : "voters")
+                + " is undecided at high watermark " + row.first().orElseThrow()));
+        return doubts;
+    }
+}

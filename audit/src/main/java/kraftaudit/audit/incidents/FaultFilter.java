@@ -1,0 +1,78 @@
+package kraftaudit.audit.incidents;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.changes.Wanted;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Kind;
+
+/** Chooses faults by node, name and kind. A fault needs only one of the given types of incident or kinds of thing. */
+public record FaultFilter(Wanted things, Set<Incident.Type> types) {
+
+    public static final FaultFilter ALL = new FaultFilter(Wanted.ALL, Set.of());
+
+    public FaultFilter {
+        things = new Wanted(things.kinds(), things.name().filter(name -> !name.equals("*")), things.broker(), things.principal());
+        types = Set.copyOf(types);
+    }
+
+    boolean wants(Change change) {
+        return (types.isEmpty() ? things : named(things.broker())).wants(change);
+    }
+
+    boolean wants(Incident incident) {
+        Wanted named = named(OptionalInt.empty());
+        return things.broker().stream().allMatch(node -> concerns(incident, node)) && incident.episodes().stream()
+            .filter(episode -> named.isAll() || episode.partition().filter(named::wants).isPresent())
+            .anyMatch(episode -> wantsKind(incident.type(), kinds(episode)));
+    }
+
+    /** No record says which partitions it has reached, so it counts for all that its nodes hold. */
+    boolean wants(Unrecorded fault, Analysis analysis) {
+        if (fault.nodes().isEmpty()) {
+            return wantsKind(Incident.Type.NO_QUORUM_LEADER, Set.of(Kind.CONTROLLER, Kind.CLUSTER));
+        }
+        Nodes nodes = Nodes.of(analysis);
+        return Stream.concat(fault.nodes().stream(), fault.blame().nodes().stream()).anyMatch(node -> {
+            boolean isBroker = nodes.brokers().contains(node);
+            boolean isController = !isBroker || nodes.quorum().voters().contains(node);
+            boolean asBroker = isBroker && wantsKind(Incident.Type.BROKERS_DOWN, Set.of(Kind.BROKER));
+            boolean asController = isController && wantsKind(Incident.Type.VOTERS_BEHIND, Set.of(Kind.CONTROLLER, Kind.CLUSTER));
+            return (asBroker || asController) && things.broker().orElse(node) == node && holdsNamed(node, analysis);
+        });
+    }
+
+    private boolean holdsNamed(int node, Analysis analysis) {
+        Wanted held = named(OptionalInt.of(node));
+        return things.name().isEmpty()
+            || analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION)).anyMatch(held::wants);
+    }
+
+    private Wanted named(OptionalInt broker) {
+        return new Wanted(Set.of(), things.name(), broker, Optional.empty());
+    }
+
+    private boolean wantsKind(Incident.Type type, Set<Kind> kinds) {
+        boolean wantsAll = types.isEmpty() && things.kinds().isEmpty();
+        return wantsAll || types.contains(type) || !Collections.disjoint(kinds, things.kinds());
+    }
+
+    private static boolean concerns(Incident incident, int node) {
+        return incident.brokers().contains(node) || incident.alreadyDown().contains(node)
+            || incident.absences().stream().anyMatch(absence -> absence.node() == node);
+    }
+
+    private static Set<Kind> kinds(Episode episode) {
+        if (episode.partition().isPresent()) {
+            return Set.of(Kind.PARTITION, Kind.TOPIC);
+        }
+        return episode.isOfBroker() ? Set.of(Kind.BROKER) : Set.of(Kind.CONTROLLER, Kind.CLUSTER);
+    }
+}
