@@ -1,5 +1,6 @@
 package kraftaudit;
 
+import static kraftaudit.audit.timeline.Kind.VIOLATION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,11 +12,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
+import kraftaudit.audit.Locator;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.answers.Answer;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.changes.LoggedChange;
 import kraftaudit.audit.report.Product;
+import kraftaudit.audit.report.Style;
+import kraftaudit.audit.report.TimelineText;
+import kraftaudit.audit.timeline.Axis;
+import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Kind;
@@ -86,6 +94,18 @@ class KraftAuditTest {
             ConcurrentLinkedQueue<String> headlines = new ConcurrentLinkedQueue<>();
             IntStream.range(0, 8).parallel().forEach(i -> headlines.add(capture.answers().headline()));
             assertEquals(1, headlines.stream().distinct().count(), headlines::toString);
+        }
+    }
+
+    @Test
+    void keepsTheFactsOfAClusterAndAProgramsOwnFindings() throws Exception {
+        try (KraftAudit audit = KraftAudit.read(Samples.folder("reconfiguration"))) {
+            assertEquals(List.of("Last leader", "Size", "History"),
+                audit.answers().clusters().get(0).overview().facts().stream().map(Answer::question).limit(3).toList());
+            Item own = new Item(VIOLATION, 5, 6, -1, -1, Optional.empty(), "X01 Mine", Locator.offset("node1", 5));
+            String text = TimelineText.render(List.of(Timeline.of(audit.clusters().get(0), List.of(own))), List.of(), Axis.OFFSET,
+                Style.PLAIN);
+            assertTrue(text.contains("Violation: X01 Mine. [at node1:offset=5]"), text);
         }
     }
 }

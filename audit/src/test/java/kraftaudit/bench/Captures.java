@@ -11,11 +11,13 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import kraftaudit.audit.WrittenCapture;
 import kraftaudit.production.Production;
 import kraftaudit.written.BigLogs;
 import kraftaudit.written.BigLogs.Shape;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
+import kraftaudit.written.WrittenLog;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 
@@ -55,6 +57,17 @@ final class Captures {
                 }
                 Files.writeString(copy.resolveSibling("meta.properties"),
                     "version=1\nnode.id=" + i + "\ncluster.id=AAAAAAAAAAAAAAAAAAAAAA\n");
+            }
+        });
+    }
+
+    /** Three voters whose log has many events of one kind. */
+    Path events(Repeated kind, int count) throws IOException {
+        Path capture = folder.resolve(kind.name().toLowerCase(Locale.ROOT) + "-times-" + count);
+        return made(capture, () -> {
+            WrittenLog log = kind.log(count);
+            for (int id = 1; id <= 3; id++) {
+                WrittenCapture.node(log, id, 1).write(capture.resolve("node" + id));
             }
         });
     }

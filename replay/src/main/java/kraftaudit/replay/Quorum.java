@@ -25,11 +25,16 @@ final class Quorum {
     private final BranchRecords branch;
     private final List<CopyHistory> copies;
     private final StaticVoters staticVoters;
+    private final boolean votersCanBeMissed;
+    /** The ids of all controllers; empty if the files may not show them all. */
+    private final Optional<Set<Integer>> controllers;
 
     Quorum(BranchRecords branch, List<CopyHistory> copies, StaticVoters staticVoters) {
         this.branch = branch;
         this.copies = copies;
         this.staticVoters = staticVoters;
+        votersCanBeMissed = branch.votersCanBeMissed();
+        controllers = allControllers();
     }
 
     BranchRecords branch() {
@@ -94,20 +99,25 @@ final class Quorum {
         if (isHeldByEveryController(end)) {
             return List.of();
         }
-        return branch.votersCanBeMissed() ? List.of(Assumption.NO_QUEUED_CHANGE, Assumption.LATEST_VOTERS)
+        return votersCanBeMissed ? List.of(Assumption.NO_QUEUED_CHANGE, Assumption.LATEST_VOTERS)
             : List.of(Assumption.NO_QUEUED_CHANGE);
     }
 
-    /** Controllers register when they start, also those that only observe. Checkpoints keep the registrations. */
     private boolean isHeldByEveryController(long end) {
-        Set<Integer> registered = registeredControllers(copies);
         Set<Integer> holders = new HashSet<>();
         copies.stream().filter(copy -> heldEnd(copy) >= end).forEach(copy -> copy.id().nodeId().ifPresent(holders::add));
+        return controllers.filter(holders::containsAll).isPresent();
+    }
+
+    /** Controllers register when they start, also those that only observe. Checkpoints keep the registrations. */
+    private Optional<Set<Integer>> allControllers() {
+        Set<Integer> registered = registeredControllers(copies);
         boolean allKnown = branch.held().gaps().isEmpty() && (branch.held().startOffset() == 0
             || branch.on().stream().flatMap(copy -> copy.checkpoints().stream()).anyMatch(CheckpointFacts::usable));
-        return allKnown && holders.containsAll(registered) && copies.stream()
+        boolean hasAllVoters = copies.stream()
             .flatMap(copy -> copy.state().voters().steps().stream()).flatMap(step -> step.value().stream())
             .allMatch(set -> registered.containsAll(set.ids()));
+        return allKnown && hasAllVoters ? Optional.of(registered) : Optional.empty();
     }
 
     static Set<Integer> registeredControllers(List<CopyHistory> copies) {

@@ -10,7 +10,9 @@ import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Kind;
 
@@ -23,7 +25,8 @@ final class ClusterFacts {
         if (analysis.end().isEmpty() || analysis.last().offset() < 0) {
             return List.of();
         }
-        return Stream.<Answer>concat(size(analysis).stream(), open(analysis).stream().map(NodeAnswer::doubt)).toList();
+        return Stream.<Answer>concat(Stream.of(leader(analysis), size(analysis), history(analysis.whole()))
+            .flatMap(Optional::stream), open(analysis).stream().map(NodeAnswer::doubt)).toList();
     }
 
     private static Optional<NodeAnswer> size(Analysis analysis) {
@@ -31,6 +34,41 @@ final class ClusterFacts {
         String size = (end.isPartial() ? "at least " : "") + Names.count(end.count(Kind.BROKER), "broker") + ", "
             + Names.count(end.count(Kind.TOPIC), "topic") + ", " + Names.count(end.count(Kind.PARTITION), "partition");
         return Optional.of(new NodeAnswer("Size", size, ""));
+    }
+
+    private static Optional<NodeAnswer> leader(Analysis analysis) {
+        Nodes nodes = Nodes.of(analysis);
+        List<Term> terms = analysis.absences().terms();
+        if (terms.isEmpty() || terms.get(terms.size() - 1).epoch() != analysis.last().epoch()) {
+            return analysis.cluster().main().flatMap(main -> Leader.of(analysis.cluster(), main, analysis.last().epoch()))
+                .map(leader -> new NodeAnswer("Last leader", nodes.name(List.of(leader.id())), "elected before the oldest "
+                    + "record in the files"));
+        }
+        Term last = terms.get(terms.size() - 1);
+        boolean fromStart = analysis.coverage().from().filter(from -> from.offset() == 0).isPresent();
+        String reason = terms.size() == 1 && fromStart ? "the only leader so far, elected at " + TimeWords.second(last.elected())
+            : "elected at " + TimeWords.second(last.elected())
+                + (terms.size() == 1 ? "" : "; the log has " + Names.count(terms.size(), "election"));
+        return Optional.of(new NodeAnswer("Last leader", nodes.name(List.of(last.leader())), reason));
+    }
+
+    private static Optional<NodeAnswer> history(Analysis analysis) {
+        return analysis.coverage().from().filter(from -> TimeWords.isTime(from.timestamp())).map(from -> {
+            String age = TimeWords.lasted(Math.max(0, analysis.last().timestamp() - from.timestamp()));
+            return new NodeAnswer("History", "The metadata log covers the " + (from.offset() == 0 ? "cluster's first " : "last ")
+                + age + ". Run `kraft-audit changes` to see what happened.", "");
+        });
+    }
+
+    /** Somebody who misses their topics has to learn that this log never had them. */
+    static Optional<NodeAnswer> withoutTopics(Analysis analysis) {
+        boolean isEmpty = analysis.end().filter(end -> end.count(Kind.BROKER) > 0 && end.count(Kind.TOPIC) == 0).isPresent();
+        boolean isWhole = analysis.coverage().isComplete() && analysis.coverage().from().orElseThrow().offset() == 0;
+        if (!isEmpty || !isWhole || !analysis.acls().topics().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new NodeAnswer("Topics", "This log has never had a topic. Any earlier ones were in another directory; "
+            + "in a container, put log.dirs on a volume.", ""));
     }
 
     static List<String> open(Analysis analysis) {

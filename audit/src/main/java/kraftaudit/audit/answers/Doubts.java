@@ -77,7 +77,7 @@ final class Doubts {
         }
         return Optional.of(Assessment.of(Urgency.UNCERTAIN, RootCause.Shared.PERIOD_NOT_EXAMINED,
             "Nothing of this period was examined, because the copies hold no metadata record of it.")
-            .because(Overview.period(all).map(times -> "Their records are from " + times + ".").stream().toList()));
+            .because(Overview.period(all).map(times -> "Their first and last records span " + times + ".").stream().toList()));
     }
 
     private static String withoutRecords(Analysis analysis) {

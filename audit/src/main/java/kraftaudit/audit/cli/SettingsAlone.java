@@ -184,7 +184,9 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
 
     /** A file that was not used is missing evidence. What is only unknown is a note. */
     Optional<Severity> worst() {
-        if (answer() == Answer.REFUSED || answer() == Answer.IMPAIRED || !remarks.isEmpty()) {
+        boolean lacksFile = nodes.stream().flatMap(node -> settings(node.file()).launch().stream())
+            .anyMatch(launch -> launch.caveats().lacksFile());
+        if (answer() == Answer.REFUSED || answer() == Answer.IMPAIRED || !remarks.isEmpty() || lacksFile) {
             return Optional.of(Severity.IRREGULAR);
         }
         return answer() == Answer.UNKNOWN || !findings().isEmpty() ? Optional.of(Severity.NOTE) : Optional.empty();

@@ -16,7 +16,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The value of {@code --stopped} or {@code --running}: all nodes, or some by id. */
 record StoppedNodes(boolean all, List<Integer> ids) {
     static final StoppedNodes NONE = new StoppedNodes(false, List.of());
-    private static final Pattern IDS = Pattern.compile("[0-9]{1,9}(,[0-9]{1,9})*");
+    private static final Pattern IDS = Pattern.compile("[0-9]{1,9}(, *[0-9]{1,9})*");
 
     /** Keeps the option from taking the PATH that follows it for its value. */
     static final class OnlyIds implements IParameterPreprocessor {
@@ -38,7 +38,7 @@ record StoppedNodes(boolean all, List<Integer> ids) {
             } else if (!IDS.matcher(text).matches()) {
                 throw new TypeConversionException("expected node ids such as 1,3, got '" + text + "'");
             }
-            return new StoppedNodes(false, Stream.of(text.split(",")).map(Integer::valueOf).toList());
+            return new StoppedNodes(false, Stream.of(text.split(", *")).map(Integer::valueOf).toList());
         }
     }
 }

@@ -92,16 +92,12 @@ public final class Diagnoser {
         Stream.concat(groups.stream().flatMap(group -> group.cluster().stream()), report.clusters().stream())
             .forEach(cluster -> clusters.putIfAbsent(cluster.clusterId(), cluster));
         String first = clusters.keySet().stream().findFirst().orElse("");
-        boolean emergency = groups.stream().anyMatch(group -> group.lead().urgency() == Urgency.ACT_NOW);
-        clusters.forEach((id, cluster) -> plan(cluster, clusters.size() > 1, groups.stream()
-            .filter(group -> group.cluster().map(ClusterReport::clusterId).orElse(first).equals(id))
-            .flatMap(group -> Stream.concat(actions(group, emergency).map(action -> labelled(action, group, headline(groups))),
-                mayLeaveTransactionOpen(group) ? Stream.of(new KafkaTools(cluster.analysis()).findHanging())
-                    : Stream.empty())).toList()));
+        clusters.forEach((id, cluster) -> plan(cluster, clusters.size() > 1, actions(cluster, groups.stream()
+            .filter(group -> group.cluster().map(ClusterReport::clusterId).orElse(first).equals(id)).toList(), groups)));
         List<Diagnosis> diagnoses = groups.stream().map(group -> group.diagnosis(ids -> group.cluster()
             .map(cluster -> Nodes.of(cluster.analysis()).name(ids)).orElseGet(() -> Names.nodes("node", ids)))).toList();
         List<Examined> examined = report.clusters().stream()
-            .flatMap(cluster -> Sources.of(cluster, Nodes.of(cluster.analysis())).stream()).toList();
+            .flatMap(cluster -> Sources.of(cluster, groups).stream()).toList();
         Optional<Diagnosis> question = IntStream.range(0, groups.size())
             .filter(i -> groups.get(i).lead().rootCause() == Shared.RUNNING_OR_CRASHED).mapToObj(diagnoses::get)
             .findFirst().filter(any -> clusters.size() == 1);
@@ -110,16 +106,27 @@ public final class Diagnoser {
     }
 
     /** While messages can still be saved, the follow-up of an incident waits for the next audit. */
-    private static Stream<Action> actions(Group group, boolean emergency) {
-        Assessment lead = group.lead();
-        boolean isOver = lead.urgency() == Urgency.OVER && group.incident().isPresent();
-        boolean isIncident = lead.rootCauses().size() == 1 && lead.rootCause() instanceof RootCause.OfIncident;
-        boolean isOutage = lead.urgency() == Urgency.DOWN && isIncident;
-        boolean canWait = emergency && (isOver || isOutage);
-        boolean isUnexplained = (isOver || lead.urgency().isPressing() && isIncident)
-            && group.actions().isEmpty() && !group.blame().kind().isShown();
-        List<Action> actions = isUnexplained ? List.of(question(group)) : group.actions();
-        return actions.stream().filter(action -> !canWait || action.type() != Action.Type.FOLLOW_UP);
+    private static List<Action> actions(ClusterReport cluster, List<Group> own, List<Group> all) {
+        boolean emergency = all.stream().anyMatch(group -> group.lead().urgency() == Urgency.ACT_NOW);
+        List<Action> actions = new ArrayList<>();
+        List<Group> followedUp = new ArrayList<>();
+        for (Group group : own) {
+            Urgency urgency = group.lead().urgency();
+            boolean isOver = urgency == Urgency.OVER && group.incident().isPresent();
+            boolean canWait = emergency && (isOver || urgency == Urgency.DOWN && group.isOneIncident());
+            Group headline = headline(all);
+            group.actions().stream().filter(action -> !canWait || action.type() != Action.Type.FOLLOW_UP)
+                .forEach(action -> actions.add(labelled(action, group, headline)));
+            if (mayLeaveTransactionOpen(group)) {
+                actions.add(new KafkaTools(cluster.analysis()).findHanging());
+            }
+            if (!canWait) {
+                followedUp.add(group);
+            }
+        }
+        OpenCauses.step(followedUp, Nodes.of(cluster.analysis()))
+            .map(step -> OpenCauses.isUnexplained(headline(all)) ? step : step.separately()).ifPresent(actions::add);
+        return actions;
     }
 
     /** Lost messages can include the marker that ends a transaction, or the coordinator's record of it. */
@@ -131,14 +138,6 @@ public final class Diagnoser {
             || lead.urgency() == Urgency.LOST && !lead.partitions().isEmpty();
         return mayHaveLost && group.cluster().flatMap(cluster -> cluster.analysis().end())
             .flatMap(end -> end.topic("__transaction_state")).isPresent();
-    }
-
-    /** Trouble whose cause nobody knows can come back. */
-    private static Action question(Group group) {
-        List<Integer> nodes = group.blame().nodes();
-        String what = nodes.isEmpty() ? "what disturbed the quorum or the replication" : "why Kafka was away";
-        return Action.of(Action.Type.FOLLOW_UP, nodes, "Find out " + what + ". Read server.log and the system logs of that time, "
-            + "and ask whether any work was planned.");
     }
 
     private static Group headline(List<Group> groups) {

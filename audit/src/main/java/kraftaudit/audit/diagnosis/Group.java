@@ -111,7 +111,7 @@ final class Group {
         return members.stream().anyMatch(member -> member.assessment().rootCause() == Shared.MEMBERS);
     }
 
-    /** Whether it is a doubt that must not hide behind what is over: messages may be lost, or a node may still be down. */
+    /** Whether it is a doubt that must not hide behind what is over: messages may be lost, or a fault may still go on. */
     boolean isGraveDoubt() {
         Assessment lead = lead();
         if (lead.urgency() != Urgency.UNCERTAIN) {
@@ -120,7 +120,9 @@ final class Group {
         boolean ofMessages = !lead.partitions().isEmpty() && !(lead.rootCause() instanceof RootCause.OfIncident);
         boolean ofNode = leadingRule().filter(List.of("E13", "H08")::contains).isPresent()
             || incident().stream().flatMap(incident -> incident.absences().stream()).anyMatch(Absence::lasts);
-        return ofMessages || ofNode || lead.rootCause() == Shared.PERIOD_NOT_EXAMINED;
+        boolean mayGoOn = lead.role() == Assessment.Role.CAUSE
+            && (lead.rootCause() instanceof RootCause.OfIncident || lead.rootCause() instanceof RootCause.OfFault);
+        return ofMessages || ofNode || mayGoOn || lead.rootCause() == Shared.PERIOD_NOT_EXAMINED;
     }
 
     /** Such errors can be about another node, which is down. */
@@ -129,6 +131,11 @@ final class Group {
         List<Integer> nodes = lead().nodes();
         return rules.equals(List.of("H10")) && !nodes.isEmpty()
             && cluster.filter(one -> ClusterEnd.of(one.analysis()).in(NodeEnd.State.UP).containsAll(nodes)).isPresent();
+    }
+
+    /** Whether its headline is about one incident and nothing else. */
+    boolean isOneIncident() {
+        return lead().rootCauses().size() == 1 && lead().rootCause() instanceof RootCause.OfIncident;
     }
 
     Optional<Incident> incident() {

@@ -62,8 +62,11 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
             : withoutStart(nodes, cluster, wanted, steps);
         List<Action> actions = new ArrayList<>(wanted);
         if (onlyStartIsLeft && repair.equals(Repair.NONE)) {
-            actions.add(Action.of(Type.START, nodes.all(), "A normal start keeps every message that is on a disk. Messages from "
-                + "the last seconds before the crash may be gone without a trace."));
+            String doubt = nodes.shutDown().containsAll(nodes.brokers())
+                ? "The shutdown began in order, but .kafka_cleanshutdown is missing: it did not finish, or the copy "
+                    + "has no hidden files."
+                : "Messages from the last seconds before the crash may be gone without a trace.";
+            actions.add(Action.of(Type.START, nodes.all(), "A normal start keeps every message that is on a disk. " + doubt));
         }
         // An empty disk must not be formatted yet, and a script would be out of date when the hold is lifted.
         List<Integer> held = repair.hold().map(Repair.Hold::held).orElse(List.of());

@@ -1,18 +1,22 @@
 package kraftaudit.audit.diagnosis;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Examined;
 import kraftaudit.audit.Examined.Source;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.disk.Disks;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.nodes.Nodes;
@@ -27,22 +31,30 @@ import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Coverage.Extent;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.state.Kind;
 
 /** What was examined of each source of evidence. An all-clear can only be built from this. */
 public final class Sources {
     private final Analysis analysis;
     private final Nodes nodes;
     private final String clusterId;
+    /** What is wrong with the cluster, whether it runs or not. */
+    private final List<Group> trouble;
 
-    private Sources(Analysis analysis, Nodes nodes, String clusterId) {
+    private Sources(Analysis analysis, Nodes nodes, String clusterId, List<Group> trouble) {
+        this.trouble = trouble;
         this.analysis = analysis;
         this.nodes = nodes;
         this.clusterId = clusterId;
     }
 
-    static List<Examined> of(ClusterReport cluster, Nodes nodes) {
+    static List<Examined> of(ClusterReport cluster, List<Group> groups) {
         Analysis analysis = cluster.analysis();
-        Sources sources = new Sources(analysis, nodes, cluster.clusterId());
+        Nodes nodes = Nodes.of(analysis);
+        Sources sources = new Sources(analysis, nodes, cluster.clusterId(), groups.stream()
+            .filter(group -> group.clusterId().equals(cluster.clusterId()))
+            .filter(group -> group.lead().rootCause() != RootCause.Shared.RUNNING_OR_CRASHED).toList());
         return Stream.of(Source.values()).map(source -> switch (source) {
             case METADATA_LOG -> sources.metadataLog();
             case PARTITION_FOLDERS -> sources.partitionFolders();
@@ -102,10 +114,32 @@ public final class Sources {
     private Examined settings() {
         List<String> limits = new ArrayList<>(UnusedSettings.of(analysis));
         ClusterSettings.of(analysis).doubts().forEach((what, ids) -> limits.add(what + " (" + nodes.brief(ids) + ")"));
-        boolean allFiles = nodes.all().stream().map(analysis.settings()::get)
-            .allMatch(settings -> settings != null && settings.form() != ServerSettings.Form.TEXT_LOG);
+        List<Integer> wanted = nodesOf(group -> group.lead().urgency().isPressing()
+            && (group.blame().kind() == CauseKind.SETTING || !group.blame().kind().isShown()))
+            .filter(id -> !analysis.settings().containsKey(id)
+                || analysis.settings().get(id).form() == ServerSettings.Form.TEXT_LOG).toList();
         return ofNodes(Source.SETTINGS, nodes.all(), "node", List.copyOf(analysis.settings().keySet()), limits,
-            allFiles && !nodes.all().isEmpty() ? "" : "each node's server.properties");
+            request("server.properties", wanted, nodes.all(), "node"));
+    }
+
+    /** The nodes of the trouble that a source would help with. Without any trouble, every source widens the all-clear. */
+    private Stream<Integer> nodesOf(Predicate<Group> helped) {
+        return trouble.isEmpty() ? nodes.all().stream() : trouble.stream().filter(helped)
+            .flatMap(group -> OpenCauses.suspects(group, nodes).stream()).distinct().filter(nodes.all()::contains).sorted();
+    }
+
+    private String request(String files, List<Integer> wanted, List<Integer> all, String role) {
+        if (wanted.isEmpty()) {
+            return "";
+        }
+        return wanted.containsAll(all) ? "each " + role + "'s " + files : "the " + files + " of " + nodes.brief(wanted);
+    }
+
+    /** Partition folders show what messages are lost, and whether a broker can start without losing any. */
+    private boolean needsFolders(Group group) {
+        Urgency urgency = group.lead().urgency();
+        boolean ofBrokers = !group.lead().partitions().isEmpty() || !Collections.disjoint(group.nodes(), nodes.brokers());
+        return urgency == Urgency.ACT_NOW || urgency == Urgency.DOWN || urgency != Urgency.OVER && ofBrokers;
     }
 
     private Examined textLogs(TextLogs logs) {
@@ -119,8 +153,9 @@ public final class Sources {
         if (!unused.isEmpty()) {
             limits.add(UnusedSettings.some(unused) + " (the audit could not tell which node wrote the lines)");
         }
+        List<Integer> wanted = nodesOf(group -> !group.blame().kind().isShown()).filter(id -> !here.contains(id)).toList();
         Examined read = ofNodes(Source.TEXT_LOGS, nodes.all(), "node", here, limits,
-            here.containsAll(nodes.all()) ? "" : "each node's server.log");
+            request("server.log", wanted, nodes.all(), "node"));
         List<String> releases = logs.nodes().stream().filter(log -> log.nodeId().isPresent())
             .flatMap(log -> log.release().stream()).distinct().sorted().toList();
         return releases.isEmpty() ? read : new Examined(clusterId, Source.TEXT_LOGS, read.extent(), here,
@@ -150,10 +185,15 @@ public final class Sources {
             limits.add("folders that were not copied from " + nodes.brief(excerpts));
         }
         List<Integer> here = copies.stream().map(NodeCopy::id).toList();
-        boolean nothingToAdd = nodes.brokers().isEmpty()
-            || limits.isEmpty() && nodes.brokers().stream().allMatch(id -> here.contains(id) || hasEmptyDisk(id));
+        List<Integer> wanted = nodes.brokers().stream().filter(id -> !here.contains(id) && !hasEmptyDisk(id)
+            || Stream.of(partly, listed, excerpts).anyMatch(incomplete -> incomplete.contains(id))).toList();
+        boolean hasNoTopic = analysis.coverage().isComplete()
+            && analysis.end().filter(end -> end.count(Kind.TOPIC) == 0).isPresent();
+        boolean allCopied = analysis.nodes().stream().map(NodeCopy::id).toList().containsAll(wanted);
+        boolean helps = trouble.isEmpty() ? !hasNoTopic || !allCopied
+            : trouble.stream().anyMatch(this::needsFolders) || !Collections.disjoint(nodes.shutDown(), wanted);
         return ofNodes(Source.PARTITION_FOLDERS, nodes.brokers(), "broker", here, limits,
-            nothingToAdd ? "" : "each broker's complete log directories");
+            helps ? request("complete log directories", wanted, nodes.brokers(), "broker") : "");
     }
 
     /** Whether its settings name more directories than were copied, apart from one that may only hold the metadata log. */

@@ -94,7 +94,7 @@ public final class LogsText {
         first.cause().ifPresent(cause -> {
             page.line(2, 9, "Where  " + cause.line());
             LogWords.exceptionBeyond(story.sentences(), cause).ifPresent(words -> page.line(2, 9, "Trace  " + words));
-            Optional<KnownMessage> known = cause.known().filter(entry -> !entry.means().isEmpty());
+            Optional<KnownMessage> known = cause.known().filter(entry -> !entry.means().isEmpty() && !lacksTrace(cause));
             known.ifPresent(entry -> page.line(2, 9, "Means  " + entry.means()));
         });
         advice(first).ifPresent(advice -> page.line(2, 9, "Do     " + advice));
@@ -154,11 +154,19 @@ public final class LogsText {
         if (trouble.mayBeForged()) {
             return Optional.of(LogWords.MAY_BE_FORGED);
         }
+        if (trouble.cause().filter(LogsText::lacksTrace).isPresent()) {
+            return Optional.of("That entry has no stack trace. Give the whole server.log or the console output, "
+                + "which have the cause.");
+        }
         if (trouble.kind() == LogTrouble.Kind.FAILED_EARLIER && trouble.isRestarted()) {
             return trouble.cause().flatMap(LogEvent::known).map(known -> "If it happens again: " + known.advice());
         }
         return trouble.cause().map(cause -> cause.known().filter(entry -> !entry.means().isEmpty()).map(KnownMessage::advice)
             .orElse(LogWords.READ_THE_ENTRY));
+    }
+
+    private static boolean lacksTrace(LogEvent cause) {
+        return cause.kind().equals("START_FAILED") && cause.exception().isEmpty();
     }
 
     /** A recent shutdown does not count as trouble, but the screen still has to say that a node is missing. */

@@ -14,6 +14,7 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.NodeEnds;
@@ -50,14 +51,21 @@ public record ClusterEnd(List<NodeEnd> nodes, Optional<Term> term, boolean mayHa
         Function<Boolean, ClusterEnd> given = isLeaderless -> {
             NodeEnds ends = new NodeEnds(nodes.quorum(), leader, analysis.last().offset() < 0 ? -1 : analysis.last().timestamp(),
                 analysis.textLogs(), isLeaderless, QuorumSigns.withOtherDisk(analysis), otherSide(analysis.cluster()),
-                QuorumSigns.beyondOwnLog(analysis));
+                QuorumSigns.beyondOwnLog(analysis), cutShort(analysis.cluster()));
             return new ClusterEnd(nodes.all().stream().map(id -> ends.of(histories.node(id), histories.chronicle(),
                 analysis.replicas().states().signs(id), phases.getOrDefault(id, Broker.Phase.UNREGISTERED),
                 since.getOrDefault(id, -1L))).toList(), term, !isLeaderless);
         };
         ClusterEnd led = given.apply(false);
         boolean hasTooFew = !led.voters().isEmpty() && led.spareVoters() < 0;
-        return hasTooFew || QuorumEnd.of(analysis).isLeaderless() ? given.apply(true) : led;
+        QuorumEnd end = QuorumEnd.of(analysis);
+        return hasTooFew || end.isLeaderless() || end == QuorumEnd.IDLE_LEADERS ? given.apply(true) : led;
+    }
+
+    private static Set<Integer> cutShort(CaptureHistory history) {
+        return history.series().current().stream()
+            .filter(copy -> copy.scan().segments().isEmpty() || MissingRecords.of(copy, history.copies()).atEnd())
+            .flatMap(copy -> copy.id().nodeId().stream().boxed()).collect(Collectors.toSet());
     }
 
     private static Set<Integer> otherSide(CaptureHistory history) {

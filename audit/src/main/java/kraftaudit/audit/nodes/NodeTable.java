@@ -33,6 +33,7 @@ public final class NodeTable {
     private final Nodes nodes;
     private final Reservations reservations;
     private final boolean isLeaderless;
+    private final boolean hasIdleLeaders;
     private final boolean isSeenRunning;
     private final long endTime;
     private final Membership membership;
@@ -71,6 +72,7 @@ public final class NodeTable {
         nodes = Nodes.of(analysis);
         reservations = new Reservations(analysis);
         isLeaderless = !end.mayHaveLeader();
+        hasIdleLeaders = QuorumEnd.of(analysis) == QuorumEnd.IDLE_LEADERS;
         isSeenRunning = Histories.of(analysis).isAnySeenRunning();
         endTime = analysis.last().timestamp();
         this.membership = membership;
@@ -146,7 +148,7 @@ public final class NodeTable {
             return Optional.of("split");
         }
         if (isLeaderless || membership.isLeaderless()) {
-            boolean perhaps = voters.stream().anyMatch(voter -> voter.state() == NodeEnd.State.PERHAPS_DOWN);
+            boolean perhaps = hasIdleLeaders || voters.stream().anyMatch(voter -> voter.state() == NodeEnd.State.PERHAPS_DOWN);
             return Optional.of((perhaps ? "perhaps " : "") + "without a leader; an election needs "
                 + needed(voters.size())
                 + membership.missing());

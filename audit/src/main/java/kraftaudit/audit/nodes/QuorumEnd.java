@@ -1,10 +1,13 @@
 package kraftaudit.audit.nodes;
 
+import java.util.List;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.nodes.Term;
 
 /** Whether the quorum lacks a leader at the end, and in which way. A cluster that was stopped on purpose lacks none. */
 public enum QuorumEnd {
@@ -15,7 +18,14 @@ public enum QuorumEnd {
     DESERTED,
     /** A voter campaigns, and the files do not show what became of the others. */
     OPEN_ELECTION,
+    /** The last leaders wrote nothing after their elections, although NoOps were due. */
+    IDLE_LEADERS,
     NO_TROUBLE;
+
+    private static final int IDLE_TERMS = 3;
+    /** 3.3-IV1, from which a leader writes a NoOp twice a second. */
+    private static final int FIRST_LEVEL_WITH_NO_OPS = 5;
+    private static final long NO_OP_MS = 500;
 
     public static QuorumEnd of(Analysis analysis) {
         Nodes nodes = Nodes.of(analysis);
@@ -30,7 +40,21 @@ public enum QuorumEnd {
         if (quorum.isDeserted() && !wasShutDownInOrder(analysis, nodes)) {
             return DESERTED;
         }
-        return hasOpenElection(analysis, nodes) && !isShutDown(analysis, nodes) ? OPEN_ELECTION : NO_TROUBLE;
+        if (hasOpenElection(analysis, nodes) && !isShutDown(analysis, nodes)) {
+            return OPEN_ELECTION;
+        }
+        return hasIdleLeaders(analysis) ? IDLE_LEADERS : NO_TROUBLE;
+    }
+
+    private static boolean hasIdleLeaders(Analysis analysis) {
+        List<Term> terms = analysis.absences().terms();
+        if (terms.size() < IDLE_TERMS) {
+            return false;
+        }
+        int level = analysis.cluster().main().map(main -> main.state().features().get(LogState.METADATA_VERSION))
+            .flatMap(levels -> levels.at(analysis.last().offset()).value()).orElse(0);
+        return level >= FIRST_LEVEL_WITH_NO_OPS && terms.subList(terms.size() - IDLE_TERMS, terms.size()).stream()
+            .allMatch(term -> term.last() - term.elected() < NO_OP_MS && !term.wasHandedOver());
     }
 
     /** Whether the quorum is known to lack a leader. */

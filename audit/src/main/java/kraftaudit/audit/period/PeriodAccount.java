@@ -62,7 +62,7 @@ public final class PeriodAccount {
     }
 
     public boolean isWhole() {
-        return period.equals(WHOLE);
+        return period.from() == 0 && period.to() == Long.MAX_VALUE && period.timeFrom().isEmpty() && period.timeTo().isEmpty();
     }
 
     /** In order, without a gap between them; at least one. */
@@ -161,13 +161,14 @@ public final class PeriodAccount {
             return analysis.coverage();
         }
         List<Stretch> held = stretches.stream().filter(Stretch::isHeld).toList();
+        List<Coverage.Hole> holes = analysis.coverage().within(offsets().from(), offsets().to()).holes();
         if (held.isEmpty()) {
-            return Coverage.none(Coverage.Reason.OUTSIDE_LOG);
+            boolean inGap = stretches.stream().anyMatch(stretch -> stretch.extent() == Stretch.Extent.GAP);
+            return inGap ? new Coverage(Optional.empty(), Optional.empty(), holes) : Coverage.none(Coverage.Reason.OUTSIDE_LOG);
         }
         Stretch last = held.get(held.size() - 1);
         Coverage within = new Coverage(Optional.of(origin(held.get(0).fromOffset().orElseThrow(), held.get(0).from())),
-            Optional.of(origin(last.untilOffset().orElseThrow() - 1, last.until())),
-            analysis.coverage().within(offsets().from(), offsets().to()).holes());
+            Optional.of(origin(last.untilOffset().orElseThrow() - 1, last.until())), holes);
         boolean outside = stretches.stream().anyMatch(stretch -> stretch.extent() == Stretch.Extent.AFTER_LOG
             || stretch.extent() == Stretch.Extent.BEFORE_LOG && !isBeforeCluster(stretch));
         return outside ? within.with(Coverage.none(Coverage.Reason.OUTSIDE_LOG).holes()) : within;

@@ -20,6 +20,9 @@ final class ItemWords {
         if (item.fact() instanceof Fact.Found found) {
             String place = item.locator().isEmpty() ? "" : " at " + item.locator().text();
             return capital(item.kind().words()) + ": " + found.message() + ". [" + found.rule() + place + "]";
+        } else if (item.kind().isFinding()) {
+            String place = item.locator().isEmpty() ? "" : " [at " + item.locator().text() + "]";
+            return capital(item.kind().words()) + ": " + item.label() + "." + place;
         } else if (item.kind() == Kind.UNPROVEN) {
             return item.offsetTo() - item.offsetFrom() == 1 ? "The record at offset " + item.offsetFrom() + " is not proven."
                 : "The records at offsets " + item.offsetFrom() + " to " + (item.offsetTo() - 1) + " are not proven.";

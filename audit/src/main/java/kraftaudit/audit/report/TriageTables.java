@@ -15,6 +15,9 @@ public final class TriageTables {
     /** The header of the plan as CSV. */
     public static final List<String> PLAN_COLUMNS = List.of("cluster_id", "step", "action", "nodes", "text", "commands");
 
+    /** Excel holds 32,767 characters. This leaves room for the last entry of a list that is cut. */
+    private static final int LONGEST_LIST = 32_700;
+
     private TriageTables() {
     }
 
@@ -36,7 +39,8 @@ public final class TriageTables {
         int rank = 0;
         for (DiagnosisEntry one : entries(triage)) {
             cells.text(one.clusterId()).number(++rank).text(one.urgency().name()).text(one.summary()).text(one.cause())
-                .text(list(one.rules())).text(list(one.nodes())).text(list(one.partitions())).text(list(one.evidence()))
+                .text(list(one.rules())).text(list(one.nodes())).text(cell(one.partitions(), raw))
+                .text(cell(one.evidence(), raw))
                 .text(one.time()).text(one.causeKind()).text(list(one.causeNodes())).end();
         }
         return cells.toString();
@@ -57,6 +61,17 @@ public final class TriageTables {
             .text(row.fate().name()).text(row.broker() < 0 ? "" : Integer.toString(row.broker())).number(row.from())
             .text(row.to() == Long.MAX_VALUE ? "" : Long.toString(row.to() - 1)).end()));
         return cells.toString();
+    }
+
+    private static String cell(List<String> values, boolean raw) {
+        int length = 0;
+        for (int i = 0; i < values.size() && !raw; i++) {
+            length += Escape.text(values.get(i)).length() + 1;
+            if (length > LONGEST_LIST) {
+                return list(values.subList(0, i)) + ";and " + (values.size() - i) + " more in the JSON of the audit";
+            }
+        }
+        return list(values);
     }
 
     private static String list(List<?> values) {

@@ -183,7 +183,7 @@ public final class TriageText {
                 .forEach(one -> paragraph(text, "**" + one.urgency().label() + "** ", one.summary()));
         }
         text.append("""
-            `diagnoses.csv` has every diagnosis with its cause and all its partitions. `offsets.csv` has the
+            `diagnoses.csv` has every diagnosis with its cause and its partitions. `offsets.csv` has the
             offsets that the repair saves, and the committed ones that are on no disk. The nodes need neither.""");
         return text.toString().stripTrailing() + "\n";
     }

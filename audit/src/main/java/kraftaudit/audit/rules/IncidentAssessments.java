@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -119,7 +120,10 @@ final class IncidentAssessments {
     /** A combined node whose copy is old is missed twice, at different times. */
     private List<RootCause> ofOwnBrokers() {
         List<Integer> voters = incident.nodes(Episode.Type.VOTER_DOWN);
-        return analysis.unplanned().stream().filter(other -> other != incident && !voters.isEmpty())
+        if (voters.isEmpty()) {
+            return List.of();
+        }
+        return analysis.unplanned().stream().filter(other -> other != incident)
             .filter(other -> nodes(other.of(Episode.Type.BROKER_DOWN).stream().filter(Episode::lasts).toList())
                 .containsAll(voters))
             .map(RootCause::of).toList();
@@ -204,13 +208,10 @@ final class IncidentAssessments {
         if (!evidence.isEmpty() || isStated || Histories.of(analysis).blame(incident).kind().isShown()) {
             return evidence;
         }
-        List<Integer> unread = incident.absences().stream().map(Absence::node).distinct().sorted()
-            .filter(node -> analysis.textLogs().ofNode(node).isEmpty()).toList();
         boolean stalled = !incident.absences().isEmpty() && incident.absences().stream().allMatch(Absence::isStall);
         String what = stalled ? "Kafka kept running, and the files do not show why its heartbeats stopped."
             : "The files do not show the cause.";
-        return List.of(what + (unread.isEmpty() ? ""
-            : " The server.log of " + Nodes.of(analysis).brief(unread) + " may have it."));
+        return Stream.concat(Stream.of(what), changeBefore().stream()).toList();
     }
 
     /** How we know what struck its nodes. */
@@ -237,13 +238,14 @@ final class IncidentAssessments {
         if (!incident.lasts() && !incident.offline().isEmpty()) {
             why.add(IncidentWords.backOnline(incident, this::name));
         }
-        if (!incident.before().isEmpty() && isRelated(incident.before().get(0))) {
-            Change change = incident.before().get(0);
-            List<String> keys = change.differences().stream().map(Difference::attribute).toList();
-            why.add("Someone changed " + Names.some(keys.stream()) + " on " + resource(change) + " at "
-                + TimeWords.second(change.at().timestamp()) + ", shortly before the trouble began. That may be a coincidence.");
-        }
+        changeBefore().ifPresent(why::add);
         return why;
+    }
+
+    private Optional<String> changeBefore() {
+        return incident.before().stream().findFirst().filter(this::isRelated).map(change -> "Someone changed "
+            + Names.some(change.differences().stream().map(Difference::attribute)) + " on " + resource(change) + " at "
+            + TimeWords.second(change.at().timestamp()) + ", shortly before the trouble began. That may be a coincidence.");
     }
 
     private static String resource(Change change) {
@@ -272,7 +274,8 @@ final class IncidentAssessments {
 
     /** Whether it changes a setting of the brokers, or of a topic that the incident reached. */
     private boolean isRelated(Change change) {
-        return change.entity().resource().filter(resource -> !resource.isTopic() || incident.episodes().stream()
+        return change.entity().resource().filter(resource -> resource.type() == ConfigResource.ALL_BROKERS.type()
+            || incident.episodes().stream()
             .flatMap(episode -> episode.partition().stream())
             .anyMatch(partition -> partition.topic().name().equals(resource.name()))).isPresent();
     }
@@ -304,8 +307,8 @@ final class IncidentAssessments {
                 .about(Purpose.Simple.FAILED_DIRECTORY));
         }
         List<Integer> behind = laggards().filter(node -> !needed.contains(node) && !withoutDirectory.contains(node)).toList();
-        add(actions, Type.FOLLOW_UP, behind, "Find out why replication is behind. Look for ReplicaFetcher errors in "
-            + "server.log, for an advertised address that does not work, and for a replication throttle.");
+        add(actions, Type.FOLLOW_UP, behind, "Find out why replication is behind. Look for ReplicaFetcher errors at the end "
+            + "of server.log, for an advertised address that does not work, and for a replication throttle.");
         if (lasting(Episode.Type.BELOW_MIN_ISR).stream().anyMatch(episode -> episode.state().replicaCount() > 0
             && episode.state().isrCount() == episode.state().replicaCount())) {
             actions.add(Action.of(Type.ADMINISTER, "Lower min.insync.replicas to the number of replicas with kafka-configs.sh, "

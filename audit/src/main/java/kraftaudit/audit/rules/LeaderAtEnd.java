@@ -38,6 +38,7 @@ import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.nodes.Term;
 
 /** E13: the quorum has a leader at the end of the capture. */
 final class LeaderAtEnd {
@@ -56,19 +57,35 @@ final class LeaderAtEnd {
         }
         verdict.examined(quorum.voters().size());
         QuorumEnd end = QuorumEnd.of(analysis);
+        if (end == QuorumEnd.IDLE_LEADERS) {
+            reportIdle(analysis, verdict);
+        }
         Optional<Assessment> trouble = switch (end) {
             case ELECTIONS_FAIL -> Optional.of(failing(input, nodes));
             case VOTERS_DOWN, VOTERS_PERHAPS_DOWN -> Optional.of(down(analysis, nodes, end.isLeaderless()))
                 .map(lost -> withBrokers(lost, analysis));
             case DESERTED -> Optional.of(withBrokers(deserted(analysis, nodes), analysis));
             case OPEN_ELECTION -> Optional.of(openElection(nodes));
-            case NO_TROUBLE -> Optional.empty();
+            case IDLE_LEADERS, NO_TROUBLE -> Optional.empty();
         };
         boolean neverElected = end == QuorumEnd.OPEN_ELECTION && isNeverElected(quorum);
         Severity severity = end.isLeaderless() || neverElected ? Severity.IRREGULAR : Severity.NOTE;
         List<Action> third = quorum.voters().size() != 2 ? List.of() : List.of(Action.of(Action.Type.FOLLOW_UP,
             "A quorum of two needs both voters. `kraft-audit plan --voters` gives the steps to a third."));
         trouble.ifPresent(assessment -> report(verdict, severity, input, nodes, assessment.needs(third)));
+    }
+
+    private static void reportIdle(Analysis analysis, Verdict verdict) {
+        List<Term> terms = analysis.absences().terms();
+        Term last = terms.get(terms.size() - 1);
+        List<Integer> leader = List.of(last.leader());
+        String found = "the quorum may not be working: its last elections were followed by no other record";
+        verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
+            Assessment.of(Urgency.UNCERTAIN, Shared.FAILED_ELECTIONS, IncidentWords.sentence(found)).about(leader)
+                .because("A leader writes twice a second, unless metadata.max.idle.interval.ms turns that off. Most likely each "
+                    + "start ended at once.")
+                .needs(Action.of(Action.Type.CHECK, leader,
+                    "Check server.log around " + TimeWords.second(last.elected()) + "."))));
     }
 
     private static boolean isNeverElected(QuorumAtEnd quorum) {
@@ -91,7 +108,7 @@ final class LeaderAtEnd {
             .filter(copy -> quorum.campaigning().contains(copy.id().nodeId().orElse(-1))).findFirst()
             .flatMap(copy -> copy.scan().quorumState().map(file -> Where.file(copy.id().name(), file.file())))
             .orElse(Where.nowhere());
-        String found = "the quorum " + (assessment.urgency() == Urgency.AT_RISK ? "may have" : "has") + " no leader: ";
+        String found = "the quorum " + (assessment.urgency() == Urgency.DOWN ? "has" : "may have") + " no leader: ";
         verdict.broken(severity, where, "", "", found + (isCampaign(quorum) ? campaign(nodes) + ", and " + epochs(quorum)
             : reason(nodes)), List.of(assessment));
     }
@@ -196,7 +213,7 @@ final class LeaderAtEnd {
         return failing
             .because("Their quorum-state files show one election after another. The files do not show whether the controllers "
                 + "cannot connect to each other, or answer too slowly.")
-            .needs(Action.of(Action.Type.CHECK, quorum.campaigning(), "Look in server.log for failed connections, "
+            .needs(Action.of(Action.Type.CHECK, quorum.campaigning(), "Search the end of server.log for failed connections, "
                 + "authentication or TLS between the controllers, and for requests that time out. Kafka's tools "
                 + "cannot change anything without a leader. Do not format a controller."));
     }
@@ -241,7 +258,12 @@ final class LeaderAtEnd {
         String summary = sure ? "The quorum has no leader: " + reason(nodes) + "."
             : "The quorum may have no leader, because too few voters seem to be running.";
         List<RootCause> refusal = refusal(analysis);
-        return Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, summary).joining(refusal).about(quorum.down())
+        boolean mayRun = !sure
+            && quorum.worksWithout(quorum.down().stream().filter(id -> nodes.liveness(id).isKnownDown()).toList());
+        return Assessment.of(mayRun ? Urgency.UNCERTAIN : Urgency.DOWN, Shared.NODES_DOWN, summary).joining(refusal)
+            .about(quorum.down())
+            .because(mayRun ? List.of("Only the ends of some logs suggest a crash, and a copy of a running node can look the "
+                + "same. If Kafka was running, repeat the audit with --running.") : List.of())
             .as(refusal.isEmpty() ? Assessment.Role.PLAIN : Assessment.Role.CONSEQUENCE)
             .because(howTheyWent(analysis, nodes))
             .because(quorum.down().stream().filter(any -> sure).map(Histories.of(analysis)::node)
@@ -278,8 +300,8 @@ final class LeaderAtEnd {
     private static List<String> howTheyWent(Analysis analysis, Nodes nodes) {
         List<NodeHistory> down = nodes.quorum().down().stream().map(Histories.of(analysis)::node).toList();
         return Stream.of(CauseKind.KILLED, CauseKind.STOPPED)
-            .map(cause -> down.stream().filter(node -> node.blame().kind() == cause).flatMap(node -> node.last().stream())
-                .toList())
+            .map(cause -> down.stream().filter(node -> Histories.of(analysis).chronicle().blame(node).kind() == cause)
+                .flatMap(node -> node.last().stream()).toList())
             .filter(alike -> !alike.isEmpty()).map(alike -> howTheyWent(alike, nodes)).toList();
     }
 

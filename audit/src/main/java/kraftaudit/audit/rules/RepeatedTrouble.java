@@ -28,6 +28,7 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
@@ -53,10 +54,21 @@ final class RepeatedTrouble {
             boolean ofLeader = faults.stream().allMatch(fault -> fault.isStall() && fault.lostTerm().isPresent());
             return new Pattern(blame.kind(), ofLeader ? List.of() : blame.nodes(), reach);
         }
+
+        /** With only the nodes that some of its occasions struck. */
+        Pattern on(List<Occasion> occasions) {
+            Blame struck = Blame.of(occasions.stream().flatMap(occasion -> occasion.faults().stream()).toList());
+            return nodes.isEmpty() ? this : new Pattern(cause, struck.nodes(), reach);
+        }
     }
 
     /** An incident, or a fault that is in none. */
     private record Occasion(RootCause root, List<Absence> faults) {
+
+        boolean hasOutage() {
+            return root instanceof RootCause.OfIncident whole && whole.incident().episodes().stream()
+                .anyMatch(episode -> episode.isOutage() || episode.type() == Episode.Type.NO_QUORUM_LEADER);
+        }
     }
 
     /** The whole history decides whether a series is over, and only the occasions of the period are told. */
@@ -73,6 +85,7 @@ final class RepeatedTrouble {
             alike.computeIfAbsent(Pattern.of(List.of(fault), analysis.absences().reach(fault)),
                 key -> new ArrayList<>()).add(new Occasion(new RootCause.OfFault(fault), List.of(fault)));
         }
+        joinKillsInTurn(alike);
         Set<RootCause> chosen = Stream.concat(period.unplanned().stream().map(RootCause::of),
             unrecorded(period).stream().map(RootCause.OfFault::new)).collect(Collectors.toSet());
         alike.forEach((pattern, series) -> {
@@ -80,10 +93,23 @@ final class RepeatedTrouble {
             boolean isOneIncident = occasions.size() == 1 && occasions.get(0).root() instanceof RootCause.OfIncident;
             boolean mayGoOn = mayGoOn(analysis, series);
             if (!occasions.isEmpty() && (!isOneIncident || mayGoOn)) {
-                Assessment all = assess(analysis, pattern, occasions, mayGoOn);
+                Assessment all = assess(analysis, pattern.on(occasions), occasions, mayGoOn);
                 occasions.forEach(occasion -> byRoot.put(occasion.root(), all));
             }
         });
+    }
+
+    /** Harmless kills of one node after another point to one limit or probe that all of them have. */
+    private static void joinKillsInTurn(Map<Pattern, List<Occasion>> alike) {
+        List<Pattern> kills = alike.keySet().stream()
+            .filter(pattern -> pattern.cause() == CauseKind.KILLED && pattern.nodes().size() == 1)
+            .filter(pattern -> alike.get(pattern).stream().noneMatch(Occasion::hasOutage)).toList();
+        if (kills.size() >= SERIES) {
+            List<Integer> nodes = kills.stream().map(pattern -> pattern.nodes().get(0)).distinct().sorted().toList();
+            List<Occasion> all = alike.computeIfAbsent(new Pattern(CauseKind.KILLED, nodes, Reachability.RESTORED),
+                key -> new ArrayList<>());
+            kills.forEach(pattern -> all.addAll(alike.remove(pattern)));
+        }
     }
 
     /** Those that are over, and that neither a record nor a logged error tells. */
@@ -122,10 +148,12 @@ final class RepeatedTrouble {
         Nodes nodes = Nodes.of(analysis);
         List<Absence> absences = occasions.stream().flatMap(occasion -> occasion.faults().stream())
             .sorted(Comparator.comparingLong(Absence::from)).toList();
-        int times = pattern.nodes().size() > 1 ? occasions.size() : absences.size();
+        boolean inTurn = pattern.nodes().size() > 1
+            && occasions.stream().anyMatch(occasion -> Blame.of(occasion.faults()).nodes().size() == 1);
+        int times = pattern.nodes().size() > 1 && !inTurn ? occasions.size() : absences.size();
         String who = pattern.nodes().isEmpty() ? "the active controller" : nodes.name(pattern.nodes());
         String summary = times == 1 ? once(nodes, pattern, absences.get(0))
-            : who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ".";
+            : who + " " + verb(pattern) + " " + LogWords.times(times) + (inTurn ? " in all" : "") + length(absences) + ".";
         Urgency urgency = switch (pattern.reach()) {
             case BROKEN -> Urgency.AT_RISK;
             case NOT_SHOWN -> Urgency.UNCERTAIN;
@@ -140,6 +168,10 @@ final class RepeatedTrouble {
             .because(times == 1 ? List.of() : List.of("It happened " + list(nodes, pattern, absences) + "."))
             .needs(times == 1 && urgency == Urgency.OVER ? List.of()
                 : absences.stream().map(AbsenceSteps::afterwards).distinct().toList());
+        if (inTurn) {
+            assessment = assessment.because("Kafka logged no error. A probe, or a memory limit too close to the heap size, kills "
+                + "nodes like this.");
+        }
         if (pattern.nodes().isEmpty()) {
             assessment = assessment.because((times == 1 ? "The" : "Each time, the") + " other voters stopped hearing from the "
                 + "leader, and elected another one.");

@@ -129,7 +129,7 @@ final class UnfinishedNodes {
         } else {
             assessment = assessment.because("The files do not show why.").needs(Action.of(Action.Type.CHECK, ids,
                 "Find out why it does not fetch from the leader. Check that the process is not frozen, and look for errors of "
-                    + "the RaftManager in server.log."));
+                    + "the RaftManager at the end of server.log."));
         }
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(assessment));
     }

@@ -62,6 +62,10 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
         for (String name : values.settings().launch().map(Launch::missing).orElse(List.of())) {
             stops.add(Values.refusal(Refusal.Kind.SCRIPT, name, "its image's start script ends because " + name + " is not set"));
         }
+        for (String name : values.settings().launch().map(Launch::forbidden).orElse(List.of())) {
+            stops.add(Values.refusal(Refusal.Kind.SCRIPT, name, "its image's start script ends because " + name + " is set"
+                + (name.equals("KAFKA_PORT") ? " (Kubernetes sets it for a Service named kafka)" : "")));
+        }
         if (values.settings().list("process.roles").isEmpty()) {
             stops.add(withoutRoles(values));
         } else {

@@ -238,8 +238,8 @@ final class MissingMessages {
             assessment = assessment.because("A high watermark on disk shows that these offsets were committed. Messages after "
                 + "them may be lost as well. New messages will reuse the lost offsets. A consumer that is already past those "
                 + "offsets may skip the new messages.")
-                .needs(Action.of(Action.Type.CHECK, "Some messages in " + (names.size() <= NAMED ? English.and(names)
-                    : Names.count(names.size(), "partition"))
+                .needs(Action.of(Action.Type.CHECK, (losses == ifCrashed ? "If there was a crash, some" : "Some")
+                    + " messages in " + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(), "partition"))
                     + " are missing from every examined disk. Look for them in your backups before the brokers start. If you "
                     + "find them, repeat the audit with that backup included."));
         }

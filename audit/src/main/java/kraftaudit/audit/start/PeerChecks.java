@@ -119,9 +119,11 @@ final class PeerChecks {
         settings.byId().forEach((id, node) -> node.given().launch().flatMap(Launch::clusterId)
             .ifPresent(cluster -> byId.computeIfAbsent(cluster, any -> new ArrayList<>()).add(id)));
         if (byId.size() > 1) {
+            String wrapped = byId.keySet().stream().anyMatch(id -> id.startsWith("Some("))
+                ? " Do not use the tag 3.7.0, which formats with Some(ID) instead of the id (KAFKA-16473)." : "";
             add("N01", Effect.BROKEN, byId.values().stream().flatMap(List::stream).sorted().toList(), "new log directories get "
                 + "different cluster ids: " + English.and(byId.values().stream().map(ids -> "one on " + Names.nodes("node", ids))
-                .toList()), "Give all containers the same cluster id in their environment.");
+                .toList()), "Give all containers the same cluster id in their environment." + wrapped);
         }
     }
 }

@@ -202,11 +202,27 @@ final class WorkChecks {
         List<Integer> having = ids(where(others, node -> misplaced.stream().anyMatch(node.given()::has)));
         String effect = keys == TOPIC_DEFAULTS ? "a topic that a client creates without its own values gets the controller's"
             : "it is the " + role + "'s value that counts";
-        boolean costsReplicas = misplaced.contains("default.replication.factor") && analysis.last().offset() < 0
+        boolean costsReplicas = misplaced.contains("default.replication.factor")
             && readers.stream().allMatch(reader -> reader.given().leavesAtDefault("default.replication.factor"));
-        add(costsReplicas ? Effect.AT_RISK : Effect.NOTE, readers, "in these files, only " + Names.nodes("node", having)
-            + Names.verb(having.size(), "sets", "set") + " " + English.and(misplaced) + ", but " + effect,
-            "Set the same on the " + role + "s.");
+        String what = "in these files, only " + Names.nodes("node", having) + Names.verb(having.size(), "sets", "set") + " "
+            + English.and(misplaced) + ", but " + effect;
+        String fix = "Set the same on the " + role + "s.";
+        List<String> unreplicated = costsReplicas ? unreplicatedTopics() : List.of();
+        if (unreplicated.isEmpty()) {
+            add(costsReplicas && analysis.last().offset() < 0 ? Effect.AT_RISK : Effect.NOTE, readers, what, fix);
+            return;
+        }
+        // It stays a note, because somebody may have asked for a single replica.
+        String topics = (unreplicated.size() == 1 ? "topic " : "topics ") + Names.some(unreplicated.stream());
+        Action set = Action.of(Type.CHANGE_SETTING, ids(readers), "Set " + English.and(misplaced) + " as on the brokers.");
+        found.add(Problem.ofNodes(RULE, Effect.NOTE, ids(readers), topics + Names.verb(unreplicated.size(), "has", "have")
+            + " only one replica; " + what, set).pressing(set, Action.of(Type.ADMINISTER,
+                "Unless that was intended, add replicas to " + topics + " with kafka-reassign-partitions.sh.")));
+    }
+
+    private List<String> unreplicatedTopics() {
+        return analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION, one -> end.certain(one).replicaCount() == 1))
+            .map(partition -> partition.topic().name()).filter(name -> !name.startsWith("__")).distinct().toList();
     }
 
     /** The controllers store ACLs and validate topics, and the brokers apply both. */

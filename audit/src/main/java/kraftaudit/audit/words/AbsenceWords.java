@@ -155,7 +155,7 @@ public final class AbsenceWords {
         return switch (cause) {
             case KILLED -> "Find out why Kafka was killed. Look for the kernel's OOM killer, a failed liveness probe, a "
                 + "shutdown timeout, a reboot or a power loss.";
-            case POWER_LOSS -> "Check the system logs, because there was a power loss.";
+            case POWER_LOSS -> "Find out why there was a power loss.";
             case FROZEN -> "Check the host, the garbage collector and the disk for long pauses, because Kafka froze.";
             case CUT_OFF -> "Check the network in both directions, because Kafka was cut off from the other nodes.";
             case DISK_FULL -> "Check the free disk space, because the disk filled up.";

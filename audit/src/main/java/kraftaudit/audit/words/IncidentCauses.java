@@ -130,25 +130,29 @@ record IncidentCauses(Incident incident, Naming naming) {
             : ", and the log does not show whether that was planned");
     }
 
-    private boolean isShutdown(Origin record) {
-        return incident.absences().stream()
-            .anyMatch(absence -> absence.cause() == CauseKind.STOPPED && absence.notice().at().equals(record));
+    private Set<Origin> shutdowns() {
+        return incident.absences().stream().filter(absence -> absence.cause() == CauseKind.STOPPED)
+            .map(absence -> absence.notice().at()).collect(Collectors.toSet());
     }
 
     private List<Episode> failures() {
-        return incident.episodes().stream().filter(episode -> episode.isFailure() && !isShutdown(episode.from())).toList();
+        Set<Origin> shutdowns = shutdowns();
+        return incident.episodes().stream().filter(episode -> episode.isFailure() && !shutdowns.contains(episode.from()))
+            .toList();
     }
 
     /** Kafka records no controlled shutdown of a broker that leads nothing, but its text log can show one. */
-    private Cause asLogged(Cause cause) {
-        boolean shutDown = cause.type() == Cause.Type.STOPPED && isShutdown(cause.at());
+    private static Cause asLogged(Cause cause, Set<Origin> shutdowns) {
+        boolean shutDown = cause.type() == Cause.Type.STOPPED && shutdowns.contains(cause.at());
         return shutDown ? new Cause(Cause.Type.CONTROLLED_SHUTDOWN, cause.node(), cause.at()) : cause;
     }
 
     private Stream<Cause> triggers() {
+        Set<Origin> shutdowns = shutdowns();
         Set<Integer> silent = failures().stream().filter(down -> down.began().type() == Cause.Type.FENCED).map(Episode::node)
             .collect(Collectors.toSet());
-        return incident.episodes().stream().filter(episode -> !isOfQuorum(episode)).map(Episode::trigger).map(this::asLogged)
+        return incident.episodes().stream().filter(episode -> !isOfQuorum(episode)).map(Episode::trigger)
+            .map(cause -> asLogged(cause, shutdowns))
             .filter(cause -> cause.type() != Cause.Type.STOPPED || !silent.contains(cause.node()));
     }
 
@@ -158,11 +162,19 @@ record IncidentCauses(Incident incident, Naming naming) {
     }
 
     private List<String> ofBrokers(Stream<Cause> triggers) {
-        List<String> clauses = new ArrayList<>(told(triggers));
+        List<String> clauses = new ArrayList<>(outlastsShutdown() ? List.of("replicas stayed out of sync after a restart")
+            : told(triggers));
         if (!clauses.isEmpty()) {
             clauses.set(clauses.size() - 1, clauses.get(clauses.size() - 1) + circumstances(clauses.size()));
         }
         return clauses;
+    }
+
+    /** Whether it only began when the brokers came back from a shutdown, which is routine and so not its cause. */
+    private boolean outlastsShutdown() {
+        return incident.episodes().stream().allMatch(episode -> episode.type() == Episode.Type.BELOW_MIN_ISR
+            && episode.began().type() == Cause.Type.UNFENCED && !episode.lasts()
+            && Set.of(Cause.Type.CONTROLLED_SHUTDOWN, Cause.Type.STOPPED).contains(episode.trigger().type()));
     }
 
     /** What follows the last cause. */

@@ -137,7 +137,7 @@ public final class IncidentWords {
             .filter(silence -> logged - silence.until(incident.until()).timestamp() <= Absences.FENCED_WITHIN_MS)
             .map(silence -> silence.began().time());
         Stream<Long> paused = incident.absences().stream().flatMap(absence -> absence.notice().pause().stream())
-            .map(Notice.Pause::time).filter(still -> still.explains(logged)).map(Standstill::from);
+            .map(Notice.Pause::time).filter(still -> still.explainsFencing(logged)).map(Standstill::from);
         return Stream.concat(leaderless, paused).filter(from -> from < logged && !isCut(incident)).findFirst();
     }
 
@@ -216,12 +216,14 @@ public final class IncidentWords {
         return end(incident, Naming.always(names));
     }
 
-    /** A sentence on when and how its partitions came back, for an incident that had some offline and is over. */
+    /** When it ended, and how its partitions came back, for an incident that had some offline and is over. */
     public static String backOnline(Incident incident, Function<List<Integer>, String> names) {
         List<Episode> all = incident.of(Episode.Type.OFFLINE);
         List<Episode> last = IncidentParts.lastStretch(all, incident.until());
-        return (last.size() < all.size() ? "There were several outages. The last one" : "The outage") + " ended at "
-            + TimeWords.second(incident.offline().until().orElseThrow().timestamp()) + ", when "
+        long catchUp = incident.until().timestamp() - incident.offline().until().orElseThrow().timestamp();
+        return (last.size() < all.size() ? "There were several outages. " : "") + "The incident ended at "
+            + TimeWords.second(incident.until().timestamp())
+            + (catchUp > 1000 ? ", " + TimeWords.lasted(catchUp) + " after " : ", when ")
             + IncidentCauses.joined(CauseWords.of(last.stream().flatMap(one -> one.ended().stream()), Naming.always(names)))
             + ".";
     }

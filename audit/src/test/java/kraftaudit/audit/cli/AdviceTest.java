@@ -73,7 +73,8 @@ class AdviceTest {
 
     /** "What happened at 02:13?" The voter change was written at 20:06:59.341, on a branch that was lost. */
     @ParameterizedTest
-    @CsvSource({"timeline, '" + LOST_CHANGE + "'", "audit, '" + LOST_CHANGE + "'", "dump, 54 @4651+221 KRAFT_VOTERS"})
+    @CsvSource({"timeline, '" + LOST_CHANGE + "'", "audit, The change that added controller 4 as a voter was lost",
+        "dump, 54 @4651+221 KRAFT_VOTERS"})
     void whatHappenedAtATime(String command, String expected) {
         String sample = Samples.folder("lost-voter-change").toString();
         for (String at : List.of("20:06:59", "2026-11-29T20:06:59Z", "2026-11-29T21:06:59+01:00", "-54s")) {

@@ -113,7 +113,8 @@ class CrashTest {
     @Test
     void afterAnOrderlyShutdownTheNodesJustStart() {
         String said = Ran.run("audit", Captures.folder("orderly-end").toString()).flat();
-        assertTrue(said.contains("What to do 1. Start nodes 1, 2 and 3, in any order. 2. On nodes 1, 2 and 3: Find out"), said);
+        assertTrue(said.contains("What to do 1. Start nodes 1, 2 and 3, in any order. 2. Once the cluster runs"), said);
+        assertTrue(said.contains("3. On nodes 1, 2 and 3: Separately, check server.log"), said);
     }
 
     private static void assertInOrder(String text, String... parts) {

@@ -56,7 +56,8 @@ class FirstScreenTest {
     @Test
     void anAllClearWithoutTextLogsAsksForThem() {
         String said = Ran.run("audit", Captures.folder("migration-5-finalised").toString()).flat();
-        assertTrue(said.startsWith("No problem found") && said.contains("To learn more add each node's server.log"), said);
+        assertTrue(said.startsWith("No problem found") && said.contains("To learn more add the server.log of brokers 11 and 12"),
+            said);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,14 +13,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kraftaudit.audit.Auditing;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.WrittenCapture;
-import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.WrittenLog;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -31,9 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A scheduled audit does not pass for lack of evidence. */
 class NightlyAuditTest {
-
-    /** Its position in the header of a batch. */
-    private static final int BASE_TIMESTAMP = 27;
 
     @TempDir
     private Path folder;
@@ -90,16 +81,7 @@ class NightlyAuditTest {
         WrittenLog log = WrittenLog.of("static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 20");
         long shift = Instant.now().minus(age).toEpochMilli() - WrittenLog.START;
         for (int id = 1; id <= 3; id++) {
-            NodeDirectory node = WrittenCapture.node(log, id, 1);
-            byte[] segment = node.bytes(Auditing.SEGMENT).clone();
-            int position = 0;
-            for (MutableRecordBatch batch : MemoryRecords.readableRecords(ByteBuffer.wrap(segment)).batches()) {
-                long time = batch.maxTimestamp() + shift;
-                ByteBuffer.wrap(segment).putLong(position + BASE_TIMESTAMP, time);
-                batch.setMaxTimestamp(TimestampType.CREATE_TIME, time);
-                position += batch.sizeInBytes();
-            }
-            node.file(Auditing.SEGMENT, segment).write(folder.resolve("captures/today/node" + id));
+            Retimed.of(WrittenCapture.node(log, id, 1), offset -> shift).write(folder.resolve("captures/today/node" + id));
         }
     }
 

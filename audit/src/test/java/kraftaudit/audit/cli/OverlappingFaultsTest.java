@@ -112,8 +112,9 @@ class OverlappingFaultsTest {
     @Test
     void aSeriesOfKillsIsNotOneLongOutage() throws Exception {
         assertHas(audit(input("kills-and-unclean-election")).at("/diagnoses/1/cause").asText(), "n5/logs/server.log:2234",
-            "The last one ended at 2026-12-28 20:54:07Z");
-        assertHas(Ran.run("incidents", input("kills-and-unclean-election")).flat(), "(on and off)", "at least 1 min 50 s");
+            "There were several outages. The incident ended at 2026-12-28 20:54:51Z, 44 s after");
+        assertHas(Ran.run("incidents", input("kills-and-unclean-election")).flat(), "(on and off)", "at least 1 min 50 s",
+            "Ended 20:54:51Z");
     }
 
     @Test

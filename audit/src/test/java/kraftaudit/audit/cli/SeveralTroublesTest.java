@@ -20,8 +20,9 @@ class SeveralTroublesTest {
     @Test
     void twoCausesAreTwoDiagnoses() throws Exception {
         JsonNode audit = audit("src/test/causes/full-disk-then-all-killed.tar.xz");
-        assertEquals(List.of("OVER KILLED [1,2,3]", "OVER DISK_FULL [1]"), typedDiagnoses(audit).subList(0, 2));
-        assertHas(audit.get("plan").toString(), "On nodes 1, 2 and 3: Find out why Kafka was killed.");
+        assertEquals(List.of("UNCERTAIN NOT_SHOWN [2]", "OVER KILLED [1,2,3]", "OVER DISK_FULL [1]"),
+            typedDiagnoses(audit).subList(0, 3));
+        assertHas(audit.get("plan").toString(), "On nodes 1, 2 and 3: Separately, find out why Kafka was killed.");
     }
 
     @Test
@@ -49,7 +50,7 @@ class SeveralTroublesTest {
     @Test
     void nobodyIsAskedForTheFoldersOfAnEmptyDisk() {
         assertHas(Ran.run("audit", "src/test/crashes/replica-into-metadata-dir.tar.xz").flat(),
-            "partition folders of broker 13 (there are none on the disk)", "To learn more add each node's server.log");
+            "partition folders of broker 13 (there are none on the disk)", "To learn more add the server.log of broker 13");
     }
 
     @ParameterizedTest

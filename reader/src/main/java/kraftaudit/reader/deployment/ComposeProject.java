@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.deployment.Interpolation.Value;
+import kraftaudit.reader.settings.Caveats;
 import kraftaudit.reader.settings.Network;
 import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.settings.Site;
@@ -67,10 +69,35 @@ final class ComposeProject {
         } else if (override.isPresent()) {
             services.values().forEach(service -> service.cover(notGiven(override.get())));
         }
+        requireConsistency();
         dotEnv.filter(path -> !knowsVariables).ifPresent(path -> gaps.add(notGiven(path)));
         services.values().stream().flatMap(this::undefined).filter(name -> !name.contains(Shape.UNKNOWN)).findFirst()
             .ifPresent(name -> gaps.add("whether Compose accepts the project, which uses " + Container.shown(name)
                 + " and does not define it"));
+    }
+
+    /** Services with a profile need not run together. */
+    private void requireConsistency() throws NotReadable {
+        Map<String, Set<String>> waiting = new HashMap<>();
+        Set<String> names = new HashSet<>();
+        for (Map.Entry<String, ComposeService> entry : services.entrySet()) {
+            ComposeService service = entry.getValue();
+            if (!service.profiles().isEmpty() || service.hasUnseen()) {
+                continue;
+            }
+            String name = service.spec.path("container_name").asText("");
+            if (!name.isEmpty() && !name.contains(Shape.UNKNOWN) && !names.add(name)) {
+                throw new NotReadable("two services with the same container_name, which Compose refuses");
+            }
+            waiting.put(entry.getKey(), service.spec.path("depends_on").propertyStream().map(Map.Entry::getKey)
+                .collect(Collectors.toSet()));
+        }
+        while (!waiting.isEmpty()) {
+            interpolation.count(waiting.size());
+            if (!waiting.values().removeIf(needed -> needed.stream().noneMatch(waiting::containsKey))) {
+                throw new NotReadable("services that depend on each other in a circle, which Compose refuses");
+            }
+        }
     }
 
     private Stream<String> undefined(ComposeService service) {
@@ -96,7 +123,7 @@ final class ComposeProject {
     }
 
     private static String notGiven(Path path) {
-        return path.getFileName() + ", which lies beside it and was not read (give it as a PATH)";
+        return path.getFileName() + Caveats.NOT_GIVEN;
     }
 
     Optional<InputFiles.Text> part(Path path) {

@@ -122,7 +122,8 @@ final class ComposeService {
 
     private void other(String key, JsonNode value) throws NotReadable {
         if (key.equals("command") || key.equals("entrypoint")) {
-            spec.set(key, filled(value));
+            // A command can hold a password, and a part of that can look like a variable. So its variables are never named.
+            spec.set(key, project.filled(value, new HashSet<>()));
         } else if (MERGED.contains(key) || OTHER_NAMES.contains(key)) {
             JsonNode given = filled(value);
             if (key.matches("networks|depends_on") && given.isArray()) {
@@ -146,6 +147,9 @@ final class ComposeService {
             }
         }
         for (JsonNode entry : given.isArray() ? given : List.<JsonNode>of()) {
+            if (entry.isContainerNode()) {
+                throw new NotReadable("an entry in the list of an environment that is not NAME=value, which Compose refuses");
+            }
             Value assignment = project.fill(entry.asText());
             String[] parts = assignment.text().split("=", 2);
             if (parts[0].contains(Shape.UNKNOWN)) {

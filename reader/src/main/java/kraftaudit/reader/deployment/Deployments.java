@@ -156,6 +156,9 @@ public final class Deployments {
             }
         } else if (name.matches("(?s)(.*/)?[^/]*values[^/]*") && !STRUCTURED.matcher(text).find()) {
             throw new NotReadable("Helm values; give the output of `helm template` or `helm get manifest`");
+        } else if (name.contains("compose") && text.lines().anyMatch(line -> line.startsWith("include:"))) {
+            throw new NotReadable("a project that uses include, which is not followed; give the output of "
+                + "`docker compose config`");
         } else if (text.contains("kafka-server-start")) {
             throw new NotReadable("a start script that writes the settings; give the properties file from the running pod");
         } else if (MENTIONS_NODE.matcher(text).find()) {

@@ -11,7 +11,7 @@ import kraftaudit.reader.settings.Launch.Image;
  * What the name of an image tells.
  *
  * @param release that of Kafka, such as {@code 3.9} or {@code 3.9.1}
- * @param facts   those of its tag, and those of its image without tags. Without an image, all that have no tags
+ * @param facts   those that hold, or may hold, for its tag. Without an image, all that may hold
  */
 record ImageName(Image image, Optional<String> release, List<ImageFact> facts) {
     private static final Pattern NAME = Pattern.compile("(?:[^/]+/)*?([\\w-]+/[\\w-]+)(?::([0-9])\\.([0-9])\\b(\\.[0-9]+)?)?"
@@ -30,7 +30,7 @@ record ImageName(Image image, Optional<String> release, List<ImageFact> facts) {
         };
         String tag = image == Image.OTHER ? "" : name.replaceFirst("@.*", "").replaceFirst(".*:", "");
         List<ImageFact> facts = ImageFact.ALL.stream().filter(fact -> fact.image() == image || name.isEmpty())
-            .filter(fact -> fact.tags().isEmpty() || fact.tags().contains(tag)).toList();
+            .flatMap(fact -> fact.forTag(tag).stream()).toList();
         if (image == Image.OTHER || parts.group(2) == null) {
             return new ImageName(name.isEmpty() ? Image.UNSTATED : image, Optional.empty(), facts);
         }

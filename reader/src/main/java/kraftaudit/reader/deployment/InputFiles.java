@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import kraftaudit.reader.capture.ByteOrderMark;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.settings.Shape;
@@ -16,20 +17,29 @@ import kraftaudit.reader.settings.Shape;
 public final class InputFiles {
     private final Map<Path, CapturedFile> byPath = new HashMap<>();
     private final Map<Path, Optional<Text>> texts = new HashMap<>();
-    private final Function<CapturedFile, Optional<String>> reader;
+    private final Function<CapturedFile, Optional<byte[]>> reader;
 
     /** @param name that of its file in reports */
-    record Text(String name, String content) {
+    record Text(String name, String content, boolean isUtf16) {
+
+        Text(String name, String content) {
+            this(name, content, false);
+        }
+
+        static Text of(String name, byte[] bytes) {
+            boolean isUtf16 = ByteOrderMark.of(bytes).orElse(ByteOrderMark.UTF_8) != ByteOrderMark.UTF_8;
+            return new Text(name, ByteOrderMark.decode(bytes), isUtf16);
+        }
     }
 
-    public InputFiles(List<CapturedFile> files, Function<CapturedFile, Optional<String>> reader) {
+    public InputFiles(List<CapturedFile> files, Function<CapturedFile, Optional<byte[]>> reader) {
         files.forEach(file -> byPath.put(file.path().normalize(), file));
         this.reader = reader;
     }
 
     Optional<Text> read(Path path) {
         return texts.computeIfAbsent(path.normalize(), normal -> find(normal)
-            .flatMap(file -> reader.apply(file).map(content -> new Text(file.name(), content))));
+            .flatMap(file -> reader.apply(file).map(bytes -> Text.of(file.name(), bytes))));
     }
 
     /** A folder with nothing of Kafka's in it is listed as one entry. */

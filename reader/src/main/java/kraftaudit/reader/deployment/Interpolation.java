@@ -17,8 +17,8 @@ import kraftaudit.reader.settings.Shape;
 final class Interpolation {
     private static final Pattern REFERENCE = Pattern.compile("\\$(?:\\$|([A-Za-z_]\\w*+)|\\{([A-Za-z_]\\w*+)(}|:?[-+?])"
         + "|\\{(?!}))");
-    private static final Pattern ASSIGNMENT = Pattern.compile("\\s*+(?:#.*+|(?:export[ \\t]++)?([\\w.\\[\\]-]++)[ \\t]*+"
-        + "(?:([=:])[ \\t]*+|(?=\\r?\\n))|\\z)");
+    private static final Pattern ASSIGNMENT = Pattern.compile("\\s*+(?:#.*+|(?:export[ \\t]++)?([\\p{L}\\p{N}_.\\[\\]-]++)"
+        + "[ \\t]*+(?:([=:])[ \\t]*+|(?=\\r?\\n))|\\z)");
     private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(.)");
     private static final Map<String, String> ESCAPED = Map.of("n", "\n", "r", "\r", "t", "\t", "\\", "\\", "\"", "\"", "$", "$$");
     private static final int DEEPEST = 64;
@@ -106,6 +106,9 @@ final class Interpolation {
      * @param outer those that references in it find first
      */
     void read(InputFiles.Text file, Function<String, Optional<Value>> outer, Map<String, Value> into) throws NotReadable {
+        if (file.isUtf16()) {
+            throw new NotReadable("a project whose " + file.name() + " is in UTF-16, which Compose refuses; save it as UTF-8");
+        }
         String text = file.content() + "\n";
         count(text.length());
         Function<String, Optional<Value>> variables = name -> outer.apply(name).or(() -> Optional.ofNullable(into.get(name)));
@@ -113,7 +116,7 @@ final class Interpolation {
         int at = 0;
         while (at < text.length()) {
             if (!line.region(at, text.length()).lookingAt()) {
-                throw new NotReadable("a project whose " + file.name() + " has a line that is no assignment");
+                throw new NotReadable("a project whose " + file.name() + " has a line that is no assignment" + line(text, at));
             }
             at = line.end();
             String name = line.group(1);
@@ -124,11 +127,17 @@ final class Interpolation {
             boolean isQuoted = text.charAt(at) == '"' || text.charAt(at) == '\'';
             int end = isQuoted ? EnvFile.closingQuote(text, at) : text.indexOf('\n', at);
             if (end < 0) {
-                throw new NotReadable("a project whose " + file.name() + " has a quote that is not closed");
+                throw new NotReadable("a project whose " + file.name() + " has a quote that is not closed" + line(text, at));
             }
             into.put(name, value(text.substring(at, end), variables));
             at = end + 1;
         }
+    }
+
+    /** Names the line of the first word from an index on. */
+    private static String line(String text, int from) {
+        int word = text.length() - text.substring(from).stripLeading().length();
+        return " (line " + (1 + text.chars().limit(word).filter(letter -> letter == '\n').count()) + ")";
     }
 
     /** @param written with its opening quote, and without the closing one */

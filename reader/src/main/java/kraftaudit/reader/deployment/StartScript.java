@@ -100,10 +100,11 @@ final class StartScript {
         }
         hiddenVolume();
         boolean onlyVariables = whole && file.isEmpty();
-        List<String> missing = hasOwnScript ? List.of() : checkVariables(onlyVariables);
+        List<String> missing = hasOwnScript ? List.of() : fatalVariables(Claim.NEEDS, onlyVariables);
+        List<String> forbidden = hasOwnScript ? List.of() : fatalVariables(Claim.REFUSES, onlyVariables);
         Image image = name.image() == Image.UNSTATED && !isEnvFile ? Image.BITNAMI : name.image();
         Launch launch = new Launch(container.name(), image, name.release(), whole, files, container.hosts(), container.replicas(),
-            whole ? clusterId() : Optional.empty(), missing, container.site(),
+            whole ? clusterId() : Optional.empty(), missing, forbidden, container.site(),
             onlyVariables && !isEnvFile ? lacking() : Set.of(), isKnown && !isEnvFile ? ignored() : List.of(),
             whole && !container.image().contains("kafka-native") && HeapOptions.isInverted(variables),
             caveats(isKnown, hasOwnScript));
@@ -220,7 +221,8 @@ final class StartScript {
     private Optional<String> clusterId() {
         return Optional.ofNullable(variables.get("CLUSTER_ID")).filter(id -> !id.isEmpty())
             .or(() -> name.subjects(Claim.FORMATS).stream().filter(id -> name.hasKnownScript()).findFirst())
-            .map(id -> id.replaceFirst("==$", "")).filter(id -> id.matches("[\\w-]{1,64}"));
+            .map(id -> id.replaceFirst("==$", "")).filter(id -> id.matches("[\\w-]{1,64}"))
+            .map(id -> name.subjects(Claim.WRAPS).isEmpty() ? id : "Some(" + id + ")");
     }
 
     private Set<Credential> lacking() {
@@ -242,21 +244,24 @@ final class StartScript {
             .filter(variable -> !DEFINED.contains(key(variable)) || !settings.containsKey(key(variable))).sorted().toList();
     }
 
-    /** Returns the variables for want of which the script ends. What was not read for this tag is only a doubt. */
-    private List<String> checkVariables(boolean onlyVariables) {
-        List<String> missing = new ArrayList<>();
-        for (ImageFact fact : name.facts()) {
+    /** Returns the variables on which the script ends. What was not read for this tag is only a doubt. */
+    private List<String> fatalVariables(Claim claim, boolean onlyVariables) {
+        List<String> fatal = new ArrayList<>();
+        for (ImageFact fact : name.facts().stream().filter(one -> one.claim() == claim).toList()) {
+            // The shell scripts see only the variables, but the format also reads a mounted file.
+            boolean seesAll = fact.when() == ImageFact.When.DYNAMIC_QUORUM ? onlyVariables : !container.origin().hasUnseen();
             for (String variable : fact.subjectsFor(variables)) {
                 String value = variables.getOrDefault(variable, "");
-                boolean isMissing = fact.claim() == Claim.NEEDS && value.isEmpty() && name.image() != Image.UNSTATED;
-                if (isMissing && onlyVariables && !fact.tags().isEmpty()) {
-                    missing.add(variable);
-                } else if (isMissing || fact.claim() == Claim.REFUSES && !value.replace(Shape.UNKNOWN, "").isEmpty()) {
+                boolean isMissing = claim == Claim.NEEDS && value.isEmpty() && name.image() != Image.UNSTATED;
+                boolean ends = isMissing || claim == Claim.REFUSES && !value.replace(Shape.UNKNOWN, "").isEmpty();
+                if (ends && seesAll && !fact.tags().isEmpty()) {
+                    fatal.add(variable);
+                } else if (ends) {
                     gaps.add(0, "whether its image starts " + (isMissing ? "without " : "with ") + variable + " (some tags do not"
                         + (variable.equals("KAFKA_PORT") ? "; Kubernetes sets it for a Service named kafka)" : ")"));
                 }
             }
         }
-        return missing;
+        return fatal;
     }
 }

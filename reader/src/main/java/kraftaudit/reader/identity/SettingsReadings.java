@@ -1,5 +1,7 @@
 package kraftaudit.reader.identity;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Collections;
@@ -31,19 +33,27 @@ final class SettingsReadings {
     /** One reading for each node, and one for each file that cannot be read. */
     static List<FileReading<ServerSettings>> of(List<CapturedFile> files, List<CapturedFile> around) {
         Deployments deployments = new Deployments(files, new InputFiles(Stream.concat(around.stream(), files.stream()).toList(),
-            file -> SmallFile.read(file, SettingsReadings::text).value()));
+            SettingsReadings::bytes));
         return files.stream().filter(file -> !deployments.isPartOfAnother(file.name()))
             .flatMap(file -> of(file, deployments).stream()).toList();
     }
 
-    private static String text(SmallFile file) {
-        return ByteOrderMark.of(file.bytes()).isPresent() ? ByteOrderMark.decode(file.bytes())
-            : new String(file.bytes(), StandardCharsets.UTF_8);
+    /** Empty if the file is too long or cannot be read, which its own reading reports. */
+    private static Optional<byte[]> bytes(CapturedFile file) {
+        try (InputStream in = Files.newInputStream(file.path())) {
+            return Optional.of(in.readNBytes(SmallFile.LONGEST + 1)).filter(bytes -> bytes.length <= SmallFile.LONGEST);
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
     }
 
     private static List<FileReading<ServerSettings>> of(CapturedFile file, Deployments deployments) {
         if (file.length() > SmallFile.LONGEST && !file.name().endsWith(".properties")) {
             return List.of(refused(file, "more than 4 MiB; give only Kafka's part of it"));
+        }
+        if (file.length() > SmallFile.LONGEST) {
+            return List.of(new FileReading<>(file, Optional.empty(), List.of(new FileReading.Oddity(FileReading.Kind.NOT_READ,
+                OptionalInt.empty(), "", EXPECTED, "more than 4 MiB")), Collections.emptySortedMap()));
         }
         try {
             return deployments.nodes(file.name()).map(nodes -> nodes.stream().map(node -> described(file, node)).toList())
@@ -61,7 +71,7 @@ final class SettingsReadings {
 
     private static ServerSettings properties(CapturedFile file, SmallFile small) throws SmallFile.Refused {
         // Kafka reads it as Latin-1.
-        String text = ByteOrderMark.of(small.bytes()).isPresent() ? text(small)
+        String text = ByteOrderMark.of(small.bytes()).isPresent() ? ByteOrderMark.decode(small.bytes())
             : new String(small.bytes(), StandardCharsets.ISO_8859_1);
         Form form = Form.FILE;
         if (text.startsWith(MARK_OF_COLLECT)) {

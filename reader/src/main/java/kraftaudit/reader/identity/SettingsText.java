@@ -37,10 +37,14 @@ final class SettingsText {
         List<String> lines = new ArrayList<>();
         boolean continued = false;
         boolean swallowing = false;
+        String key = "";
         for (String line : text.lines().toList()) {
+            if (!continued) {
+                key = line.strip().split("[ \\t\\f=:]", 2)[0];
+            }
             Matcher setting = SETTING.matcher(line);
-            if (continued && !swallowing && setting.matches() && HarmlessKeys.contains(currentKey(lines))) {
-                file.wrong(currentKey(lines), "no backslash at its end", "a backslash at the end of " + currentKey(lines)
+            if (continued && !swallowing && setting.matches() && HarmlessKeys.contains(key)) {
+                file.wrong(key, "no backslash at its end", "a backslash at the end of " + key
                     + ", which makes the next setting a part of its value");
                 swallowing = true;
                 // Kafka gets a value with something at its end, and so do the checks.
@@ -62,15 +66,6 @@ final class SettingsText {
             backslashes++;
         }
         return backslashes % 2 == 1;
-    }
-
-    /** The key whose value the last of these lines continues. */
-    private static String currentKey(List<String> lines) {
-        int first = lines.size() - 1;
-        while (first > 0 && isContinued(lines.get(first - 1)) && !lines.get(first - 1).stripLeading().matches("[#!].*")) {
-            first--;
-        }
-        return lines.get(first).strip().split("[ \\t\\f=:]", 2)[0];
     }
 
     private static Map<String, String> properties(String text) throws SmallFile.Refused {

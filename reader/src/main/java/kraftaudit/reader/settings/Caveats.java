@@ -13,4 +13,12 @@ import java.util.Set;
  */
 public record Caveats(List<String> gaps, List<String> unset, Set<String> assumed, boolean mayBeRewritten) {
     public static final Caveats NONE = new Caveats(List.of(), List.of(), Set.of(), false);
+
+    /** Follows the name of a file in a gap. */
+    public static final String NOT_GIVEN = ", which lies beside it and was not read (give it as a PATH)";
+
+    /** Whether Compose would read a file that exists and was not given. */
+    public boolean lacksFile() {
+        return gaps.stream().anyMatch(gap -> gap.endsWith(NOT_GIVEN));
+    }
 }

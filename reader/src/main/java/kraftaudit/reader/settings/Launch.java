@@ -15,12 +15,13 @@ import java.util.Set;
  * @param replicas  how many containers run with these settings; 0 if the file describes no container
  * @param clusterId the id with which its image formats a new log directory. It is only compared, and never shown
  * @param missing   the variables without which its start script ends the container
+ * @param forbidden the variables with which it does
  * @param lacking   what certainly none of its variables gives it
  * @param ignored   the names of variables that begin with KAFKA and set nothing that Kafka defines
  */
 public record Launch(String name, Image image, Optional<String> release, boolean whole, List<String> files, Set<String> hosts,
-    int replicas, Optional<String> clusterId, List<String> missing, Site site, Set<Credential> lacking,
-    List<String> ignored, boolean heapIsInverted, Caveats caveats) {
+    int replicas, Optional<String> clusterId, List<String> missing, List<String> forbidden, Site site,
+    Set<Credential> lacking, List<String> ignored, boolean heapIsInverted, Caveats caveats) {
     /** Whose image it is. Only for some tags is the start script known. */
     public enum Image {
         APACHE, CONFLUENT, BITNAMI,
@@ -40,7 +41,7 @@ public record Launch(String name, Image image, Optional<String> release, boolean
     /** For a properties file, which is read as it is. */
     public static Launch ofFile(String name, boolean whole, List<String> files) {
         return new Launch(name, Image.OTHER, Optional.empty(), whole, files, Set.of(), 0, Optional.empty(), List.of(),
-            Site.UNKNOWN, Set.of(), List.of(), false,
+            List.of(), Site.UNKNOWN, Set.of(), List.of(), false,
             whole ? Caveats.NONE : new Caveats(List.of("what is added to it before Kafka starts"), List.of(), Set.of(), false));
     }
 }

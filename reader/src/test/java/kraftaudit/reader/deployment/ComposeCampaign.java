@@ -54,7 +54,7 @@ public final class ComposeCampaign {
         List<CapturedFile> all = CaptureFinder.findWithTextLogsOrSettings(List.of(CaptureFinder.Given.inPlace(folder))).others();
         InputFiles files = new InputFiles(all, file -> {
             try {
-                return Optional.of(Files.readString(file.path()));
+                return Optional.of(Files.readAllBytes(file.path()));
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }

@@ -149,8 +149,10 @@ public final class Stages {
         }
         Optional<Point> end = ended < stages.size() ? Optional.of(point(ended)) : Optional.empty();
         Point start = until.isPresent() && began <= first && from.time() > point(began).time() ? from : point(began);
-        return Optional.of(new AccessSpan(request, ruling, start,
-            until.filter(point -> ended > last && point.time() >= 0).or(() -> end), status(began)));
+        // The time after the log begins above the last high watermark that a period can have.
+        Optional<Point> cut = until.filter(point -> ended > last && point.time() >= 0)
+            .map(point -> new Point(Math.max(point.highWatermark(), start.highWatermark()), point.time()));
+        return Optional.of(new AccessSpan(request, ruling, start, cut.or(() -> end), status(began)));
     }
 
     private Point point(int stage) {

@@ -110,6 +110,9 @@ public final class Catalogue {
         int typed = listings.size();
         for (Thrown exception : trace) {
             typed = Math.min(typed, byType.getOrDefault(exception.simpleType(), typed));
+            if (byType.containsKey(exception.simpleType())) {
+                typed = Math.min(typed, byType.getOrDefault(exception.simpleType() + "/" + exception.thrownIn(), typed));
+            }
         }
         for (int i = 0; i < thrown.size() && thrown.get(i).index() <= typed; i++) {
             Match match = innermost(thrown.get(i), trace);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
@@ -45,16 +46,23 @@ final class IncidentFacts {
         }
         List<Episode> below = Episode.only(Episode.Type.BELOW_MIN_ISR, episodes);
         below.removeIf(episode -> leaderless.contains(episode.partition().orElseThrow()));
-        Origin from = episodes.get(0).from();
         Origin last = episodes.get(episodes.size() - 1).from();
         List<Integer> alreadyDown = type.isRoutine() ? List.of() : group.replicas().stream()
-            .filter(broker -> notices.downAt(broker, from.offset() - 1).isPresent() && !group.any(episode ->
+            .filter(broker -> wasAlreadyDown(broker, episodes.get(0)) && !group.any(episode ->
             episode.trigger().node() == broker)).sorted().toList();
         return new Incident(type, episodes, until, group.lasts(),
             last.checkpoint() ? Status.PROVEN : history.status(last.offset(), last.epoch()),
             Reach.of(Episode.only(Episode.Type.OFFLINE, episodes), end), Reach.of(below, end),
             Reach.of(Episode.only(Episode.Type.UNCLEAN_ELECTION, episodes), end), alreadyDown,
             type.isRoutine() ? List.of() : before(episodes), List.of(), notices.absences(episodes));
+    }
+
+    /** Of brokers that start together, one is unfenced first. */
+    private boolean wasAlreadyDown(int broker, Episode first) {
+        Optional<Episode> down = notices.downAt(broker, first.from().offset() - 1);
+        boolean startedToo = first.began().type() == Cause.Type.UNFENCED && down.flatMap(Episode::ended)
+            .filter(back -> back.time() - first.began().time() <= Thresholds.AFTERMATH).isPresent();
+        return down.isPresent() && !startedToo;
     }
 
     private List<Change> before(List<Episode> episodes) {

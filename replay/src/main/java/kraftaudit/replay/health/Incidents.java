@@ -230,6 +230,9 @@ public final class Incidents {
                 .or(() -> first(groups(Incident.Type.RESTART), down -> down.node() == onlyVoter
                     && down.began().time() <= from && down.until(end).timestamp() >= until));
         }
+        if (!Notices.isOfController(episode)) {
+            return Optional.empty();
+        }
         Predicate<Episode> ownBroker = down -> notices.isBrokerOf(down, episode);
         Predicate<Episode> ownFault = ownBroker.and(down -> notices.absence(down).filter(Absence::isFault).isPresent());
         Optional<EpisodeGroup> same = first(troubles, ownFault).or(() -> first(groups(Incident.Type.RESTART), ownFault));

@@ -107,7 +107,8 @@ final class Notices {
     /** A node that is both broker and controller is noticed twice. Its broker tells more. */
     List<Absence> absences(List<Episode> episodes) {
         List<Episode> ofNodes = episodes.stream().filter(episode -> episode.partition().isEmpty()).toList();
-        List<Absence> noticed = ofNodes.stream().filter(episode -> ofNodes.stream().noneMatch(down -> isBrokerOf(down, episode)))
+        List<Absence> noticed = ofNodes.stream()
+            .filter(episode -> !isOfController(episode) || ofNodes.stream().noneMatch(down -> isBrokerOf(down, episode)))
             .flatMap(episode -> absence(episode).stream()).toList();
         List<Absence> all = new ArrayList<>(noticed);
         for (Absence still : standstills) {
@@ -118,6 +119,11 @@ final class Notices {
             }
         }
         return Absence.withPowerLoss(all);
+    }
+
+    /** Only for such an episode can {@link #isBrokerOf} hold. */
+    static boolean isOfController(Episode episode) {
+        return !episode.isOfBroker() && type(episode).isPresent();
     }
 
     /** Whether the quorum had no leader from the moment when a node stood still. No record can name that node. */
@@ -132,9 +138,10 @@ final class Notices {
         if (down.type() != Episode.Type.BROKER_DOWN || down.node() != ofController.node()) {
             return false;
         }
-        Optional<Absence> fault = absence(down).filter(absence -> absence.isFault() && !ofController.isOfBroker());
-        if (fault.isPresent() && absence(ofController).filter(Absence::isFault).isPresent()) {
-            return fault.get().isSameAs(absence(ofController).get());
+        Optional<Absence> fault = isOfController(ofController) ? absence(ofController).filter(Absence::isFault)
+            : Optional.empty();
+        if (fault.isPresent() && absence(down).filter(Absence::isFault).isPresent()) {
+            return absence(down).get().isSameAs(fault.get());
         }
         long time = ofController.began().time();
         long missedAfter = down.began().time() - time;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
@@ -16,7 +17,6 @@ import kraftaudit.replay.LogPieces;
 import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.nodes.Standstill;
 import kraftaudit.replay.state.Origin;
-import kraftaudit.reader.batch.Batches;
 
 /**
  * The times when the only voter of a quorum led it and wrote nothing. Nobody can take the lead from it, so no election shows
@@ -49,7 +49,7 @@ final class Pauses {
         }
         LogPieces.Piece piece = log.get(index);
         return byPiece.computeIfAbsent(piece.from(), any -> in(piece)).stream()
-            .filter(still -> still.from() < fencing.timestamp() && still.explains(fencing.timestamp())).findFirst()
+            .filter(still -> still.from() < fencing.timestamp() && still.explainsFencing(fencing.timestamp())).findFirst()
             .map(still -> new Notice.Pause(voters.get(0), still));
     }
 

@@ -12,6 +12,7 @@ final class Life {
     static final String REGISTERED = "REGISTERED";
     static final String READY = "READY";
     static final String SIGNAL = "SIGNAL";
+    static final String SHUTDOWN_BEGINS = "SHUTDOWN_BEGINS";
     static final String STOPPED = "STOPPED";
     static final String PORT_IN_USE = "PORT_IN_USE";
     static final String DIRECTORY_LOCKED = "DIRECTORY_LOCKED";

@@ -139,6 +139,7 @@ public final class LogScanner {
         if (message == null && !warning) {
             Optional<String> cut = finder.tails.cut(text, from);
             message = finder.watermarks.warning(text, from).or(() -> cut).or(() -> Standstills.of(text, from))
+                .or(() -> ExpiredOnArrival.of(text, from))
                 .map(same -> catalogue.message(same, 0, true)).orElse(null);
         }
         Run run = runOf(Context.node(text, contextEnd), message);
@@ -216,6 +217,7 @@ public final class LogScanner {
         Run run = node == Context.NO_NODE ? finder.withoutNode(fresh) : finder.withNode(node, startup ? id : null, fresh);
         if (message.known().role().isFatal()) {
             finder.failed(run);
+            run.failedWithZooKeeper |= entry.simpleLogger().equals("KafkaServer");
         }
         if (!id.equals(Life.IDENTITY)) {
             return run;
@@ -230,7 +232,16 @@ public final class LogScanner {
         switch (message.known().id()) {
             case Life.SETTINGS -> acceptSettings(run);
             case Life.CLOCK -> run.noteClock(stamp, Long.parseLong(message.fields().get(Field.NUMBER)));
+            case Life.SHUTDOWN_BEGINS -> acceptShutdown(run, message);
             default -> record(run, 0, message, null);
+        }
+        run.isStopping |= message.known().id().equals(Life.SIGNAL) || message.known().id().equals(Life.SHUTDOWN_BEGINS);
+    }
+
+    /** Each part of a server logs that it shuts down. One sign is enough. */
+    private void acceptShutdown(Run run, Match message) {
+        if (!run.isStopping) {
+            record(run, 0, message, null);
         }
     }
 

@@ -67,6 +67,16 @@ final class OpenProcess {
         return has(Life.START) || has(Life.CONTROLLER_STARTS) || has(Life.BROKER_STARTS);
     }
 
+    /** Whether a failed start is that of a later process. An excerpt can have only the errors, and no line of any start. */
+    boolean hadFailedBefore(LogEvent event) {
+        return isFailedStart(event) && !startSeen() && event.first().millis() - last.millis() > Processes.GIVING_UP_TAKES
+            && lastOf(OpenProcess::isFailedStart).isPresent();
+    }
+
+    private static boolean isFailedStart(LogEvent event) {
+        return event.role() == Role.FAILED_START && !event.mayBeForged();
+    }
+
     /** Whether its lines follow those of a process with later times in one file. Then the clock was set back between them. */
     boolean isWrittenAfter(OpenProcess other) {
         return startSeen() && line.file().equals(other.line.file()) && line.file().equals(lastLine.file())
@@ -109,7 +119,10 @@ final class OpenProcess {
             return Optional.of(new Ending(Ending.Kind.STOPPED, stopped.get().first(), signal.orElse(stopped.get()).line(), signal,
                 Optional.empty()));
         }
-        return signal.map(event -> new Ending(Ending.Kind.SHUTDOWN_UNFINISHED, last, event.line(), signal, Optional.empty()));
+        Optional<LogEvent> begun = lastOf(event -> event.is(Life.SHUTDOWN_BEGINS))
+            .filter(event -> last.millis() - event.first().millis() <= EXIT_TAKES);
+        return signal.or(() -> begun)
+            .map(event -> new Ending(Ending.Kind.SHUTDOWN_UNFINISHED, last, event.line(), signal, Optional.empty()));
     }
 
     /** A fatal line only counts if the process really ends with it. A client can forge the line, but not the silence after it. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Writer;
 import kraftaudit.replay.cluster.Field;
@@ -35,6 +36,8 @@ final class Owners {
 
     static void assign(List<Run> runs) {
         List<Run> ofProcesses = runs.stream().filter(run -> run.origin != Entry.Origin.SYSTEM && !run.ambiguous).toList();
+        ofProcesses.stream().collect(Collectors.groupingBy(run -> new Scope(run.line.file(), run.writer))).values()
+            .forEach(Owners::adoptMistakenStarts);
         inherit(ofProcesses, run -> new Scope(run.line.file(), run.writer), false);
         inherit(ofProcesses, run -> new Scope(folder(run) + family(run), run.writer), false);
         inherit(ofProcesses, run -> new Scope(folder(run), run.writer), true);
@@ -42,6 +45,19 @@ final class Owners {
             if (run.origin == Entry.Origin.SYSTEM && run.has(Life.OOM_KILLED)) {
                 assignKill(run, ofProcesses);
             }
+        }
+    }
+
+    /** A KRaft node that is started with the settings for ZooKeeper fails under another id, and is still that node. */
+    private static void adoptMistakenStarts(List<Run> ofFile) {
+        if (ofFile.stream().noneMatch(run -> run.failedWithZooKeeper)) {
+            return;
+        }
+        List<Run> started = ofFile.stream().filter(run -> run.node != Context.NO_NODE)
+            .filter(run -> Stream.of(Life.CONTROLLER_STARTS, Life.BROKER_STARTS, Life.RELEASE).anyMatch(run::has)).toList();
+        boolean isOneNode = started.stream().map(run -> run.node).distinct().count() == 1;
+        if (isOneNode && started.stream().anyMatch(run -> run.has(Life.IDENTITY))) {
+            ofFile.forEach(run -> run.node = started.get(0).node);
         }
     }
 

@@ -10,7 +10,7 @@ import kraftaudit.replay.cluster.LogTime;
 /** Divides what one node logged into processes. */
 final class Processes {
     /** How long a process that could not get its port or its directory takes to shut down. */
-    private static final long GIVING_UP_TAKES = 30_000;
+    static final long GIVING_UP_TAKES = 30_000;
 
     private final List<KafkaProcess> closed = new ArrayList<>();
     private OpenProcess current;
@@ -62,7 +62,8 @@ final class Processes {
     /** The first line of a process is missing if its logger is turned off. Then a part of the server starts a second time. */
     private boolean begins(LogEvent event) {
         boolean partStarts = event.is(Life.CONTROLLER_STARTS) || event.is(Life.BROKER_STARTS);
-        return event.is(Life.START) || partStarts && (current.has(event.kind()) || !current.startSeen());
+        return event.is(Life.START) || partStarts && (current.has(event.kind()) || !current.startSeen())
+            || current.hadFailedBefore(event);
     }
 
     /** A start that finds its port or its directory taken is no sign that the process before it has ended. */

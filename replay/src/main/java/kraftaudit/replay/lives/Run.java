@@ -41,7 +41,10 @@ final class Run {
     String controllerIncarnation;
     String jarRelease = "";
     boolean hasStart;
+    boolean isStopping;
     boolean ofOtherProgram;
+    /** Whether it is a start in ZooKeeper mode that failed. */
+    boolean failedWithZooKeeper;
     /** How many of its bursts are about its life, and how many are fatal. */
     int lifeBursts;
     int fatalBursts;

@@ -23,7 +23,9 @@ public record Comeback(CauseKind cause, LogEvent shownBy) {
         for (int i = 1; i < all.size(); i++) {
             // Between two files, the lines of a whole process can be missing.
             if (all.get(i - 1).ending().equals(Optional.of(ending)) && all.get(i).line().file().equals(ending.line().file())) {
-                return of(ending, during(all.get(i - 1), log), loggedBy(all.get(i), log));
+                // Only a process that had finished starting is sure to mark its disk as clean when it stops.
+                boolean stoppedEarly = ending.kind() == Ending.Kind.STOPPED && all.get(i - 1).startup().isPresent();
+                return stoppedEarly ? Optional.empty() : of(ending, during(all.get(i - 1), log), loggedBy(all.get(i), log));
             }
         }
         return Optional.empty();

@@ -22,9 +22,10 @@ import kraftaudit.replay.nodes.NodeSigns.Sign;
  * @param otherDisk the voters whose copies have another directory id than the quorum knows
  * @param otherSide the nodes that have committed other records than the main branch
  * @param leftEpoch the nodes whose quorum-state names the leader of a later epoch than their own log has
+ * @param cutShort  the nodes whose last segment is missing from the copy, which so shows nothing about their fetches
  */
 public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTime, TextLogs logs, boolean isLeaderless,
-                       Set<Integer> otherDisk, Set<Integer> otherSide, Set<Integer> leftEpoch) {
+                       Set<Integer> otherDisk, Set<Integer> otherSide, Set<Integer> leftEpoch, Set<Integer> cutShort) {
     /** A node fetches twice a second, and a starting broker logs every two seconds. */
     private static final long STALE_MS = 30_000;
 
@@ -177,7 +178,7 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
             ranUntil = newest.stream().flatMapToLong(process -> process.last().utc().stream()).reduce(ranUntil, Math::max);
         }
         long waitsSince = Math.max(copy.lastRecord(), copy.lastStart());
-        return waitsSince > 0 && Math.min(ranUntil, endTime) - waitsSince > patience;
+        return !cutShort.contains(copy.id()) && waitsSince > 0 && Math.min(ranUntil, endTime) - waitsSince > patience;
     }
 
     /**
@@ -185,7 +186,7 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
      * lost its last records instead of missing them.
      */
     private boolean isBehind(NodeSigns copy, State state) {
-        if (state != State.UP && state != State.WAITING) {
+        if (state != State.UP && state != State.WAITING || cutShort.contains(copy.id())) {
             return false;
         }
         long last = copy.lastRecord();

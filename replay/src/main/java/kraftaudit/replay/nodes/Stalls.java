@@ -201,8 +201,9 @@ final class Stalls {
         return Math.max(0, Math.max(from - time, time - event.last().millis()));
     }
 
+    /** A node that comes back with an empty disk can lead an epoch of the same number again. */
     private static Optional<LogEvent> resignation(Term term, NodeLog log) {
-        return log.events().stream().filter(event -> event.is(LOST_LEAD))
+        return log.events().stream().filter(event -> event.is(LOST_LEAD) && isSameProcess(event, term.last(), log))
             .filter(event -> event.field(Field.EPOCH).equals(Optional.of(Integer.toString(term.epoch())))).findFirst();
     }
 

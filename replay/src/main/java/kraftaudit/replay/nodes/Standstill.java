@@ -24,4 +24,10 @@ public record Standstill(long from, long millis) {
     public boolean explains(long missed) {
         return from <= missed + NodeStates.SAME_MOMENT_MS && missed <= from + millis + NodeStates.SAME_MOMENT_MS;
     }
+
+    /** The same for a fencing. A machine that slept finds the rest of the broker's session still to run when it wakes. */
+    public boolean explainsFencing(long fenced) {
+        long awake = fenced - from - millis;
+        return explains(fenced) || millis > Absences.FENCED_WITHIN_MS && awake > 0 && awake <= Absences.FENCED_WITHIN_MS;
+    }
 }

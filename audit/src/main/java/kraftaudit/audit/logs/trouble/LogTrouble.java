@@ -123,7 +123,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     boolean isPast() {
         boolean diskInDoubt = node.current().stream().anyMatch(last -> events.stream()
             .anyMatch(event -> event.is("LOG_DIR_ERROR") && event.last().compareTo(last.first()) >= 0));
-        return !lasts() && kind != Kind.TRUNCATED && !diskInDoubt;
+        return !lasts() && kind != Kind.TRUNCATED && !diskInDoubt && !isFormattedAgain();
     }
 
     static LogTrouble of(NodeLog node, Missing missing) {
@@ -143,6 +143,11 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     /** Whether a node came back with an older copy of its disk. */
     public boolean isRestoredDisk() {
         return blame.kind() == CauseKind.DISK_RESTORED;
+    }
+
+    /** Whether a node came back in another cluster, and set its partition folders aside. */
+    boolean isFormattedAgain() {
+        return kind == Kind.SURVIVED && events.stream().anyMatch(event -> event.is("STRAY_FOLDER"));
     }
 
     /** An event can fold the lines of an earlier process, or of an earlier row of failed calls. */

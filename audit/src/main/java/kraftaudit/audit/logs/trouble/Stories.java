@@ -31,7 +31,6 @@ import kraftaudit.replay.nodes.WrongAddress;
 public final class Stories {
     public static final String CORRECT_ADDRESS = "Set advertised.listeners to addresses that the other brokers can reach.";
 
-
     /** A longer message of an exception goes below the headline. */
     private static final int LONGEST_IN_HEADLINE = 100;
     private static final long WENT_ON_MS = 5_000;
@@ -55,6 +54,11 @@ public final class Stories {
                 + at(trouble.endings().get(0).at()) + ", but its next start found no clean-shutdown file ("
                 + events.get(0).line() + ")",
                 "either the disk was restored, or the data was moved without the hidden file .kafka_cleanshutdown");
+        }
+        if (trouble.isFormattedAgain()) {
+            return Tale.of(node + " came back with another cluster id, and renamed "
+                + English.count(count(events), "partition folder") + " to *-stray" + at(events.get(0).first()),
+                "its metadata was formatted again, so those topics are gone from it");
         }
         if (!trouble.standstills().isEmpty()) {
             return froze(trouble.standstills(), node);

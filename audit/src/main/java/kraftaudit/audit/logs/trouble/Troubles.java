@@ -49,6 +49,7 @@ public record Troubles(List<LogTrouble> all) {
                 .map(trouble -> cluster.map(one -> explained(trouble, one)).orElse(trouble))
                 .flatMap(trouble -> goesOnElsewhere(node, logs) ? trouble.asPast().stream() : Stream.of(trouble)).toList();
             all.addAll(logged);
+            strayedInNewCluster(node, logs).ifPresent(all::add);
             unstated(node, logged, faults, logs).stream()
                 .filter(missing -> cluster.isEmpty() || isBorneOut(missing, node.nodeId().orElseThrow(), cluster.get()))
                 .forEach(missing -> all.add(LogTrouble.of(node, missing)));
@@ -130,6 +131,15 @@ public record Troubles(List<LogTrouble> all) {
     private static boolean goesOnElsewhere(NodeLog log, TextLogs logs) {
         return log.nodeId().stream().boxed().flatMap(id -> logs.ofNode(id).stream())
             .anyMatch(other -> other.last().compareTo(log.last()) > 0 && !Collections.disjoint(other.files(), log.files()));
+    }
+
+    /** The folders that a node set aside after its log had been that of another cluster. */
+    private static Optional<LogTrouble> strayedInNewCluster(NodeLog log, TextLogs logs) {
+        List<LogEvent> strays = log.events().stream().filter(event -> event.is("STRAY_FOLDER")).toList();
+        boolean wasFormatted = log.nodeId().stream().boxed().flatMap(id -> logs.ofNode(id).stream())
+            .anyMatch(other -> other.last().compareTo(log.last()) < 0 && !Collections.disjoint(other.files(), log.files()));
+        return strays.isEmpty() || !wasFormatted ? Optional.empty()
+            : Optional.of(new LogTrouble(Kind.SURVIVED, log, List.of(), strays).blaming(CauseKind.ADMIN_ACTION));
     }
 
     /** What happened to a node beyond the trouble that its own lines state. */

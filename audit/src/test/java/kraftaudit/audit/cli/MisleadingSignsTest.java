@@ -1,0 +1,172 @@
+package kraftaudit.audit.cli;
+
+import static kraftaudit.audit.cli.CausesTest.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.IntFunction;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
+import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.Triage;
+import kraftaudit.audit.WrittenCapture;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.report.TriageTables;
+import kraftaudit.written.DataValues;
+import kraftaudit.written.NodeDirectory;
+import kraftaudit.written.Samples;
+import kraftaudit.written.WrittenLog;
+import org.apache.commons.csv.CSVRecord;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.metadata.ConfigRecord;
+import org.apache.kafka.common.metadata.PartitionChangeRecord;
+import org.apache.kafka.common.metadata.PartitionRecord;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Inputs in which a sign is easy to misread. What each screen has to say follows from what was done to the cluster. */
+class MisleadingSignsTest {
+
+    private static final String ALONE = "static 1; lead 1 + kraft 1 + voters 1; mv 21; ";
+
+    @TempDir
+    private static Path inputs;
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void unpack() throws IOException {
+        Captures.unpack(Path.of("src/test/resources/misread.tar.xz"), inputs);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        new-disk | audit | Controller 1 was killed | froze
+        wrong-file-start-leads | logs | has since started successfully | ode 0
+        strays-after-new-cluster-id | logs | another cluster id, and renamed 3 partition folders | No fatal error
+        crash-loop-counted-once | logs | failed to start 3 times | Caused by
+        graceful-shutdown-denied | logs | was asked to stop | without a shutdown
+        probe-kills-recovery | logs | Something keeps ending node 1 | older copy
+        crash-after-orderly-stop | audit | .kafka_cleanshutdown is missing | the crash
+        container-made-anew | audit | has never had a topic | complete log directories
+        killed-in-turn | audit | Nodes 1, 2 and 3 were killed 4 times in all | OVER
+        defaults-on-brokers | audit | Topic by-admin has only one replica | by-producer
+        old-timestamps | audit | retention deleted new messages of events-0 | No problem
+        own-host-name | logs | its own host name does not resolve | other node
+        dotenv-image-all-clear | audit | ends because CLUSTER_ID is not set | No invalid value
+        cp-noid | audit | ends because CLUSTER_ID is not set | No invalid value
+        trust | audit | ends because KAFKA_SSL_TRUSTSTORE_FILENAME is not set | No invalid value
+        mixed370 | audit | different cluster ids | Nothing in these settings
+        samename | audit | same container_name, which Compose refuses | No invalid value
+        cycle | audit | in a circle, which Compose refuses | No invalid value
+        a440 | audit | Nothing in these settings | Not examined
+        """)
+    void saysWhatHappened(String input, String command, String right, String wrong) {
+        String said = Ran.run(command, inputs.resolve(input).toString()).flat();
+
+        assertHas(said, right);
+        assertFalse(said.contains(wrong), said);
+    }
+
+    @Test
+    void leadersThatWriteNoNoOpsAreNoAllClear() {
+        assertHas(audit(ALONE + "lead 1; lead 1; lead 1", offset -> offset * 60_000), "UNCERTAIN The quorum may not be working");
+        assertFalse(audit(ALONE + "lead 1; lead 1; lead 1; noop", offset -> offset * 60_000).contains("may not be working"));
+    }
+
+    @Test
+    void aFencingSecondsAfterALongSilenceBelongsToIt() {
+        assertHas(audit(ALONE + "broker 1 epoch 4; unfence 1 epoch 4; noop 50; fence 1 epoch 4; unfence 1 epoch 4; noop 3",
+            offset -> offset > 50 ? 7_200_000 : 0), "froze for 2 h");
+    }
+
+    /** Both brokers are shut down and started again. The follower stays out of sync until the next shutdown. */
+    @Test
+    void aShutdownIsNotTheCauseOfWhatFollowsTheNextStart() {
+        Uuid topic = new Uuid(7, 7);
+        String created = Stream.of(DataValues.topic("orders", topic), DataValues.of(new ConfigRecord().setResourceType((byte) 2)
+            .setResourceName("orders").setName("min.insync.replicas").setValue("2"), 0), DataValues.of(new PartitionRecord()
+            .setTopicId(topic).setPartitionId(0).setReplicas(List.of(11, 12)).setIsr(List.of(11, 12)).setLeader(11), 0))
+            .map(WrittenCapture::record).collect(Collectors.joining(" + "));
+        IntFunction<String> ledBy = leader -> WrittenCapture.record(DataValues.of(new PartitionChangeRecord().setTopicId(topic)
+            .setPartitionId(0).setIsr(List.of(11)).setLeader(leader), 0));
+        String said = audit(ALONE + "broker 11 epoch 4; broker 12 epoch 5; unfence 11 epoch 4; unfence 12 epoch 5; " + created
+            + "; shutdown 12 epoch 5 + " + ledBy.apply(11) + "; fence 12 epoch 5; shutdown 11 epoch 4 + " + ledBy.apply(-1)
+            + "; fence 11 epoch 4; broker 11 epoch 17; broker 12 epoch 18; unfence 11 epoch 17 + " + ledBy.apply(11)
+            + "; unfence 12 epoch 18; noop 900; shutdown 11 epoch 17 + " + ledBy.apply(-1)
+            + "; fence 11 epoch 17; shutdown 12 epoch 18; fence 12 epoch 18", offset -> 0);
+
+        assertHas(said, "Replicas stayed out of sync after a restart, and partition orders-0 was below min ISR");
+    }
+
+    @Test
+    void aMissingSegmentShowsNothingAboutItsNode() throws IOException {
+        Samples.copy(Captures.folder("checkpoints-only/node1"), folder.resolve("node1"));
+        Files.writeString(folder.resolve("server.log"), """
+            [2026-01-01 00:00:00,000] INFO [ControllerServer id=1] Starting controller (kafka.server.ControllerServer)
+            [2026-01-01 00:00:02,000] INFO [KafkaRaftServer nodeId=1] Kafka Server started (kafka.server.KafkaRaftServer)
+            [2027-01-01 00:00:00,000] INFO [RaftManager id=1] Node 2 disconnected. (org.apache.kafka.clients.NetworkClient)
+            """);
+        String said = Ran.run("audit", "--log-zone=UTC", folder.toString()).flat();
+
+        assertHas(said, "is missing from the files that you copied");
+        assertFalse(said.contains("does not grow"), said);
+    }
+
+    @Test
+    void aQuorumThatOnlyDamagedFilesPutInDoubtMayHaveALeader() throws Exception {
+        JsonNode audit = CausesTest.audit(Captures.folder("short-tail-before").toString());
+
+        assertHas(audit.toString(), "the quorum may have no leader");
+    }
+
+    @Test
+    void anUnknownCauseGetsItsLeadOneStepAndTheFilesThatWouldHelp() {
+        String said = Ran.run("audit", Captures.folder("short-retention").toString()).flat();
+
+        assertHas(said, "Someone changed retention.ms on topic payments", "add the server.log of brokers 12 and 13");
+        assertEquals(2, said.split("On brokers 12 and 13: Check server.log and the system logs around 2026-").length, said);
+    }
+
+    @Test
+    void aListFitsTheCellOfASpreadsheet() throws Exception {
+        List<String> partitions = IntStream.range(0, 5_000).mapToObj(i -> "orders-" + i).toList();
+        Triage triage = new Triage(List.of(new Diagnosis(Urgency.OVER, "", "", List.of(), OptionalLong.empty(), List.of(),
+            partitions, List.of(), List.of(), Optional.empty())), List.of(), List.of(), List.of(), Optional.empty());
+        String cell = new Ran(0, TriageTables.diagnosesCsv(triage, false), "").csv().get(0).get("partitions");
+
+        assertTrue(cell.length() <= 32_767);
+        assertHas(cell, ";and " + (5_001 - cell.split(";").length) + " more");
+        assertHas(TriageTables.diagnosesCsv(triage, true), String.join(";", partitions));
+    }
+
+    @Test
+    void noRangeOfAccessRunsBackwards() throws Exception {
+        List<CSVRecord> rows = Ran.run("access", "--format=csv", "--since=2020-01-01", "--until=2030-01-01",
+            Captures.folder("settings-and-acls").toString()).csv();
+
+        assertFalse(rows.isEmpty());
+        rows.forEach(row -> assertTrue(Long.parseLong(row.get("from_high_watermark"))
+            <= Long.parseLong(row.get("until_high_watermark")), row.toString()));
+    }
+
+    private String audit(String statements, LongUnaryOperator shift) {
+        NodeDirectory node = WrittenLog.of(statements).node(WrittenCapture.ID, 1, 1).checkpoint(0, 0, WrittenCapture.zero(1));
+        Retimed.of(node, shift).write(folder);
+        return Ran.run("audit", folder.toString()).flat();
+    }
+}
