@@ -28,7 +28,8 @@ public record KafkaCommand(String line, List<Variable> variables) {
         PARTITION("the number of the partition"),
         OFFSET("the offset at which the transaction starts"),
         REASSIGNMENT("the JSON file of the reassignment"),
-        RATE("the bytes per second");
+        RATE("the bytes per second"),
+        BYTES("the limit for one partition, which it can exceed by one segment");
 
         private final String meaning;
 

@@ -2,6 +2,7 @@ package kraftaudit.audit.cli;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.TriageText;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
+import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.usage.DiskDocument;
 import kraftaudit.audit.usage.DiskText;
 import kraftaudit.audit.words.Names;
@@ -73,13 +75,14 @@ final class DiskCommand extends CaptureCommand {
     int answer(CaptureInput capture) throws IOException, WrongUsage {
         AuditReport report = checkWhileMeasuring(capture);
         Answers answers = Answers.of(report);
-        List<DiskUsage> all = new ArrayList<>();
+        Map<DiskUsage, KafkaTools> all = new LinkedHashMap<>();
         List<DiskDocument.ClusterDisks> clusters = new ArrayList<>();
         for (CaptureHistory cluster : capture.clusters()) {
             List<DiskUsage> directories = Usage.of(capture.analysis(cluster).orThrow(), start(cluster)).stream()
                 .filter(usage -> broker.isEmpty() || usage.node().orElse(-1) == broker.get()).toList();
-            all.addAll(directories);
-            clusters.add(DiskDocument.ClusterDisks.of(String.join(";", cluster.clusterIds()), directories));
+            KafkaTools tools = new KafkaTools(capture.analysis(cluster));
+            directories.forEach(usage -> all.put(usage, tools));
+            clusters.add(DiskDocument.ClusterDisks.of(String.join(";", cluster.clusterIds()), directories, tools));
         }
         print(switch (format.format()) {
             case TEXT -> text(answers, all);
@@ -116,17 +119,17 @@ final class DiskCommand extends CaptureCommand {
         return finding.rule().family() == Family.D;
     }
 
-    private String text(Answers answers, List<DiskUsage> all) throws WrongUsage {
+    private String text(Answers answers, Map<DiskUsage, KafkaTools> all) throws WrongUsage {
         Page page = new Page(output().style());
         long pressing = answers.triage().diagnoses().stream().filter(diagnosis -> diagnosis.urgency().isPressing()).count();
         if (answers.triage().diagnoses().stream().flatMap(diagnosis -> diagnosis.findings().stream())
             .anyMatch(DiskCommand::isAboutDisks)) {
             TriageText.write(page, answers, NextCommand.paths(input().paths(), readingOptions()), false);
         } else if (!all.isEmpty()) {
-            page.line(0, 2, DiskText.lead(all) + (pressing == 0 ? ""
+            page.line(0, 2, DiskText.lead(List.copyOf(all.keySet())) + (pressing == 0 ? ""
                 : " `kraft-audit audit` reports " + Names.count(pressing, "other problem") + "."));
         }
-        all.forEach(usage -> DiskText.write(page, usage, details));
+        all.forEach((usage, tools) -> DiskText.write(page, usage, tools, details));
         return page.toString();
     }
 }

@@ -40,8 +40,8 @@ final class WithoutDirectories {
             page.line(0, 2, "Nothing was audited, because no log directory, text log or setting of Kafka was found.");
         } else if (alone.nodes().stream().map(SettingsAlone.Node::file).allMatch(WithoutDirectories::isCollected)) {
             page.line(0, 2, "collect found no formatted log directory, so nothing else was audited. If it was given the "
-                + "directories of log.dirs, Kafka does not start: mount the disk or, for a new node, run "
-                + "`kafka-storage.sh format` with the cluster's id.");
+                + "directories of log.dirs, Kafka does not start: mount the disk. If the disk is new, add the copies of the "
+                + "controllers, which show how to format it safely.");
         } else {
             page.line(0, 2, "No formatted log directory was found, so nothing else was audited. Host names, ports and "
                 + "certificates were not tested. A new node must also be formatted with kafka-storage.sh and the cluster's id, "

@@ -52,7 +52,7 @@ final class ConcernWords {
         String who = members.name(ids);
         return switch (concern.type()) {
             case UNSAVED -> unsaved(ids);
-            case TWIN -> new Told(Urgency.ACT_NOW, CauseKind.DISK_RESTORED, "two machines have run as " + who + " at once",
+            case TWIN -> new Told(Urgency.ACT_NOW, CauseKind.DISK_RESTORED, "two machines have acted as " + who,
                 "The copies " + machine(first).label() + " and " + members.machines().twinOf(first).orElseThrow().label()
                     + " have the same node id. A disk or its settings were cloned.",
                 "With the same directory id, the leader counts either one for a commit, so an election can lose committed "
@@ -201,7 +201,7 @@ final class ConcernWords {
     }
 
     private Told foreign(List<Integer> ids) {
-        if (ids.stream().map(this::machine).allMatch(members.machines()::followedTwin)) {
+        if (ids.stream().allMatch(members.machines()::followedTwin)) {
             return new Told(Urgency.ACT_NOW, CauseKind.DISK_RESTORED, verb(ids, "has", "have")
                 + " records from the other machine");
         }

@@ -67,7 +67,11 @@ record Machine(NodeCopy copy, Analysis history) {
 
     /** Whether another copy with the same node id is shown to be from another machine. */
     boolean isApartFrom(Machine other) {
-        return differ(address(), other.address()) || differ(host(), other.host());
+        return hasOtherAddressThan(other) || differ(host(), other.host());
+    }
+
+    boolean hasOtherAddressThan(Machine other) {
+        return differ(address(), other.address());
     }
 
     private Optional<String> host() {

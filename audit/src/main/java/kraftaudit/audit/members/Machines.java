@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.members.Ids;
 
@@ -28,6 +28,7 @@ final class Machines {
     private final SortedMap<Integer, Machine> byId = new TreeMap<>();
     private final Map<Integer, Machine> twins = new HashMap<>();
     private final Map<Integer, Integer> originals = new HashMap<>();
+    private final Optional<TwinBranch> twinBranch;
 
     Machines(Rivals rivals, Listings listings) {
         analysis = rivals.kept();
@@ -44,8 +45,9 @@ final class Machines {
             }
         }
         findEditedClones();
+        twinBranch = TwinBranch.of(logs(byId), logs(twins).values(), listings.voters(), analysis.cluster().conflict());
         rivals.foreign().forEach(history -> history.nodes().stream().filter(copy -> copy.id() >= 0)
-            .forEach(copy -> byId.putIfAbsent(copy.id(), new Machine(copy, history))));
+            .forEach(copy -> (byId.containsKey(copy.id()) ? twins : byId).put(copy.id(), new Machine(copy, history))));
     }
 
     /** @param sameId all copies whose disks have the node id of the newest */
@@ -83,21 +85,25 @@ final class Machines {
             .filter(other -> machine.log().filter(own -> own.held().divergence(other.held()).isPresent()).isPresent()).count();
     }
 
-    /** Whether there is a twin, and the logs of the voters agree without it. */
-    boolean onlyTwinsDiverge() {
-        if (twins.isEmpty()) {
-            return false;
-        }
-        List<HeldOffsets> logs = listings.voters().stream().flatMap(id -> of(id).stream())
-            .filter(machine -> machine.history() == analysis)
-            .flatMap(machine -> machine.log().stream()).map(CopyHistory::held).toList();
-        return logs.stream().allMatch(one -> logs.stream().allMatch(other -> one.divergence(other).isEmpty()));
+    private static Map<Integer, HeldOffsets> logs(Map<Integer, Machine> machines) {
+        Map<Integer, HeldOffsets> logs = new TreeMap<>();
+        machines.forEach((id, machine) -> machine.log().ifPresent(log -> logs.put(id, log.held())));
+        return logs;
     }
 
-    /** Whether an observer has followed the twin that is to stop. Kafka cannot see that, because both led the same epoch. */
-    boolean followedTwin(Machine observer) {
-        return onlyTwinsDiverge() && twins.keySet().stream().flatMap(id -> byId.get(id).log().stream())
-            .anyMatch(kept -> observer.log().filter(own -> own.held().forkWithinEpoch(kept.held()).isPresent()).isPresent());
+    /** Whether twins account for every difference between the logs. */
+    boolean onlyTwinsDiverge() {
+        return twinBranch.isPresent();
+    }
+
+    boolean followedTwin(int id) {
+        return twinBranch.filter(branch -> branch.followers().contains(id)).isPresent();
+    }
+
+    /** The copies whose disks have the id of a node that they are not. */
+    List<Machine> impostors() {
+        Stream<Machine> clones = byId.keySet().stream().filter(id -> byId.get(id).copy().id() != id).map(byId::get);
+        return Stream.concat(twins.values().stream(), clones).toList();
     }
 
     /** Whether its log goes on until the end. */
@@ -105,10 +111,10 @@ final class Machines {
         return analysis.last().timestamp() - machine.copy().lastTime() <= TOGETHER_MS;
     }
 
-    /** If one had stopped before the other registered, the node has only moved. */
+    /** A process votes for some seconds before it registers, so only a pause between the two shows that the node has moved. */
     private boolean ranTogether(int id, Machine later, Machine earlier) {
         boolean overlap = later.address().flatMap(address -> listings.firstRegistered(id, address))
-            .filter(time -> time < earlier.copy().lastTime()).isPresent();
+            .filter(time -> time < earlier.copy().lastTime() + TOGETHER_MS).isPresent();
         boolean wasEmptied = !earlier.hasRecords() && earlier.directoryId().equals(later.directoryId());
         return later.isApartFrom(earlier) && (isLive(earlier) || overlap || wasEmptied);
     }

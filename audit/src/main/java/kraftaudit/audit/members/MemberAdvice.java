@@ -39,11 +39,17 @@ public final class MemberAdvice {
     public static final Action REFERRAL = Action.of(Action.Type.HOLD, "Change nothing yet. `kraft-audit plan` gives the safe "
         + "steps if it gets the log directory and server.properties of every controller.");
 
-    /** For static lists that differ, where no copy has a record. */
-    public static final Action LISTS_OF_NEW_CLUSTER = REFERRAL.saying("All nodes of a new cluster need the same list. If this "
-        + "one has ever run, the order of the changes matters: `kraft-audit plan` then needs every controller's log directory.");
+    /** For a controller without a metadata log, which a format would let vote with an empty one. */
+    public static final Action EMPTY_CONTROLLER = REFERRAL.saying("If the disk is not mounted, mount it. If it is new, do not "
+        + "format it yet: `kraft-audit plan --voters` gives the safe steps from the log directories of the other controllers.");
 
     private MemberAdvice() {
+    }
+
+    /** For a mistake in settings that do not show whether their cluster has any metadata to lose. */
+    public static Action forNewCluster(String sentence) {
+        return REFERRAL.saying(sentence + " If this one has ever run, the order of the changes matters: `kraft-audit plan` then "
+            + "needs every controller's log directory.");
     }
 
     /** Rule H14. */

@@ -132,7 +132,7 @@ final class MemberFacts {
         Optional<ServerSettings> settings = machines.settings(id);
         Role role = role(id, settings);
         Disk disk = machine.map(own -> disk(id, own, role)).orElse(Disk.NOT_COPIED);
-        Log log = machine.map(this::log).orElse(Log.BEHIND);
+        Log log = machine.map(own -> log(id, own)).orElse(Log.BEHIND);
         Set<Trait> traits = traits(id, role, disk, settings);
         if (listings.isDynamic() || analysis.last().offset() < 0) {
             return new Member(id, role, process(id, log), disk, log, List.of(), settings.map(addresses::named).orElse(List.of()),
@@ -165,7 +165,7 @@ final class MemberFacts {
     }
 
     private Disk disk(int id, Machine machine, Role role) {
-        if (machine.history() != analysis || machines.followedTwin(machine)) {
+        if (machine.history() != analysis || machines.followedTwin(id)) {
             return Disk.FOREIGN;
         }
         if (role == Role.BROKER) {
@@ -183,8 +183,8 @@ final class MemberFacts {
         return listings.hasOtherDisk(id, machine) ? Disk.REPLACED : Disk.OWN;
     }
 
-    private Log log(Machine machine) {
-        if (machine.history() != analysis || !machine.hasRecords() || machines.followedTwin(machine)) {
+    private Log log(int id, Machine machine) {
+        if (machine.history() != analysis || !machine.hasRecords() || machines.followedTwin(id)) {
             return Log.EMPTY;
         }
         CopyHistory copy = machine.log().orElseThrow();

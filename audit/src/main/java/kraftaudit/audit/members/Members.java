@@ -6,6 +6,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
@@ -64,6 +65,11 @@ public final class Members {
     public boolean isRetired(int id) {
         return quorum.flatMap(known -> known.find(id)).filter(member -> member.has(Trait.RETIRED) && !member.isRunning()
             && member.role() == Role.CONTROLLER).isPresent();
+    }
+
+    /** Whether a copy is of a twin or a clone, and not of the node whose id is on its disk. */
+    public boolean isImpostor(CopyHistory copy) {
+        return machines.impostors().stream().flatMap(machine -> machine.log().stream()).anyMatch(log -> log == copy);
     }
 
     /** A recovery sets the voters itself. */

@@ -50,12 +50,23 @@ record Rivals(Analysis kept, List<Analysis> foreign) {
         return history.coverage().from().map(Origin::timestamp).orElse(Long.MAX_VALUE);
     }
 
-    /** Unrelated clusters can have the same id, such as that of a container image. They then have the same node ids too. */
+    /**
+     * Unrelated clusters can have the same id, such as that of a container image. They then have the same node ids and
+     * addresses too, whereas a twin has an address of its own.
+     */
     private static boolean belongsTo(Analysis other, Analysis kept) {
         boolean sharesVoters = !Collections.disjoint(ids(other), QuorumSigns.atEnd(kept).voters())
             || !Collections.disjoint(ids(kept), QuorumSigns.atEnd(other).voters());
-        return Collections.disjoint(ids(other), ids(kept))
-            && (sharesVoters || !Collections.disjoint(called(other), called(kept)) || listsOnlyItself(other));
+        boolean callsTheSame = !Collections.disjoint(called(other), called(kept));
+        if (Collections.disjoint(ids(other), ids(kept))) {
+            return sharesVoters || callsTheSame || listsOnlyItself(other);
+        }
+        return callsTheSame && machines(other).allMatch(one -> machines(kept).filter(own -> own.copy().id() == one.copy().id())
+            .allMatch(one::hasOtherAddressThan));
+    }
+
+    private static Stream<Machine> machines(Analysis history) {
+        return history.nodes().stream().map(copy -> new Machine(copy, history));
     }
 
     private static boolean listsOnlyItself(Analysis history) {

@@ -201,8 +201,8 @@ final class RouteSteps {
         Machine twin = members.machines().twinOf(id).orElseThrow();
         return Action.of(Type.SHUT_DOWN, "Stop the other node " + id + twin.address().filter(Addresses::hasHost)
             .map(own -> ", at " + KafkaTools.hostAndPort(own)).orElse("") + " (copied as " + twin.label()
-            + "). Keep its disk, but never start Kafka from it again. From here on, node " + id + " means the machine of "
-            + members.machines().of(id).orElseThrow().label() + ".");
+            + "). Keep its disk, but never start Kafka from it again, and leave it out of later audits. From here on, node "
+            + id + " means the machine of " + members.machines().of(id).orElseThrow().label() + ".");
     }
 
     private Action stop(Move move) {
@@ -300,14 +300,18 @@ final class RouteSteps {
 
     private Action recover(Move move) {
         Quorum quorum = move.before();
-        List<Integer> absent = quorum.voters(voter -> voter.disk() == Disk.NOT_COPIED);
-        List<Integer> voters = Ids.minus(move.list(), absent).isEmpty() ? move.list() : Ids.minus(move.list(), absent);
+        List<Integer> clones = quorum.ids(member -> member.has(Trait.CLONE) && !quorum.isVoter(member));
+        List<Integer> unfit = Ids.union(quorum.voters(voter -> voter.disk() == Disk.NOT_COPIED), clones);
+        List<Integer> voters = Ids.minus(move.list(), unfit).isEmpty() ? move.list() : Ids.minus(move.list(), unfit);
         List<Integer> gone = Ids.minus(quorum.voters(), quorum.holders());
         boolean logsGrew = route.moves().stream().anyMatch(earlier -> earlier.kind() == Kind.STOP
             && earlier.nodes().stream().anyMatch(id -> earlier.before().member(id).process() != Process.DOWN));
         String text = "If the old __cluster_metadata-0 of " + name(move, gone) + " can still be found, repeat the audit with it. "
             + "Otherwise " + (logsGrew ? "take new copies, and " : "") + "recover the quorum. This command changes nothing, and "
             + "shows what may be lost.";
+        if (!voters.containsAll(clones)) {
+            text += " It leaves out the cloned disk of " + name(move, clones) + ", so ask again once the quorum runs.";
+        }
         List<String> entries = voters.stream().map(this::forRecovery).toList();
         Purpose.Recovery plain = new Purpose.Recovery(voters);
         if (members.rivals().foreign().isEmpty() && String.join(",", entries).equals(plain.ids())) {

@@ -77,7 +77,7 @@ final class NewVoters {
     /** The log directory of a node that has lost only its metadata log. It keeps its identity and its partitions. */
     private Optional<Disk> diskWithoutLog(int id, Optional<Voter> before) {
         List<Disk> disks = nodes.stream().filter(node -> node.id() == id).flatMap(node -> node.disks().stream())
-            .filter(disk -> disk.meta().isPresent()).toList();
+            .filter(disk -> disk.meta().isPresent() && !disk.hasMetadataLog()).toList();
         return disks.stream().filter(disk -> disk.id().isPresent() && disk.id().equals(before.map(Voter::directoryId)))
             .findFirst()
             .or(() -> disks.stream().findFirst());

@@ -20,6 +20,7 @@ import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
 import kraftaudit.audit.diagnosis.Obstacles;
 import kraftaudit.audit.diagnosis.Repairs;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
@@ -142,7 +143,8 @@ public final class Planner {
             CheckpointWords.ofNewestResult(checkpoints.stream()
                 .filter(one -> one.withLog().checkpoint().id().endOffset() <= end).toList(), copy.id().name()));
         Analysis before = whole.analysis(cluster);
-        List<NewVoter> voters = new NewVoters(copies, before.nodes(), known, dynamic, request.newIds()).of(request.voters());
+        List<CopyHistory> own = copies.stream().filter(one -> !Members.of(before).isImpostor(one)).toList();
+        List<NewVoter> voters = new NewVoters(own, before.nodes(), known, dynamic, request.newIds()).of(request.voters());
         Loss loss = Losses.of(whole, cluster, recovery, copy, kept, state, !abandoned.isEmpty());
         Corrections corrections = Corrections.of(before, state.state(), source.openFrom().isPresent(), request.now());
         // Leader epochs on the disks can show that the metadata has gone back already.

@@ -59,8 +59,7 @@ public final class OffsetWords {
             sentences.add("A loss in __consumer_offsets sets consumer groups back, so that they read some messages again.");
         }
         if (partitions.stream().anyMatch(name -> name.matches("__transaction_state-[0-9]+"))) {
-            sentences.add("A loss in __transaction_state can abort a committed transaction, or leave one hanging. "
-                + "`kafka-transactions.sh find-hanging` shows those.");
+            sentences.add("A loss in __transaction_state can abort a committed transaction, or leave one hanging.");
         }
         return sentences;
     }

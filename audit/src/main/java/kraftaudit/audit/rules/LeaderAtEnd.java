@@ -229,8 +229,8 @@ final class LeaderAtEnd {
             .because("The quorum knows each voter by the directory id of its disk, and refuses a vote from any other.")
             .because(IncidentWords.sentence(epochs(nodes.quorum())))
             .needs(absent.isEmpty() ? List.of() : List.of(Action.of(Action.Type.CHECK, absent, "Find out why Kafka does not take "
-                + "part in the elections. If its disk is gone for good, use `kraft-audit recover`. Do not format a "
-                + "controller.")));
+                + "part in the elections. If its disk is gone for good, `kraft-audit plan --voters` gives the way on. Do not "
+                + "format a controller.")));
     }
 
     private static boolean hasFailingConnections(ClusterInput input) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.Problem.Effect;
@@ -117,7 +118,8 @@ final class ContainerChecks {
         boolean isWholeCluster = container.together().size() == 1 && node.given().isBroker() && voters == replicas;
         if (voters > 0 && voters < replicas) {
             container.add("N02", Effect.BROKEN, "runs as " + replicas + " controllers, but " + QuorumChecks.VOTERS
-                + " lists only " + voters, "List every controller there.");
+                + " lists only " + voters,
+                MemberAdvice.forNewCluster("Every controller of a new cluster has to be in that list."));
         } else if (isWholeCluster && factor > replicas) {
             container.add(WorkChecks.RULE, Effect.AT_RISK, "runs as " + English.count(replicas, "broker")
                 + ", so no consumer group can work: __consumer_offsets needs " + factor,

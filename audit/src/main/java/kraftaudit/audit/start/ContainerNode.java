@@ -78,8 +78,12 @@ final class ContainerNode {
     }
 
     void add(String rule, Effect effect, String what, String fix) {
+        add(rule, effect, what, Action.of(Action.Type.CHANGE_SETTING, fix));
+    }
+
+    void add(String rule, Effect effect, String what, Action fix) {
         List<Integer> ids = hasId(node) ? List.of(node.id()) : List.of();
-        found.add(Problem.ofNodes(rule, effect, ids, name(node) + " " + what, Action.of(Action.Type.CHANGE_SETTING, ids, fix)));
+        found.add(Problem.ofNodes(rule, effect, ids, name(node) + " " + what, fix.on(ids)));
     }
 
     List<Arrival> arrivals(String host, int port) {

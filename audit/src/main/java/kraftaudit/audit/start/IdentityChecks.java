@@ -172,8 +172,12 @@ final class IdentityChecks {
 
     /** A controller of a dynamic quorum has to say how it joins, even to format one more directory. */
     private Action format(String first) {
-        boolean joins = !QuorumChecks.voters(analysis).isEmpty() && node.node().settings().map(ServerSettings::isController)
+        boolean isController = node.node().settings().map(ServerSettings::isController)
             .orElse(QuorumSigns.atEnd(analysis).voters().contains(node.id()));
+        if (isController && disks.stream().noneMatch(Disk::hasMetadataLog)) {
+            return MemberAdvice.EMPTY_CONTROLLER.on(List.of(node.id()));
+        }
+        boolean joins = isController && !QuorumChecks.voters(analysis).isEmpty();
         KafkaCommand format = KafkaTools.format(clusterId());
         return Action.of(Type.REPAIR_FILES, first + "If a log directory's disk is not mounted, mount it. If it is a new disk, "
             + "format it with this command, which leaves the other directories as they are."

@@ -62,8 +62,10 @@ final class PeerChecks {
         }
         containers.forEach((where, count) -> {
             if (count > 1) {
-                add("N01", Effect.BROKEN, List.of(where.getValue()), count + " containers in " + where.getKey()
-                    + " have the node id " + where.getValue(), "Give each container a node.id of its own.");
+                List<Integer> ids = List.of(where.getValue());
+                found.add(Problem.ofNodes("N01", Effect.BROKEN, ids, count + " containers in " + where.getKey()
+                    + " have the node id " + where.getValue(),
+                    MemberAdvice.forNewCluster("Each container of a new cluster needs a node.id of its own.").on(ids)));
             }
         });
     }
@@ -111,7 +113,7 @@ final class PeerChecks {
         byVoters.forEach((voters, nodes) -> lists.add(English.and(voters) + " on " + Names.nodes("node", WorkChecks.ids(nodes))));
         found.add(Problem.ofNodes("N02", amongControllers > 1 ? Effect.BROKEN : Effect.AT_RISK,
             List.copyOf(settings.byId().keySet()), "the nodes disagree on the voters: " + QuorumChecks.VOTERS + " lists "
-                + String.join(", but ", lists), MemberAdvice.LISTS_OF_NEW_CLUSTER));
+                + String.join(", but ", lists), MemberAdvice.forNewCluster("All nodes of a new cluster need the same list.")));
     }
 
     private void clusterIds() {

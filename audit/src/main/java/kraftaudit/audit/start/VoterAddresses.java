@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.audit.English;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.ContainerNode.Arrival;
 import kraftaudit.audit.start.Problem.Effect;
@@ -53,10 +54,10 @@ final class VoterAddresses {
             Optional<String> fault = faultOfController(id, host, port);
             if (fault.isPresent()) {
                 container.add("N09", Effect.BROKEN, looks + ", " + fault.get(),
-                    "Make " + key + " and the controller's address agree.");
+                    MemberAdvice.forNewCluster("In a new cluster, make " + key + " and the controller's address agree."));
             } else if (container.isUnlisted(host, port) && isCutOff()) {
                 container.add("N09", Effect.BROKEN, looks + ", but no container has that name",
-                    "Add that container, or correct " + key + ".");
+                    MemberAdvice.forNewCluster("In a new cluster, add that container, or correct " + key + "."));
             } else if (container.isUnlisted(host, port)) {
                 container.unlisted(looks);
             }

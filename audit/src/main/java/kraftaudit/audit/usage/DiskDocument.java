@@ -12,6 +12,7 @@ import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.report.TriageTables;
+import kraftaudit.audit.tools.KafkaTools;
 
 /** The JSON of {@code disk}, and its rows as CSV. */
 public record DiskDocument(int schemaVersion, List<DiagnosisEntry> diagnoses, List<PlanStep> plan, List<ClusterDisks> clusters) {
@@ -21,8 +22,8 @@ public record DiskDocument(int schemaVersion, List<DiagnosisEntry> diagnoses, Li
 
     /** The log directories of one cluster. */
     public record ClusterDisks(String clusterId, List<DirectoryEntry> logDirectories) {
-        public static ClusterDisks of(String clusterId, List<DiskUsage> directories) {
-            return new ClusterDisks(clusterId, directories.stream().map(DiskDocument::entry).toList());
+        public static ClusterDisks of(String clusterId, List<DiskUsage> directories, KafkaTools tools) {
+            return new ClusterDisks(clusterId, directories.stream().map(usage -> entry(usage, tools)).toList());
         }
     }
 
@@ -47,9 +48,10 @@ public record DiskDocument(int schemaVersion, List<DiagnosisEntry> diagnoses, Li
         return new DiskDocument(Documents.SCHEMA_VERSION, TriageTables.entries(triage), triage.plan(), clusters);
     }
 
-    private static DirectoryEntry entry(DiskUsage usage) {
+    private static DirectoryEntry entry(DiskUsage usage, KafkaTools tools) {
         return new DirectoryEntry(usage.node(), usage.logDirectory(), usage.path(), Times.iso(usage.start()), usage.fileSystem(),
-            usage.complete(), usage.bytes(), usage.rows().stream().map(DiskDocument::entry).toList(), DiskAdvice.of(usage));
+            usage.complete(), usage.bytes(), usage.rows().stream().map(DiskDocument::entry).toList(),
+            DiskAdvice.of(usage, tools));
     }
 
     private static UsageEntry entry(DiskUsage.Row row) {

@@ -11,6 +11,7 @@ import kraftaudit.audit.DiskUsage.Obstacle;
 import kraftaudit.audit.DiskUsage.Row;
 import kraftaudit.audit.DiskUsage.Why;
 import kraftaudit.audit.report.Page;
+import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 
@@ -37,7 +38,7 @@ public final class DiskText {
     }
 
     /** @param details whether small rows are listed too */
-    public static void write(Page page, DiskUsage usage, boolean details) {
+    public static void write(Page page, DiskUsage usage, KafkaTools tools, boolean details) {
         page.heading((usage.node().isPresent() ? "Node " + usage.node().getAsInt() + ", " : "")
             + usage.path().orElse(usage.logDirectory()) + ": " + Names.bytes(usage.bytes()));
         List<List<String>> facts = new ArrayList<>();
@@ -50,7 +51,7 @@ public final class DiskText {
             facts.add(List.of("Not examined", "partition folders that the copy leaves out"));
         }
         page.table(2, facts).blank().table(2, table(usage.rows(), details));
-        for (DiskAdvice advice : DiskAdvice.of(usage)) {
+        for (DiskAdvice advice : DiskAdvice.of(usage, tools)) {
             page.blank().line(2, 2, advice.text());
             advice.command().ifPresent(command -> page.command(4, command));
         }

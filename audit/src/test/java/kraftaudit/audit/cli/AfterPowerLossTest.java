@@ -50,6 +50,7 @@ class AfterPowerLossTest {
         Files.write(first, Arrays.copyOf(bytes, 1000));
         String said = plan();
         assertTrue(said.matches(".*this plan only saves orders-3 offsets \\d+ to " + (base - 1) + "\\..*"), said);
+        assertTrue(said.matches(".*an in-sync replica has a gap: orders-3 offsets \\d+ to " + (base - 1) + "\\..*"), said);
         String otherWay = Ran.run("plan", "--stopped", "--accept-loss", capture.toString()).flat();
         assertTrue(otherWay.contains("orders-3 offsets 596 to 741"), otherWay);
     }

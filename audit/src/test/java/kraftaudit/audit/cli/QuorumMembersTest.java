@@ -73,6 +73,9 @@ class QuorumMembersTest {
             cure("clone-same-node-id --running", "ACT_NOW", "Two machines", "SHUT_DOWN remove1 RESTART1 add1"),
             cure("same-directory-id-loses-write --stopped=1", "ACT_NOW", "may have been committed", "cp1 START1"),
             cure("twin-of-the-leader", "ACT_NOW", "Two machines", "SHUT_DOWN remove2 SHUT_DOWN2 add4"),
+            cure("twin-outlives-original --stopped=1,2,3", "ACT_NOW", "Two machines", "SHUT_DOWN"),
+            cure("twin-of-an-emptied-voter --running", "ACT_NOW", "Two machines",
+                "SHUT_DOWN remove1 SHUT_DOWN1 add4 remove2 add2"),
             cure("emptied-during-removal", "DOWN", "removing controller 2", "HOLD SHUT_DOWN3 recover 1,2,3"),
             cure("observers-only", "AT_RISK", "2 and 3 only observe", "add2 add3"),
             cure("replacement-observer --running", "AT_RISK", "4 only observes", "remove3 SHUT_DOWN3 add4"),
@@ -157,6 +160,7 @@ class QuorumMembersTest {
         replacement-observer --voters 1,2,3=new:9093    | 0 | remove3 advertised3 format3 START3 add3
         replacement-finished --voters 1,2,4             | 0 | ''
         majority-gone --voters 1                        | 0 | recover 1
+        clone-without-majority --voters 1,3,4           | 0 | SHUT_DOWN1 recover 1,3
         static-add --dynamic                            | 0 | kraft.version=1
         static-half-rolled --dynamic                    | 1 | HOLD
         """)

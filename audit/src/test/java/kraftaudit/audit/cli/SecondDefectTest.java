@@ -152,7 +152,7 @@ class SecondDefectTest {
     /** With retention.bytes, real Kafka deleted 10 of the 13 remote segments. */
     @Test
     void aTieredTopicIsLimitedOnlyLocally() {
-        has(Ran.run("disk", crash("tiered-limit").toString()).flat(), "--add-config local.retention.bytes=BYTES");
+        has(Ran.run("disk", crash("tiered-limit").toString()).flat(), "--add-config local.retention.bytes=\"$BYTES\"");
     }
 
     private void copy(String capture) throws IOException {

@@ -35,10 +35,6 @@ public final class BestReplica {
         }
         return own.get().end() < own.get().highWatermark() || !partition.isAgreed() && Takeover.cost(partition, broker).stream()
             .anyMatch(loss -> loss.kind() == Loss.Kind.TRUNCATED
-                && !loss.records().sharedWith(log(of(partition).orElseThrow()).records()).isEmpty());
-    }
-
-    private static ReplicaLog log(Replica replica) {
-        return replica.log().orElseThrow();
+                && !loss.records().sharedWith(Candidates.log(of(partition).orElseThrow()).records()).isEmpty());
     }
 }

@@ -23,8 +23,8 @@ final class Candidates {
     private final Comparator<ReplicaLog> byEnd;
     /** The latest end, and among equals the newest records. */
     private final Comparator<Replica> byRank;
+    private final ReplicaLog yardstick;
     private final boolean lossAccepted;
-
     /**
      * @param partition with at least one known log
      * @param leaders   those of a plain start. If none of their logs is known, every replica counts as one
@@ -39,6 +39,7 @@ final class Candidates {
         byEnd = Comparator.comparing(log -> LogEnd.of(log, logs));
         byRank = Comparator.comparing(Candidates::log, byEnd.thenComparing(Candidates::byNewestRecords)
             .thenComparingLong(log -> -log.gaps().count()));
+        yardstick = log(Collections.max(electable, byRank));
     }
 
     /** The highest offset that only one of two logs holds decides. */
@@ -48,13 +49,12 @@ final class Candidates {
         return Long.compare(own.minus(theirs).end(), theirs.minus(own).end());
     }
 
-    private static ReplicaLog log(Replica replica) {
+    static ReplicaLog log(Replica replica) {
         return replica.log().orElseThrow();
     }
 
     /** Whether a leader with this log is at least as good as the best plain start. */
     boolean matchesPlainStart(ReplicaLog leader) {
-        ReplicaLog yardstick = log(Collections.max(electable, byRank));
         return byEnd.compare(leader, yardstick) >= 0 && leader.lacks(yardstick.records()).isEmpty();
     }
 

@@ -91,6 +91,11 @@ final class Copies {
             intact, disk.missedUncleanLeader && !history.unseen.contains(broker));
     }
 
+    /** Whether the planner is told of a gap that a log does not have. It then cannot know that the log is complete. */
+    static boolean misreads(Topic topic, Disk disk) {
+        return start(topic, disk) != disk.start || !offsets(disk.log.values()).minus(records(disk)).isEmpty();
+    }
+
     /** Misread on purpose: after a change of the policy, what retention had deleted looks like a lost head. */
     private static long start(Topic topic, Disk disk) {
         if (!topic.onlyCompacted || disk.log.isEmpty()) {

@@ -175,13 +175,11 @@ final class Trial {
             List<Integer> back = topic.disks.keySet().stream().filter(cluster::serves).toList();
             boolean inSync = cluster.isLed(topic) && topic.assignment.isr.containsAll(back);
             boolean allSeen = Collections.disjoint(history.unseen, topic.disks.keySet());
-            boolean completeIsBack = back.stream().map(topic.disks::get).anyMatch(own -> topic.disks.values().stream()
-                .allMatch(other -> other.end <= own.end && own.log.values().containsAll(other.log.values())));
-            // No file tells what compaction or an earlier policy has removed from what a crash has.
-            boolean looksIncomplete = back.stream().map(topic.disks::get)
-                .anyMatch(disk -> !disk.compacted.isEmpty() || topic.onlyCompacted && disk.start > 0);
+            boolean completeIsBack = back.stream().map(topic.disks::get).filter(own -> !Copies.misreads(topic, own))
+                .anyMatch(own -> topic.disks.values().stream()
+                    .allMatch(other -> other.end <= own.end && own.log.values().containsAll(other.log.values())));
             boolean mayWait = back.size() < topic.disks.size() && !cluster.isLed(topic)
-                && (repair.controllers().isEmpty() || !completeIsBack || !allSeen || looksIncomplete);
+                && (repair.controllers().isEmpty() || !completeIsBack || !allSeen);
             if (!inSync && !mayWait) {
                 return Optional.of(topic.name + " is offline, or a replica does not come back into sync");
             }
