@@ -101,7 +101,8 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         Watermarks watermarks = new Watermarks(history, main);
         if (watermarks.at(span.from()).filter(VoterAnswer::isOnlyDurable).isPresent()) {
             String earlier = watermarks.at(main.exposedEnd()).filter(reached -> reached.reached() == Status.PROVEN)
-                .flatMap(VoterAnswer::ids).map(ids -> "; earlier " + English.list(ids)).orElse("");
+                .flatMap(VoterAnswer::ids).filter(ids -> !ids.equals(List.copyOf(span.voters().orElseThrow().ids())))
+                .map(ids -> "; earlier " + English.list(ids)).orElse("");
             return brief ? "the change" + When.text(" at ", record.get().timestamp()) + " can no longer be lost"
                 : "can no longer be lost, but not proven reached" + earlier;
         }

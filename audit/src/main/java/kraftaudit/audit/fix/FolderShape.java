@@ -37,7 +37,10 @@ public record FolderShape(long segments, long last, long lastLength, long from, 
     }
 
     public FolderShape with(RecoveredLog log) {
-        return new FolderShape(segments, last, lastLength, log.verifiedFrom(), log.end(), checksum(log.words()));
+        // Whether a gap is torn depends on the indexes, which a copy need not have.
+        RecoveredLog ofSegments = new RecoveredLog(log.verifiedFrom(), log.end(), log.lastEpoch(), log.kept(), log.behindHole(),
+            log.gaps(), List.of(), log.hole(), log.openTransactions());
+        return new FolderShape(segments, last, lastLength, log.verifiedFrom(), log.end(), checksum(ofSegments.words()));
     }
 
     static long checksum(String text) {

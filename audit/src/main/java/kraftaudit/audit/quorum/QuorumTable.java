@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
@@ -28,6 +29,7 @@ import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.quorum.rows.QuorumRows;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -83,8 +85,15 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
 
     /** A sentence if changes can be missing for want of text logs. */
     public Optional<String> blindSpot() {
-        return Reconfigurations.of(cluster.analysis()).unobserved() ? Optional.of(Reconfigurations.WITHOUT_TEXT_LOGS)
-            : Optional.empty();
+        List<Integer> unobserved = Reconfigurations.of(cluster.analysis()).unobserved();
+        if (unobserved.isEmpty()) {
+            return Optional.empty();
+        }
+        if (cluster.analysis().textLogs().nodes().isEmpty()) {
+            return Optional.of("Without the controllers' server.log, a change that was truncated or aborted would not show.");
+        }
+        return Optional.of("Without the server.log of " + Names.nodes("controller", unobserved)
+            + ", a change that was truncated or aborted may not show.");
     }
 
     /** The rows of all branches, the main branch first. */
@@ -129,8 +138,27 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         }
         return new QuorumTable(cluster, chosen, others.stream().filter(row -> isIn(row, period)).toList(),
             lost.stream().filter(change -> isIn(change.appended().timestamp(), change.offset(), period)).toList(),
-            changes.stream().filter(change -> isIn(change.timestamp().orElse(-1), change.offset().orElse(period.from()), period))
-                .toList());
+            changesIn(period));
+    }
+
+    /** A logged change without a time can lie anywhere between its neighbours. */
+    private List<Reconfiguration> changesIn(Period period) {
+        long since = period.timeFrom().orElse(Long.MAX_VALUE);
+        long until = period.timeTo().orElse(Long.MAX_VALUE);
+        int lastBefore = IntStream.range(0, changes.size()).filter(i -> changes.get(i).timestamp().orElse(since) < since).max()
+            .orElse(-1);
+        List<Reconfiguration> chosen = new ArrayList<>();
+        boolean isPast = period.timeFrom().isEmpty();
+        for (int i = 0; i < changes.size(); i++) {
+            Reconfiguration change = changes.get(i);
+            long time = change.timestamp().orElse(-1);
+            isPast |= time >= until;
+            boolean mayBeIn = time < 0 && change.line().isPresent() && i > lastBefore && !isPast;
+            if (mayBeIn || isIn(time, change.offset().orElse(period.from()), period)) {
+                chosen.add(change);
+            }
+        }
+        return chosen;
     }
 
     private static boolean isInTime(QuorumRow row, long since, long until) {

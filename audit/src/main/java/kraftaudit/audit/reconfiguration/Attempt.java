@@ -3,6 +3,7 @@ package kraftaudit.audit.reconfiguration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
@@ -23,9 +24,11 @@ record Attempt(long place, long latest, OptionalLong timestamp, OptionalInt epoc
 
     /** @param meant its effect in the light of the earlier changes */
     Reconfiguration listed(Effect meant) {
+        String address = meant.voter().filter(voter -> meant.kind() == Reconfiguration.Kind.NEW_ADDRESS)
+            .map(voter -> "; the new address is " + English.and(voter.endpoints())).orElse("");
         return new Reconfiguration(timestamp, fate.outcome() == Outcome.ABORTED ? OptionalLong.empty() : OptionalLong.of(place),
             epoch, meant.kind(), meant.voter().stream().mapToInt(Voter::id).findFirst(),
             meant.voter().map(Voter::directoryId).filter(id -> !id.isZero()), meant.before(), meant.after(), fate.outcome(),
-            source, meant.words(fate.outcome() == Outcome.COMMITTED), fate.reason(), fate.evidence(), line);
+            source, meant.words(fate.outcome() == Outcome.COMMITTED), fate.reason(), fate.evidence() + address, line);
     }
 }

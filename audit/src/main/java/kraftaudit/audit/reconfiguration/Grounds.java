@@ -45,8 +45,12 @@ final class Grounds {
 
     /** @param emptied the voters that may have acknowledged it before they lost their logs */
     static Fate forgotten(String record, List<Integer> emptied) {
-        return new Fate(Outcome.UNDECIDED, "dropped, but it may have been committed first", record + "; "
-            + Names.nodes("controller", emptied) + " may have acknowledged it, and then came back without it");
+        return perhapsCommitted(record + "; " + Names.nodes("controller", emptied)
+            + " may have acknowledged it, and then came back without it");
+    }
+
+    static Fate perhapsCommitted(String evidence) {
+        return new Fate(Outcome.UNDECIDED, "dropped, but it may have been committed first", evidence);
     }
 
     static Fate open(String record) {

@@ -155,7 +155,7 @@ final class LoggedChanges {
         boolean dropped = replaced || same.stream().anyMatch(Sighting::overtaken);
         Optional<String> commit = same.stream().flatMap(one -> commit(one).stream()).findFirst();
         if (commit.isPresent() && (dropped || main.held().epochAt(offset).isPresent() && !isUndecodable(offset))) {
-            return new Fate(Outcome.UNDECIDED, "dropped, but it may have been committed first", seen + "; but " + commit.get());
+            return Grounds.perhapsCommitted(seen + "; but " + commit.get());
         }
         if (commit.isPresent()) {
             return new Fate(Outcome.COMMITTED, "by the text logs", seen + "; " + commit.get());

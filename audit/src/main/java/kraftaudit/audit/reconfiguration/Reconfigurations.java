@@ -20,19 +20,19 @@ import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.copy.LogState;
 
 /**
  * Every change of a cluster's voters.
  *
  * @param all        the oldest first
- * @param unobserved whether the quorum is dynamic and no text log has a line of its Raft client, so that changes may be missing
+ * @param unobserved the voters of a dynamic quorum whose text logs have no line of the Raft client. A change that failed
+ *                   may show only there
  */
-public record Reconfigurations(List<Reconfiguration> all, boolean unobserved) {
-    public static final String WITHOUT_TEXT_LOGS = "Without the controllers' server.log, a change that was truncated or aborted "
-        + "would not show.";
-
+public record Reconfigurations(List<Reconfiguration> all, List<Integer> unobserved) {
     public Reconfigurations {
         all = List.copyOf(all);
+        unobserved = List.copyOf(unobserved);
     }
 
     /** Worked out once for each analysis. */
@@ -42,7 +42,7 @@ public record Reconfigurations(List<Reconfiguration> all, boolean unobserved) {
 
     public static Reconfigurations of(CaptureHistory cluster, TextLogs logs) {
         if (cluster.main().isEmpty()) {
-            return new Reconfigurations(List.of(), false);
+            return new Reconfigurations(List.of(), List.of());
         }
         LoggedChanges logged = new LoggedChanges(cluster, logs);
         List<Attempt> attempts = new ArrayList<>(logged.all());
@@ -51,10 +51,13 @@ public record Reconfigurations(List<Reconfiguration> all, boolean unobserved) {
         Set<List<Object>> records = new HashSet<>();
         cluster.branches().stream().flatMap(branch -> new RecordedChanges(cluster, branch, logged).all().stream())
             .filter(one -> records.add(List.of(one.place(), one.epoch(), one.effect()))).forEach(attempts::add);
-        Set<Integer> controllers = cluster.main().get().state().voters().steps().stream().flatMap(step -> step.value().stream())
-            .flatMap(set -> set.ids().stream()).collect(Collectors.toSet());
-        return new Reconfigurations(listed(inOrder(attempts)), !controllers.isEmpty() && logs.nodes().stream()
-            .noneMatch(log -> controllers.contains(log.nodeId().orElse(-1)) && !log.raftLines().isEmpty()));
+        return new Reconfigurations(listed(inOrder(attempts)), unobserved(cluster.main().get().state(), logs));
+    }
+
+    /** Any voter can have led an epoch that left no record. */
+    private static List<Integer> unobserved(LogState state, TextLogs logs) {
+        return state.voters().steps().stream().flatMap(step -> step.value().stream()).flatMap(set -> set.ids().stream())
+            .distinct().sorted().filter(id -> logs.ofNode(id).stream().allMatch(log -> log.raftLines().isEmpty())).toList();
     }
 
     /** Offsets order the committed changes, whatever the clocks say. The others go between them by their time, if it is known. */

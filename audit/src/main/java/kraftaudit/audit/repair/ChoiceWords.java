@@ -55,8 +55,8 @@ public final class ChoiceWords {
 
     private static String bothWays(Choice choice) {
         return "Check your choice for " + choice.partition() + ". With " + OPTION + ", " + way(choice.other())
-            + ". Without it, " + way(choice.byDefault()) + ". This plan takes those out of the topic, and saves any that may "
-            + "have been acknowledged. New messages can reuse their offsets.";
+            + ". Without it, " + way(choice.byDefault()) + ". This plan takes the latter out of the topic, and saves any that "
+            + "may have been acknowledged. New messages reuse the offsets beyond the end of the chosen log.";
     }
 
     private static String way(Choice.Way way) {

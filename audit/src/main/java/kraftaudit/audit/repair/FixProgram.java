@@ -21,6 +21,7 @@ import kraftaudit.reader.folder.OpenFile;
 import kraftaudit.reader.folder.RecoveredLog;
 import kraftaudit.reader.folder.SegmentHeaders;
 import kraftaudit.reader.folder.SoundBatches;
+import kraftaudit.reader.folder.TimeEntry;
 import kraftaudit.reader.node.FolderName;
 
 /** Packs the classes of the repair program into a jar, which goes to the nodes with the plan. */
@@ -48,7 +49,7 @@ public final class FixProgram {
         try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
             List<Class<?>> classes = new ArrayList<>(List.of(Fix.class, SoundBatches.class, LogRecovery.class,
                 RecoveredLog.class, SegmentHeaders.class, OpenFile.class, BatchHeader.class, FolderName.class,
-                ListedFolder.class));
+                ListedFolder.class, TimeEntry.class));
             for (String name : BESIDE_FIX) {
                 classes.add(Class.forName(Fix.class.getPackageName() + "." + name));
             }

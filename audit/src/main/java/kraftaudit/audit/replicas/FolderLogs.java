@@ -10,6 +10,7 @@ import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.crash.Offsets;
 import kraftaudit.replay.crash.Offsets.Stretch;
 import kraftaudit.replay.crash.ReplicaLog;
+import kraftaudit.replay.state.Entity;
 
 /** Which records the folders of one partition hold. */
 final class FolderLogs {
@@ -36,15 +37,14 @@ final class FolderLogs {
      * @param mayHaveCrashed whether only verified batches count, unless the directory was shut down cleanly
      */
     Optional<ReplicaLog> of(Replica replica, boolean mayHaveCrashed) {
-        return asLoaded(replica, mayHaveCrashed).map(log -> withLostHead(log, replica));
+        return asLoaded(replica, mayHaveCrashed).map(log -> withLostHead(log, replica, mayHaveCrashed));
     }
 
     /**
-     * Compaction keeps the base offset of the first segment. So a log that begins later than another one has lost its head, and
-     * as the leader it would make the others delete theirs. Unless it was trimmed under an earlier cleanup.policy: Kafka then
-     * trims the file of leader epochs too.
+     * A leader that has lost its first segments makes the others delete theirs. Compaction keeps the base offset of the first
+     * segment, and retention trims the file of leader epochs too, except where the segments have gone to remote storage.
      */
-    private ReplicaLog withLostHead(ReplicaLog log, Replica replica) {
+    private ReplicaLog withLostHead(ReplicaLog log, Replica replica, boolean mayHaveCrashed) {
         List<LeaderEpochs.Start> epochs = replica.folder().orElseThrow().epochs();
         if (!epochs.isEmpty() && epochs.get(0).startOffset() >= log.start()) {
             return log;
@@ -55,8 +55,15 @@ final class FolderLogs {
                 start = Math.min(start, other.log().start());
             }
         }
-        if (start == log.start() || outlook.partition().filter(replicas::isOnlyCompacted).isEmpty()) {
+        if (start == log.start() || outlook.partition().isEmpty()) {
             return log;
+        }
+        Entity partition = outlook.partition().get();
+        if (!replicas.isOnlyCompacted(partition)) {
+            if (!mayHaveCrashed || epochs.isEmpty() || replicas.isTiered(partition)) {
+                return log;
+            }
+            start = Math.max(start, epochs.get(0).startOffset());
         }
         return new ReplicaLog(log.folder(), start, log.end(), log.lastEpoch(), log.records(), log.highWatermark(), log.synced());
     }

@@ -79,6 +79,11 @@ final class Metadata {
         return !setting(partition, "cleanup.policy", "log.cleanup.policy", node).orElse("delete").contains("delete");
     }
 
+    boolean isTiered(Entity partition) {
+        return state.orElseThrow().setting(ConfigResource.topic(partition.topic().name()), "remote.storage.enable").toString()
+            .trim().equalsIgnoreCase("true");
+    }
+
     boolean isCompacted(Entity partition, NodeCopy node) {
         return setting(partition, "cleanup.policy", "log.cleanup.policy", node).orElse("delete").contains("compact");
     }

@@ -245,6 +245,10 @@ public final class Replicas {
             topic -> nodes.stream().anyMatch(node -> metadata.isCompacted(partition, node.node())));
     }
 
+    boolean isTiered(Entity partition) {
+        return metadata.isTiered(partition);
+    }
+
     boolean isOnlyCompacted(Entity partition) {
         return nodes.stream().allMatch(node -> metadata.isOnlyCompacted(partition, node.node()));
     }

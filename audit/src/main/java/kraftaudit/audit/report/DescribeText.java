@@ -107,7 +107,10 @@ public final class DescribeText {
         Optional<String> voters = votersInWords(described, answer);
         if (voters.isEmpty() || answer.committed() instanceof Description.Empty) {
             CommittedVoters last = CommittedVoters.of(described.cluster());
-            if (answer.asked().isEmpty() && !last.ids().isEmpty()) {
+            if (described.ofTime()) {
+                voters.ifPresent(before -> page.line(0, 2, "At that time, the last known committed voters were " + before + ".")
+                    .blank());
+            } else if (answer.asked().isEmpty() && !last.ids().isEmpty()) {
                 page.line(0, 2, "The last known committed voters are " + last.answer() + " (" + last.reason() + ").").blank();
             }
             return;
@@ -115,8 +118,8 @@ public final class DescribeText {
         String when = described.ofTime() ? "At that time" : "At high watermark " + Names.number(answer.highWatermark());
         Description.Bounds bounds = answer.bounds();
         String later = bounds.durableVoters().filter(span -> answer.asked().isEmpty() && span.from() > answer.highWatermark())
-            .map(span -> " The later change to " + QuorumWords.voters(span) + " can no longer be lost, but the files do not "
-                + "show when it took effect.").orElse("");
+            .map(span -> " The later change to " + QuorumWords.voters(span) + source(span) + ", can no longer be lost, but the "
+                + "files do not show when it took effect.").orElse("");
         page.line(0, 2, when + ", the committed voters were " + voters.get() + "." + later).blank();
     }
 
@@ -155,7 +158,7 @@ public final class DescribeText {
         nodes(page, "CommittedVoters", between ? Optional.of(List.of()) : answer.committedVoters().map(DescribeText::voters));
         if (answer.committed() instanceof Description.Empty empty) {
             CommittedVoters proven = CommittedVoters.of(cluster);
-            page.line(NAME, NAME, between ? "(" + empty.why() + ")"
+            page.line(NAME, NAME, between || described.ofTime() ? "(" + empty.why() + ")"
                 : "last known: " + proven.answer() + " (" + proven.reason() + ")");
         } else if (answer.committed() instanceof Description.Fixed fixed && answer.committedVoters().isEmpty()) {
             page.line(NAME, NAME, "(by the settings: " + QuorumWords.voters(fixed.span()) + ")");

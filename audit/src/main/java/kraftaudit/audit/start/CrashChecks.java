@@ -20,6 +20,7 @@ import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.BestLog;
 import kraftaudit.audit.repair.OffsetWords;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.Replica;
@@ -162,9 +163,10 @@ final class CrashChecks {
         if (saved.isEmpty()) {
             return diagnosis;
         }
-        return diagnosis
-            .because(saved(saved, "Even a plain start would leave some messages out of their topic.", Loss.Kind.TRUNCATED,
-                Loss.Kind.LEFT_OVER))
+        String unavoidable = model.best().filter(BestLog::endsWithRepair).isPresent()
+            ? "The leaders that the earlier repair has chosen lack some messages."
+            : "Even a plain start would leave some messages out of their topic.";
+        return diagnosis.because(saved(saved, unavoidable, Loss.Kind.TRUNCATED, Loss.Kind.LEFT_OVER))
             .because(saved(saved, "The repair elects a replica that lacks some messages, which a plain start could keep in "
                 + "their topic.", Loss.Kind.GIVEN_UP))
             .because(saved(saved, "Some messages stay in their topic, but not on every replica.", Loss.Kind.UNREPLICATED))

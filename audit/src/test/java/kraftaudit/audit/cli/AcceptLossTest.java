@@ -65,4 +65,12 @@ class AcceptLossTest {
         assertEquals(ExitCode.USAGE, write(command).code());
         assertFalse(Files.exists(folder.resolve("fix.sh")));
     }
+
+    @Test
+    void aLossThatLooksLikeCompactionOrRetentionIsSaved() throws IOException {
+        Ran.run("plan", "--stopped", "src/test/crashes/loss-that-looks-like-cleaning.tar.xz", "--output", folder.toString());
+        String table = Files.readString(folder.resolve("offsets.csv"));
+        assertTrue(table.contains("policy-1,SAVED,1,60,69"), table);
+        assertTrue(table.contains("ledger-2,SAVED,2,0,59"), table);
+    }
 }

@@ -248,4 +248,14 @@ class VoterChangesTest {
         assertEquals(0, Ran.run("explain", standing.word()).code());
         assertTrue(Terms.usedIn(standing.word()).stream().anyMatch(term -> term.get(0).equalsIgnoreCase(standing.word())));
     }
+
+    @Test
+    void oneNodeSaysWhatItCannotShow() throws Exception {
+        String node = unpacked("two-lost-changes").resolve("node4").toString();
+        assertTrue(Ran.run("voters", node).flat().contains("Without the server.log of controllers 1, 2 and 3"));
+        String withoutLeader = Ran.run("describe", node, "--at", "12:57:30").flat();
+        assertTrue(withoutLeader.startsWith("At that time, the last known committed voters were 1, 2, 3 ("), withoutLeader);
+        Ran.run("audit", node, "--since", "12:57:50", "--until", "12:58:10", "--output", folder.resolve("case").toString());
+        assertTrue(Files.readString(folder.resolve("case/voter-changes.csv")).contains("1;2;3;4,LOST"));
+    }
 }

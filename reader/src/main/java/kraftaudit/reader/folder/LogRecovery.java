@@ -25,6 +25,7 @@ public final class LogRecovery {
     private final Map<Long, Long> open = new HashMap<>();
     private Optional<RecoveredLog.Hole> cut = Optional.empty();
     private long end;
+    private long lastSegment;
     /** Kafka deletes the segments below this offset, which a swap file replaces. */
     private long swappedUpTo;
 
@@ -66,10 +67,28 @@ public final class LogRecovery {
             // Otherwise it goes on in a format from before Kafka 0.11, whose offsets are not read.
             boolean ends = headers.isAtEnd() || headers.flaw().isPresent();
             if (ends && reached < next) {
-                Run gap = new Run(-1, reached, next);
-                gaps.add(gap);
-                headers.flaw().ifPresent(any -> torn.add(gap));
+                addGap(new Run(-1, reached, next), headers.flaw().isPresent() || isIndexed(base, reached));
             }
+        }
+    }
+
+    private void addGap(Run gap, boolean isTorn) {
+        gaps.add(gap);
+        if (isTorn) {
+            torn.add(gap);
+        }
+    }
+
+    /** Whether a segment once went on to an offset. The cleaner writes new indexes, so this is never its work. */
+    private boolean isIndexed(long base, long offset) {
+        Path folder = folderOf.apply(base);
+        if (SegmentHeaders.file(folder, base).toString().endsWith(SegmentHeaders.SWAP)) {
+            return false;
+        }
+        try (OpenFile index = new OpenFile(folder.resolve(SegmentHeaders.name(base, TimeEntry.ENDING)))) {
+            return TimeEntry.lastWritten(index).filter(last -> base + last.offset() >= offset).isPresent();
+        } catch (IOException noIndex) {
+            return false;
         }
     }
 
@@ -77,9 +96,10 @@ public final class LogRecovery {
         if (base < swappedUpTo) {
             return;
         } else if (cut.isEmpty() && base > end) {
-            gaps.add(new Run(-1, end, base));
+            addGap(new Run(-1, end, base), isIndexed(lastSegment, end));
             end = base;
         }
+        lastSegment = base;
         Path segment = SegmentHeaders.file(folderOf.apply(base), base);
         try (SoundBatches batches = new SoundBatches(segment, base)) {
             long position = 0;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param kept             the verified offsets that stay
  * @param behindHole       the sound batches that Kafka discards, because damage lies before them
  * @param gaps             offsets that are missing between the end of one segment and the beginning of the next
- * @param torn             those gaps that follow a broken batch, which compaction never leaves
+ * @param torn             those gaps that compaction cannot have left: they follow a broken batch, or the time index has them
  * @param hole             where Kafka cuts the log, if sound batches follow
  * @param openTransactions the first verified offset of each transaction that has no marker
  */
