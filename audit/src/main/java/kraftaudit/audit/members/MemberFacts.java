@@ -256,6 +256,13 @@ final class MemberFacts {
         return takesPart || seenRunning || lines.logsUntilTheEnd(id) ? Process.RUNNING : Process.UNKNOWN;
     }
 
+    /** Before dynamic quorums, a voter ignores the epoch of a candidate that is not in its list. */
+    private boolean isAheadInVain(Machine machine) {
+        return !machine.hasRecords() && !listings.isDynamic()
+            && machine.quorumState().filter(state -> state.leaderEpoch() > analysis.last().epoch()).isPresent()
+            && !Releases.of(analysis, machine.copy().id()).certainly(Behaviour.HAS_DYNAMIC_QUORUM);
+    }
+
     private Set<Trait> traits(int id, Role role, Disk disk, Optional<ServerSettings> settings) {
         Optional<Machine> machine = machines.of(id);
         boolean isVoter = voters.contains(id);
@@ -271,6 +278,7 @@ final class MemberFacts {
         traits.put(Trait.OTHER_ID, machine.flatMap(Machine::otherId).isPresent() && machines.originalOf(id).isEmpty());
         traits.put(Trait.HAS_REPLICAS, machine.filter(own -> own.copy().hasFolders()).isPresent()
             && machines.originalOf(id).isEmpty() && Nodes.of(analysis).brokers().contains(id));
+        traits.put(Trait.EPOCH_AHEAD, isController && !isVoter && machine.filter(this::isAheadInVain).isPresent());
         traits.put(Trait.AUTO_JOIN, autoJoin);
         traits.put(Trait.REJOINED, autoJoin && listings.cameStraightBack(id));
         traits.put(Trait.RETIRED, isController && !isVoter && listings.hasVoted(id, machine.flatMap(Machine::directoryId)));

@@ -23,6 +23,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Member;
 import kraftaudit.replay.members.Member.Disk;
@@ -68,6 +69,7 @@ final class RouteSteps {
         if (move.kind() == Kind.AWAIT && slot != Type.ADMINISTER) {
             slot = Type.ADMINISTER;
             hasElected = true;
+            confirmRunning(move);
         } else if (!isUrgent && slot == Type.CHECK) {
             slot = Type.RECOVER_QUORUM;
         }
@@ -80,6 +82,19 @@ final class RouteSteps {
         }
         if (move.kind() == Kind.VERIFY) {
             slot = Type.ADMINISTER;
+        }
+    }
+
+    /** Without a leader no log grows, so the files of a voter that was killed look like those of one that runs. */
+    private void confirmRunning(Move election) {
+        List<Integer> started = route.moves().stream().takeWhile(earlier -> earlier != election)
+            .filter(earlier -> earlier.kind() == Kind.START || earlier.kind() == Kind.RESTART)
+            .flatMap(earlier -> earlier.nodes().stream()).toList();
+        List<Integer> presumed = Ids.minus(election.nodes(), started).stream()
+            .filter(id -> members.analysis().replicas().liveness(id) != Liveness.RUNNING).toList();
+        if (!presumed.isEmpty()) {
+            actions.add(Action.of(Type.CHECK, presumed, "Check that Kafka is running on " + name(election, presumed)
+                + ". If not, stop here and ask again with --stopped=IDS.").about(new Purpose.Membership(Type.CHECK)));
         }
     }
 

@@ -22,6 +22,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
@@ -67,6 +68,7 @@ final class IdentityRules {
         Map<List<Integer>, List<CopyHistory>> byVoters = new LinkedHashMap<>();
         for (CopyHistory copy : input.cluster().series().current()) {
             copy.scan().quorumState().flatMap(FileReading::value).filter(state -> !state.currentVoters().isEmpty())
+                .filter(state -> !Members.of(input.analysis()).isRetired(copy.id().nodeId().orElse(-1)))
                 .filter(state -> !wasLeftBehind(input.cluster().main().orElseThrow(), copy, state)).ifPresent(state -> {
                 verdict.examined();
                 byVoters.computeIfAbsent(state.currentVoters().stream().sorted().toList(), v -> new ArrayList<>()).add(copy);

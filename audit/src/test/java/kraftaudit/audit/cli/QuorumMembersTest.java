@@ -118,9 +118,9 @@ class QuorumMembersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"replacement-finished", "clone-repaired"})
+    @ValueSource(strings = {"replacement-finished --running", "clone-repaired --running", "static-shrunk --stopped=1"})
     void aFinishedChangeIsCalm(String name) throws Exception {
-        JsonNode answer = run("audit", name + " --running --format=json").json();
+        JsonNode answer = run("audit", name + " --format=json").json();
 
         assertTrue(answer.get("diagnoses").findValuesAsText("urgency").stream().allMatch("OVER"::equals), answer::toString);
         assertEquals("", changes(answer));
@@ -257,5 +257,17 @@ class QuorumMembersTest {
         String said = Ran.run("explain", pasted).flat();
 
         assertTrue(said.contains(meaning), said);
+    }
+
+    @Test
+    void anElectionAsksWhetherItsVotersStillRun() throws Exception {
+        assertTrue(run("audit", "killed-while-campaigning").flat().contains("1. Check that Kafka is running on controller 1."));
+        assertEquals("advertised2 START12", changes(run("audit", "killed-while-campaigning --stopped=1,2 --format=json").json()));
+    }
+
+    @Test
+    void aNewcomerWhoseEpochRanAheadBeginsAgain() throws Exception {
+        String changes = changes(run("plan", "newcomer-ahead-in-epochs --voters 1,2,3,4 --stopped=1,2 --format=json").json());
+        assertTrue(changes.matches("SHUT_DOWN4 .* format4 START4 .*"), changes);
     }
 }

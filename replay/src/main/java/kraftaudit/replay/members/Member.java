@@ -67,6 +67,8 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         TWIN,
         /** Its disk is a copy of another node's. */
         CLONE,
+        /** It has no record, and failed elections have taken it to an epoch in which it follows no leader. */
+        EPOCH_AHEAD,
         /** While it runs, it adds itself to the voters. */
         AUTO_JOIN,
         /** Somebody removed it from the voters. */
@@ -131,7 +133,7 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
     }
 
     boolean needsNewDisk() {
-        return disk == Disk.FOREIGN || disk == Disk.BLANK || has(Trait.CLONE);
+        return disk == Disk.FOREIGN || disk == Disk.BLANK || has(Trait.CLONE) || has(Trait.EPOCH_AHEAD);
     }
 
     boolean hasWrongSettings() {

@@ -98,7 +98,7 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
             case STOP_TWIN -> member.without(Trait.TWIN);
             case STOP -> member.with(Process.DOWN);
             case SAVE -> member.with(Log.BEHIND);
-            case SET_ASIDE -> member.with(Disk.BLANK).with(Log.EMPTY).without(Trait.CLONE)
+            case SET_ASIDE -> member.with(Disk.BLANK).with(Log.EMPTY).without(Trait.CLONE, Trait.EPOCH_AHEAD)
                 .withLists(List.of(), member.configured());
             case CONFIGURE -> configured(member);
             case RESTORE_ADDRESS -> atOldAddress(member);

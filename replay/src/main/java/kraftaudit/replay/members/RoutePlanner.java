@@ -113,7 +113,7 @@ public final class RoutePlanner {
         Quorum quorum = draft.now();
         draft.take(Kind.SAVE, quorum.ids(member -> member.log() == Log.UNSAVED));
         draft.take(Kind.STOP_TWIN, quorum.ids(member -> member.has(Trait.TWIN)));
-        draft.take(Kind.STOP, quorum.ids(member -> member.disk() == Disk.FOREIGN));
+        draft.take(Kind.STOP, quorum.ids(member -> member.disk() == Disk.FOREIGN || member.has(Trait.EPOCH_AHEAD)));
     }
 
     /** No controller has a record, so nothing can be lost. One of them begins alone. */
