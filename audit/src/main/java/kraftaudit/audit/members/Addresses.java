@@ -95,6 +95,12 @@ final class Addresses {
         return machines.settings(id).flatMap(settings -> inSetting(settings, BOUND));
     }
 
+    /** Whether the static list in some settings has their own listener under their node.id. */
+    static boolean listsItself(ServerSettings settings) {
+        return advertised(settings).filter(own -> entry(settings, VOTERS, settings.nodeId().orElse(-1) + "@", own.name())
+            .equals(Optional.of(own))).isPresent();
+    }
+
     /** Where the static list of one node has another. */
     Optional<Endpoint> listed(int id, int by) {
         return machines.settings(by).flatMap(settings -> entry(settings, VOTERS, id + "@", listener));
@@ -117,7 +123,8 @@ final class Addresses {
 
     /**
      * Another address can be an alias or a forwarded port. It is wrong if it was the node's own, or else if calls to it fail. A
-     * static voter that registers would have left that trace.
+     * static voter that registers would have left that trace. Nobody calls a follower, so where there is no registration, another
+     * port of the very host that it binds counts as wrong too.
      */
     boolean isOutdated(int id, Endpoint old) {
         Optional<Endpoint> own = configured(id).or(() -> registered(id));
@@ -129,7 +136,7 @@ final class Addresses {
             return false;
         }
         boolean otherPortOfItsHost = configured(id).isPresent() && hasHost(own.get()) && sameHost
-            && (listings.isDynamic() || registered(id).isEmpty() && lines.isUnreachable(id, lines.started(id) + SETTLES_MS));
+            && (listings.isDynamic() || registered(id).isEmpty());
         boolean wasItsOwn = sameHost ? listings.firstRegistered(id, old).isPresent() : registered(id).equals(Optional.of(old));
         return otherPortOfItsHost || wasItsOwn || machines.twinOf(id).flatMap(Machine::address).equals(Optional.of(old))
             || (listings.isDynamic() || registered(id).isEmpty()) && failsWhileRunning(id);

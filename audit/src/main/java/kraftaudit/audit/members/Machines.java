@@ -137,7 +137,9 @@ final class Machines {
         List<Endpoint> known = listings.addresses(machine.copy().id());
         boolean isElsewhere = !known.isEmpty() && machine.address().filter(own -> Addresses.hasHost(own) && !known.contains(own))
             .isPresent();
-        return idIsFree && (isElsewhere || sameId.stream().anyMatch(other -> other.otherId().isEmpty()));
+        boolean listsBoth = machine.copy().settings()
+            .filter(own -> own.voterIds().contains(machine.copy().id()) && Addresses.listsItself(own)).isPresent();
+        return idIsFree && (isElsewhere || listsBoth || sameId.stream().anyMatch(other -> other.otherId().isEmpty()));
     }
 
     /** The original has the listed disk, and had its address first. */

@@ -258,7 +258,7 @@ final class MemberFacts {
 
     /** Before dynamic quorums, a voter ignores the epoch of a candidate that is not in its list. */
     private boolean isAheadInVain(Machine machine) {
-        return !machine.hasRecords() && !listings.isDynamic()
+        return !listings.isDynamic()
             && machine.quorumState().filter(state -> state.leaderEpoch() > analysis.last().epoch()).isPresent()
             && !Releases.of(analysis, machine.copy().id()).certainly(Behaviour.HAS_DYNAMIC_QUORUM);
     }

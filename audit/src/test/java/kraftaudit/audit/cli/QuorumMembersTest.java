@@ -85,6 +85,8 @@ class QuorumMembersTest {
             "advertised1 RESTART1 advertised2 RESTART2 advertised0 RESTART0"),
             cure("renamed-hosts", "DOWN", "kafka-1.old.test", ""),
             cure("port-changed-3.9.1 --running", "AT_RISK", "127.0.0.1:29223", "remove3 add3"),
+            cure("port-changed-3.6.2 --running", "AT_RISK", "127.0.0.1:28102",
+                "voters1 voters2 voters3 RESTART123 voters11 RESTART11"),
             cure("stale-bootstrap --running", "DOWN", "bootstrap.servers names no voter", "START1 RESTART7"),
             cure("all-standalone", "ACT_NOW", "3 different", "SHUT_DOWN23 format2 START2 add2 format3 START3 add3"),
             cure("lists-one-differs --running", "AT_RISK", "other --initial-controllers", "remove3 add3"),
@@ -269,5 +271,18 @@ class QuorumMembersTest {
     void aNewcomerWhoseEpochRanAheadBeginsAgain() throws Exception {
         String changes = changes(run("plan", "newcomer-ahead-in-epochs --voters 1,2,3,4 --stopped=1,2 --format=json").json());
         assertTrue(changes.matches("SHUT_DOWN4 .* format4 START4 .*"), changes);
+    }
+
+    @Test
+    void staticVotersLearnEachOthersAddressesBeforeTheirLeaderLeaves() throws Exception {
+        String changes = changes(run("plan", "port-changed-3.6.2 --voters 1,2 --running --format=json").json());
+        assertTrue(changes.startsWith("voters1 voters2 voters3 RESTART123 SHUT_DOWN3 "), changes);
+    }
+
+    @Test
+    void aCloneIsKnownByItsListWhenItsOriginalIsGone() throws Exception {
+        String said = run("audit", "clone-of-a-lost-static-voter --details").flat();
+        assertTrue(said.contains("4 has a clone of the disk of node 3"), said);
+        assertFalse(said.contains("node.id=3"), said);
     }
 }

@@ -67,7 +67,7 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         TWIN,
         /** Its disk is a copy of another node's. */
         CLONE,
-        /** It has no record, and failed elections have taken it to an epoch in which it follows no leader. */
+        /** It does not vote, and failed elections have taken it to an epoch in which it follows no leader. */
         EPOCH_AHEAD,
         /** While it runs, it adds itself to the voters. */
         AUTO_JOIN,

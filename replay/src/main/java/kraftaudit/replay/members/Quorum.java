@@ -158,8 +158,8 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
 
     /** Whether enough voters run, and can be reached, to elect a leader while some nodes are down. */
     boolean survivesStopOf(List<Integer> nodes) {
-        return changing(ids(member -> nodes.contains(member.id()) || member.hasMoved()), member -> member.with(Process.DOWN))
-            .hasMajority();
+        List<Integer> cutOff = ids(member -> member.hasMoved() || !isDynamic && member.has(Trait.WRONG_ADDRESSES));
+        return changing(Ids.union(nodes, cutOff), member -> member.with(Process.DOWN)).hasMajority();
     }
 
     public Quorum changing(List<Integer> nodes, UnaryOperator<Member> change) {

@@ -45,6 +45,8 @@ final class StaticChanges {
     }
 
     private static void roll(Draft draft, List<Integer> list, List<Integer> wanted) {
+        // Voters that look for each other in the wrong place keep their leader, but may not elect the next one.
+        spreadAddresses(draft, draft.now().voters(voter -> voter.has(Trait.WRONG_ADDRESSES)));
         List<Integer> staying = draft.among(list, member -> member.counts() || wanted.contains(member.id()));
         List<Integer> leaving = draft.now().ids(member -> member.isController() && !list.contains(member.id())
             && (draft.now().isVoter(member) || mayVote(member)));
@@ -54,7 +56,7 @@ final class StaticChanges {
         List<Integer> unseen = draft.among(Ids.minus(list, staying),
             member -> member.process() == Process.UNKNOWN && !member.inForce().equals(list));
         List<Integer> needed = stopIfSpare(draft, Ids.union(leaving, unseen));
-        moveAddresses(draft, list);
+        spreadAddresses(draft, draft.among(list, member -> member.has(Trait.MOVING)));
         if (needed.isEmpty()) {
             stillBrokers.forEach(id -> draft.bringIn(id, Ids.union(list, wanted)));
             redirectBrokers(draft, list, wanted);
@@ -96,9 +98,9 @@ final class StaticChanges {
     }
 
     /** Until all voters know a new address, an election can fail. So they restart without waiting for each other. */
-    private static void moveAddresses(Draft draft, List<Integer> list) {
+    private static void spreadAddresses(Draft draft, List<Integer> concerned) {
         List<Integer> running = draft.now().voters(Member::counts);
-        if (draft.among(Ids.common(running, list), voter -> voter.has(Trait.MOVING)).isEmpty()) {
+        if (Ids.common(running, concerned).isEmpty()) {
             return;
         }
         running.forEach(id -> draft.prepare(id, draft.now().voters()));
