@@ -163,8 +163,7 @@ public final class QuorumSentences {
         }
         QuorumRow last = changes.get(changes.size() - 1);
         String text = changes.size() == 1 ? nodes(last) + (known.size() == examined.size() ? ", at every examined moment." : ".")
-            : nodes(last) + When.text(" since ", last.from()) + ". The voters changed "
-                + (changes.size() == 2 ? "once" : changes.size() - 1 + " times") + ".";
+            : nodes(last) + When.text(" since ", last.from()) + ".";
         VoterAnswer latest = last.facts().orElseThrow().voters();
         boolean isStatic = latest.assumed() || latest.isElected() && !latest.isProven();
         boolean onlyDurable = latest.isOnlyDurable() && latest.span().from() > latest.branch().exposedEnd();
@@ -176,14 +175,18 @@ public final class QuorumSentences {
         } else if (!isStatic) {
             text += unprovenTail(known.get(known.size() - 1));
         }
-        List<Reconfiguration> lost = cluster.table().changes().stream()
-            .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST).toList();
-        if (lost.isEmpty()) {
-            return text;
+        return text + outcomes();
+    }
+
+    private String outcomes() {
+        List<Reconfiguration> changes = cluster.table().changes();
+        if (changes.isEmpty()) {
+            return "";
         }
-        Reconfiguration lastLost = lost.get(lost.size() - 1);
-        return text + (lost.size() == 1 ? " One change was written and then lost: " : " " + Names.number(lost.size())
-            + " changes were written and then lost, the latest being ") + lastLost.summary() + "; " + lastLost.reason() + ".";
+        String lastLost = changes.stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
+            .reduce((earlier, later) -> later)
+            .map(lost -> " The last to be written and then lost: " + lost.summary() + "; " + lost.reason() + ".").orElse("");
+        return " " + QuorumWords.outcomes(changes) + lastLost;
     }
 
     private static String assuming(VoterAnswer answer, long highWatermark) {

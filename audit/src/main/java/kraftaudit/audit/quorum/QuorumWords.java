@@ -1,7 +1,10 @@
 package kraftaudit.audit.quorum;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -241,5 +244,16 @@ public final class QuorumWords {
         return "The log is proven up to " + (open == 0 ? "its end" : "high watermark " + Names.number(main.provenEnd()))
             + (open > 0 ? " of " + Names.number(main.held().endOffset()) : "")
             + (whole ? "" : ", except for " + Undecided.beforeGaps(main)) + ".";
+    }
+
+    /** A sentence that counts them. */
+    public static String outcomes(List<Reconfiguration> changes) {
+        if (changes.isEmpty()) {
+            return "These files show no change of the voters.";
+        }
+        Map<Reconfiguration.Outcome, Long> counts = new EnumMap<>(Reconfiguration.Outcome.class);
+        changes.forEach(change -> counts.merge(change.outcome(), 1L, Long::sum));
+        return Names.count(changes.size(), "voter change") + ": " + English.and(counts.entrySet().stream()
+            .map(count -> Names.number(count.getValue()) + " " + count.getKey().name().toLowerCase(Locale.ROOT)).toList()) + ".";
     }
 }

@@ -205,9 +205,10 @@ final class RepeatedTrouble {
 
     private static String once(Nodes nodes, Pattern pattern, Absence absence) {
         String length = absence.frozenFor().isPresent() ? " for " + TimeWords.lasted(absence.frozenFor().getAsLong()) : "";
-        return nodes.name(List.of(absence.node())) + " " + (absence.isHeldBack() ? AbsenceWords.HELD_BACK : verb(pattern))
-            + length + (absence.isMissedLate() ? " at or before " : " at ") + TimeWords.second(absence.from())
-            + (pattern.nodes().isEmpty() ? " while leading the quorum." : ".");
+        List<Integer> struck = pattern.nodes().size() > 1 ? pattern.nodes() : List.of(absence.node());
+        return nodes.name(struck) + " " + (absence.isHeldBack() ? AbsenceWords.HELD_BACK : verb(pattern))
+            + length + (struck.size() > 1 ? ", the first" : "") + (absence.isMissedLate() ? " at or before " : " at ")
+            + TimeWords.second(absence.from()) + (pattern.nodes().isEmpty() ? " while leading the quorum." : ".");
     }
 
     private static String verb(Pattern pattern) {

@@ -1,10 +1,6 @@
 package kraftaudit.audit.voters;
 
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -30,21 +26,11 @@ public final class ChangeListText {
                 page.line(0, 2, Words.cluster(table.cluster().cluster()));
             }
             Split.all(table.cluster().cluster()).forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
-            page.line(0, 2, counts(table.changes()));
+            page.line(0, 2, QuorumWords.outcomes(table.changes()));
             table.changes().forEach(change -> change(page, change));
         }
         tables.stream().flatMap(table -> table.blindSpot().stream()).distinct().forEach(note -> page.blank().line(0, 2, note));
         return page;
-    }
-
-    private static String counts(List<Reconfiguration> changes) {
-        if (changes.isEmpty()) {
-            return "These files show no change of the voters.";
-        }
-        Map<Reconfiguration.Outcome, Long> counts = new EnumMap<>(Reconfiguration.Outcome.class);
-        changes.forEach(change -> counts.merge(change.outcome(), 1L, Long::sum));
-        return Names.count(changes.size(), "voter change") + ": " + English.and(counts.entrySet().stream()
-            .map(count -> Names.number(count.getValue()) + " " + count.getKey().name().toLowerCase(Locale.ROOT)).toList()) + ".";
     }
 
     private static void change(Page page, Reconfiguration change) {
