@@ -52,6 +52,13 @@ public final class MemberAdvice {
             + "needs every controller's log directory.");
     }
 
+    /** Keeps the clones out of a recovery, which would otherwise add them as former controllers. */
+    public static Optional<Action> holdClones(Analysis analysis, List<Integer> newVoters) {
+        List<Integer> clones = Ids.minus(Members.of(analysis).concerned(Concern.Type.CLONE), newVoters);
+        return clones.isEmpty() ? Optional.empty() : Optional.of(Action.of(Action.Type.HOLD, clones, "Do not start Kafka from "
+            + "the cloned disk. Once the quorum runs, `kraft-audit plan --voters` gives the steps to a disk of its own."));
+    }
+
     /** Rule H14. */
     public static void check(ClusterInput input, Verdict verdict) {
         Members members = Members.of(input.analysis());

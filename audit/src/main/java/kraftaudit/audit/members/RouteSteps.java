@@ -183,7 +183,17 @@ final class RouteSteps {
         String leader = before.phase() == Phase.LED && move.nodes().size() == 1 ? "" : "the quorum has a leader, and ";
         String outcome = before.voters().equals(before.committed()) ? ""
             : " If the voters are then not " + English.and(before.voters()) + ", stop here and take new copies.";
-        return describing(move, Type.WAIT, "Wait until " + leader + caughtUp(move) + "." + outcome);
+        return describing(move, Type.WAIT, "Wait until " + leader + caughtUp(move) + "." + registration(move) + outcome);
+    }
+
+    /** A controller sends its registration only once. If the leader stops just then, the tools never find that controller. */
+    private String registration(Move move) {
+        Member member = move.member();
+        boolean isNew = move.nodes().size() == 1 && !member.has(Trait.REGISTERED) && !move.before().isVoter(member);
+        if (!isNew || move.before().isDynamic() || !member.isController() || !tools.reachesControllers()) {
+            return "";
+        }
+        return " Its server.log also has to say \"Our registration has been persisted\".";
     }
 
     private Action describing(Move move, Type type, String text) {

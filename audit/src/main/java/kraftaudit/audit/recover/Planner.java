@@ -1,6 +1,7 @@
 package kraftaudit.audit.recover;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,12 +15,14 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
 import kraftaudit.audit.diagnosis.Obstacles;
 import kraftaudit.audit.diagnosis.Repairs;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;
@@ -171,7 +174,9 @@ public final class Planner {
             || voters.stream().anyMatch(voter -> voter.moved() && !voter.fresh());
         List<Integer> unexamined = nodes.brokers().stream().filter(id -> !nodes.examined().contains(id))
             .filter(id -> after.replicas().node(id).filter(node -> node.blank() || node.isUnformatted()).isEmpty()).toList();
-        Preparation preparation = new Preparation(new Obstacles(found.diagnoses(), repairs.actions()), corrections,
+        List<Action> needed = new ArrayList<>(repairs.actions());
+        MemberAdvice.holdClones(before, voters.stream().map(voter -> voter.voter().id()).toList()).ifPresent(needed::add);
+        Preparation preparation = new Preparation(new Obstacles(found.diagnoses(), needed), corrections,
             Preparation.topicNames(List.of(before, after)), Preparation.addresses(known, before.settings().values()),
             unexamined, isNeeded, RepairActions.isUntried(before), Nodes.model(after).cluster(), batch,
             OffsetTable.of(after, repairs.repair().rescues()), Preparation.segments(voters, copies));

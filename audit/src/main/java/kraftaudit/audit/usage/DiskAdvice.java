@@ -65,8 +65,8 @@ public record DiskAdvice(String text, Optional<String> command, boolean deletesM
         return usage.rows().stream().filter(row -> row.kind() == Kind.SEGMENTS && !name(row).startsWith("__"))
             .filter(row -> row.limitBytes().isPresent() || tight && row.retentionMs().orElse(-1) >= 0
                 || tight && row.why() == Why.KEPT_FOREVER).findFirst().filter(row -> row.why() != Why.FUTURE_TIMESTAMP)
-            .map(row -> limit(tools, row, "Enlarge the volume, move partitions to other brokers, or limit the size of " + name(row)
-                + ", which has " + Names.count(row.folders(), "partition") + " here."));
+            .map(row -> limit(tools, row, "Enlarge the volume, move partitions to other brokers, or limit the size of "
+                + name(row) + ", which has " + Names.count(row.folders(), "partition") + " here."));
     }
 
     private static List<Row> with(DiskUsage usage, Why why) {

@@ -92,6 +92,7 @@ class QuorumMembersTest {
             cure("lists-one-differs --running", "AT_RISK", "other --initial-controllers", "remove3 add3"),
             cure("static-add", "AT_RISK", "the quorum is static", "kraft.version=1 RESTART2 add2"),
             cure("static-half-rolled --running", "AT_RISK", "not finished", "voters2 RESTART2 voters1 RESTART1"),
+            cure("broker-lacks-the-leader", "AT_RISK", "not finished", "voters11 RESTART11 voters3 START3 voters1 RESTART1"),
             cure("static-grow-old-node-down --stopped=1", "ACT_NOW", "own history is on controller 1",
             "SHUT_DOWN23 voters1 START1 "
                 + "voters2 format2 START2 voters1 RESTART1 format3 START3 voters2 RESTART2 voters1 RESTART1"),
@@ -284,5 +285,19 @@ class QuorumMembersTest {
         String said = run("audit", "clone-of-a-lost-static-voter --details").flat();
         assertTrue(said.contains("4 has a clone of the disk of node 3"), said);
         assertFalse(said.contains("node.id=3"), said);
+    }
+
+    @Test
+    void aRecoveryDoesNotBringACloneBack() throws Exception {
+        String changes = changes(run("audit", "registered-clone-without-majority --format=json").json());
+        assertEquals("HOLD recover 1,4=127.0.0.1:28004", changes);
+        List<String> ofClone = new ArrayList<>();
+        for (JsonNode step : run("recover", "registered-clone-without-majority --voters 1 --plan --format=json").json()
+            .get("plan")) {
+            if (step.get("nodes").toString().contains("2")) {
+                ofClone.add(step.get("action").asText());
+            }
+        }
+        assertEquals(List.of("HOLD", "SHUT_DOWN", "WRITE_SCRIPT"), ofClone.stream().sorted().toList());
     }
 }

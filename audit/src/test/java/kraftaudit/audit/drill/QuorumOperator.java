@@ -21,6 +21,7 @@ final class QuorumOperator {
     private static final Pattern PRODUCT = Pattern.compile("kraft-audit (\\w+) COPIES ?(.*)");
     private static final Pattern REMOVED = Pattern.compile("Remove `([a-z.]+)`");
     private static final Pattern COPIED_AS = Pattern.compile("copied as node([0-9]+)/");
+    private static final Pattern LOGGED = Pattern.compile("server.log also has to say \"([^\"]+)");
     /** Plans ask for new copies, or for more information, no more often than this. */
     private static final int MOST_QUESTIONS = 4;
 
@@ -151,6 +152,10 @@ final class QuorumOperator {
             }
         }
         if (action.equals("WAIT") && !view.catchUp(nodes, QuorumView.PATIENCE_SECONDS)) {
+            throw new IllegalStateException("waited in vain: " + text);
+        }
+        Matcher line = LOGGED.matcher(text);
+        if (line.find() && !QuorumView.within(QuorumView.PATIENCE_SECONDS, () -> view.hasLogged(nodes.get(0), line.group(1)))) {
             throw new IllegalStateException("waited in vain: " + text);
         }
         if (nodes.isEmpty() || List.of("CHECK", "WAIT", "WRITE_SCRIPT").contains(action)) {

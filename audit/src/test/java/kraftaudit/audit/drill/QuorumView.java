@@ -58,6 +58,14 @@ record QuorumView(QuorumMachines machines) {
         return batches;
     }
 
+    boolean hasLogged(int node, String words) {
+        try {
+            return Files.readString(machines.folder(node).resolve("logs/server.log")).contains(words);
+        } catch (IOException noLog) {
+            return false;
+        }
+    }
+
     private boolean hasDataSince(int node, long time) {
         return log(node).stream().anyMatch(batch -> !batch.isControlBatch() && batch.maxTimestamp() > time);
     }

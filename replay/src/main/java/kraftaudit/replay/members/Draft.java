@@ -162,9 +162,16 @@ final class Draft {
 
     /** Gives nodes that do not vote the controllers to call. One that is down gets them for its next start. */
     void redirect(List<Integer> nodes, List<Integer> list) {
-        List<Integer> blocked = among(nodes, member -> member.hasWrongSettings() || quorum.refusesStoredVoters(member));
+        List<Integer> blocked = among(nodes, member -> member.hasWrongSettings() || quorum.refusesStoredVoters(member)
+            || isSilentForItsList(member));
         take(Kind.CONFIGURE, among(nodes, member -> member.hasWrongSettings() || !member.configured().equals(list)), list);
         run(Ids.union(blocked, among(nodes, member -> !member.isAway())));
         take(Kind.REWRITE_STATE, among(nodes, member -> member.process() == Process.DOWN && quorum.refusesStoredVoters(member)));
+    }
+
+    /** A broker whose static list lacks the leader gets fenced, although it runs. */
+    private boolean isSilentForItsList(Member member) {
+        return !quorum.isDynamic() && member.process() == Process.SILENT
+            && !quorum.leader().stream().allMatch(member.inForce()::contains);
     }
 }
