@@ -56,6 +56,12 @@ final class LastLines {
         return analysis.textLogs().ofNode(node).stream().flatMapToLong(log -> log.last().utc().stream()).max().orElse(-1);
     }
 
+    /** Whether a node's process has not ended, and has logged since a given time or just before. */
+    boolean goesOnAfter(int node, long time) {
+        return logsUntilTheEnd(node) && lastLine(node) > time - Addresses.SETTLES_MS && analysis.textLogs().ofNode(node).stream()
+            .flatMap(log -> log.current().stream()).allMatch(process -> process.ending().isEmpty());
+    }
+
     boolean logsUntilTheEnd(int node) {
         return lastLine(node) >= Math.max(0, end - RECENT_MS);
     }

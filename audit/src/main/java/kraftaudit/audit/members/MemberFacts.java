@@ -219,6 +219,10 @@ final class MemberFacts {
         if (end.filter(node -> votesWhileFenced(node, log)).isPresent()) {
             return Process.RUNNING;
         }
+        if (end.filter(node -> node.broker() == Broker.Phase.FENCED && lines.goesOnAfter(id, node.since())).isPresent()
+            && end.get().state() == NodeEnd.State.DOWN) {
+            return Process.SILENT;
+        }
         return switch (end.map(NodeEnd::state).orElse(NodeEnd.State.NOT_SHOWN)) {
             case DOWN, FAILED_START, HALTED, NO_LOG -> Process.DOWN;
             case UNHEARD, UNANSWERED, PERHAPS_DOWN, BEHIND -> Process.SILENT;

@@ -15,6 +15,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.KafkaCommand;
 import kraftaudit.audit.advice.Purpose;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.settings.Releases;
@@ -73,6 +74,9 @@ final class RouteSteps {
         } else if (!isUrgent && slot == Type.CHECK) {
             slot = Type.RECOVER_QUORUM;
         }
+        if (route.moves().stream().filter(RouteSteps::changesVoters).findFirst().orElse(null) == move) {
+            outgrowTails(move);
+        }
         if (move.kind() == Kind.START && slot != Type.ADMINISTER) {
             // It merges with the starts of other diagnoses, and so comes after a repair.
             actions.add(Action.start(move.nodes()).about(new Purpose.Membership(Type.START)));
@@ -82,6 +86,21 @@ final class RouteSteps {
         }
         if (move.kind() == Kind.VERIFY) {
             slot = Type.ADMINISTER;
+        }
+    }
+
+    private static boolean changesVoters(Move move) {
+        return move.kind() == Kind.ADD || move.kind() == Kind.REMOVE;
+    }
+
+    /** Kafka does not read a voters record at an offset that the same process has truncated. */
+    private void outgrowTails(Move change) {
+        Analysis analysis = members.analysis();
+        long end = analysis.cluster().series().current().stream().mapToLong(copy -> copy.held().endOffset()).max().orElse(0);
+        if (end > 0 && (hasElected || end > analysis.last().offset() + 1)) {
+            Move wait = new Move(Kind.AWAIT, change.before().working(), List.of(), false, change.before());
+            actions.add(describing(wait, Type.WAIT, "Wait until the leader's LogEndOffset is above " + end + ". A node that has "
+                + "truncated its log can miss a voter change before that.").about(new Purpose.Membership(slot)));
         }
     }
 

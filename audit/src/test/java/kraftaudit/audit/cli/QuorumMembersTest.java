@@ -300,4 +300,10 @@ class QuorumMembersTest {
         }
         assertEquals(List.of("HOLD", "SHUT_DOWN", "WRITE_SCRIPT"), ofClone.stream().sorted().toList());
     }
+
+    @Test
+    void noVoterChangesAtOffsetsThatANodeMayTruncate() throws Exception {
+        String said = run("plan", "leader-with-a-long-tail --stopped=3").flat();
+        assertTrue(said.matches(".*Start controller 3.*LogEndOffset is above [0-9]+.*remove-controller.*"), said);
+    }
 }

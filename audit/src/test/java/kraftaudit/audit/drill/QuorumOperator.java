@@ -22,6 +22,7 @@ final class QuorumOperator {
     private static final Pattern REMOVED = Pattern.compile("Remove `([a-z.]+)`");
     private static final Pattern COPIED_AS = Pattern.compile("copied as node([0-9]+)/");
     private static final Pattern LOGGED = Pattern.compile("server.log also has to say \"([^\"]+)");
+    private static final Pattern LOG_END = Pattern.compile("LogEndOffset is above ([0-9]+)");
     /** Plans ask for new copies, or for more information, no more often than this. */
     private static final int MOST_QUESTIONS = 4;
 
@@ -151,11 +152,7 @@ final class QuorumOperator {
                 machines.retire(node, true);
             }
         }
-        if (action.equals("WAIT") && !view.catchUp(nodes, QuorumView.PATIENCE_SECONDS)) {
-            throw new IllegalStateException("waited in vain: " + text);
-        }
-        Matcher line = LOGGED.matcher(text);
-        if (line.find() && !QuorumView.within(QuorumView.PATIENCE_SECONDS, () -> view.hasLogged(nodes.get(0), line.group(1)))) {
+        if (action.equals("WAIT") && !awaits(nodes, text)) {
             throw new IllegalStateException("waited in vain: " + text);
         }
         if (nodes.isEmpty() || List.of("CHECK", "WAIT", "WRITE_SCRIPT").contains(action)) {
@@ -169,6 +166,13 @@ final class QuorumOperator {
                 onMachine(action, node, commands);
             }
         }
+    }
+
+    private boolean awaits(List<Integer> nodes, String text) {
+        return view.catchUp(nodes, QuorumView.PATIENCE_SECONDS) && QuorumView.within(QuorumView.PATIENCE_SECONDS, () ->
+            LOGGED.matcher(text).results().allMatch(line -> view.hasLogged(nodes.get(0), line.group(1)))
+                && LOG_END.matcher(text).results().allMatch(end -> view.log(nodes.get(0)).stream()
+                    .anyMatch(batch -> batch.nextOffset() > Long.parseLong(end.group(1)))));
     }
 
     private void onMachine(String action, int node, List<String> commands) throws Exception {
