@@ -51,15 +51,15 @@
     <exec.mainClass>kraftaudit.simulation.Campaign</exec.mainClass>
     <exec.classpathScope>test</exec.classpathScope>
 
-    <jackson.version>2.19.2</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-csv.version>1.14.1</commons-csv.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
-    <commonmark.version>0.24.0</commonmark.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.12</xz.version>
-    <zstd.version>1.5.7-17</zstd.version>
-    <javafx.version>21.0.11</javafx.version>
+    <zstd.version>1.6.0-1</zstd.version>
+    <javafx.version>21.0.12</javafx.version>
     <atlantafx.version>2.0.1</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
 
@@ -68,7 +68,7 @@
     <kafka.old.version>3.2.3</kafka.old.version>
     <jmh.version>1.37</jmh.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <junit.version>5.13.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>
     <checkstyle.version>12.3.1</checkstyle.version>

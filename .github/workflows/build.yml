@@ -1,4 +1,4 @@
-# The same script as on any other machine.
+# The same commands as on any other machine. The packages are built with the oldest Java that runs them.
 name: build
 on: [push, pull_request]
 permissions:
@@ -7,11 +7,17 @@ jobs:
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { java: 17, command: .ci/run }
+          - { java: 25, command: mvn -B verify }
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: ${{ matrix.java }}
           cache: maven
-      - run: .ci/run
+      - run: ${{ matrix.command }}

@@ -61,13 +61,11 @@
     <fileSet>
       <directory>${maven.multiModuleProjectDirectory}/samples</directory>
       <outputDirectory>samples</outputDirectory>
-      <!-- Only captures of real clusters. -->
       <excludes>
-        <exclude>*/expected/**</exclude>
+        <exclude>**/expected/**</exclude>
         <exclude>finds/**</exclude>
         <exclude>fleet/**</exclude>
         <exclude>harness/**</exclude>
-        <exclude>made/**</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

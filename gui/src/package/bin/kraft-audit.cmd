@@ -48,7 +48,12 @@ set "drawing="
 if %major% geq 24 set "native=--enable-native-access=ALL-UNNAMED"
 if %major% geq 24 set "drawing=--enable-native-access=com.github.luben.zstd_jni,javafx.graphics --sun-misc-unsafe-memory-access=allow"
 if /i "%~1"=="gui" goto window
-"%java%" %native% -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "%home%\lib\*" kraftaudit.audit.cli.Main %*
+rem The user's own options win. Java does not start with two collectors.
+set "tuning=-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
+if defined JAVA_TOOL_OPTIONS set "tuning="
+if defined JDK_JAVA_OPTIONS set "tuning="
+if defined _JAVA_OPTIONS set "tuning="
+"%java%" %native% %tuning% -cp "%home%\lib\*" kraftaudit.audit.cli.Main %*
 goto end
 :window
 "%java%" %drawing% -p "%home%\lib;%home%\window;%home%\window\win" --add-modules kraftaudit.gui -m kraftaudit.audit/kraftaudit.audit.cli.Main %*

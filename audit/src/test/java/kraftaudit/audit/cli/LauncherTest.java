@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -29,7 +28,7 @@ class LauncherTest {
     private static final Path INSTALLED = Path.of("..", "gui", "src", "package", "bin", "kraft-audit");
     /** What the launcher may use besides Java and Maven; flock is left out where its absence is under test. */
     private static final List<String> TOOLS =
-            List.of("awk", "bash", "cat", "cksum", "du", "env", "find", "grep", "mkdir", "mv", "readlink", "rm", "sed", "sleep",
+            List.of("bash", "cat", "cksum", "env", "find", "grep", "mkdir", "mv", "readlink", "rm", "sed", "sleep",
             "sort", "tail", "touch", "tr", "uname", "wc");
 
     @TempDir
@@ -54,14 +53,14 @@ class LauncherTest {
         script(folder.resolve("jdk/bin/java"), """
                 #!/usr/bin/env bash
                 case ${JDK_JAVA_OPTIONS:-} in
-                    *DumpLoadedClassList=*) list=${JDK_JAVA_OPTIONS#*=}; echo java/lang/Object >"${list%?}"; exit 0 ;;
+                    -Xmx4gb) echo "Invalid maximum heap size" >&2; exit 1 ;;
                 esac
                 printf 'locale %s\\n' "${LC_ALL:-}"
                 printf 'name %s\\n' "$KRAFT_AUDIT_NAME"
                 for argument in "$@"; do
                     case $argument in
                         -Xshare:dump) dump=1 ;;
-                        -Xshare:on) if [ -n "${FAKE_BARE:-}" ]; then exit 1; fi ;;
+                        -XX:AOTCacheOutput=*) printf trained >"${argument#*=}"; exit 0 ;;
                         -XX:SharedArchiveFile=*) if [ -n "$dump" ]; then printf made >"${argument#*=}"; exit 0; fi ;;
                     esac
                     [ -n "$dump" ] || printf '[%s]\\n' "$argument"
@@ -77,7 +76,7 @@ class LauncherTest {
                 echo "words of Maven"
                 if [ -n "$FAKE_FAIL" ]; then exit 1; fi
                 cd "${4%/*}" && mkdir -p audit/target/lib gui/target/lib
-                touch audit/target/audit-0.1.0.jar gui/target/gui-0.1.0.jar
+                touch audit/target/launcher.classes audit/target/audit-0.1.0.jar gui/target/gui-0.1.0.jar
                 """);
     }
 
@@ -156,26 +155,13 @@ class LauncherTest {
     @Test
     void archivesThatNoBuildUsesAreRemoved() throws Exception {
         run(project, Map.of(), "./kraft-audit");
-        Path cache = archive().getParent();
-        Path otherBuild = Files.writeString(folder.resolve("other.version"), "0.0.9\n");
-        String java = folder.resolve("jdk").toString();
-        Map<String, String> notes = Map.of("used", otherBuild + "\n0.0.9\n" + java,
-            "upgraded", otherBuild + "\n0.0.8\n" + java, "uninstalled", folder.resolve("gone") + "\n0.0.9\n" + java,
-            "javaless", otherBuild + "\n0.0.9\n" + folder.resolve("gone"));
-        for (String key : notes.keySet()) {
-            Files.writeString(cache.resolve("launcher." + key + ".for"), notes.get(key) + "\n");
-            Files.writeString(cache.resolve("launcher." + key + ".window.jsa"), "");
-        }
-        Files.writeString(cache.resolve("launcher.recent.window.jsa"), "");
-        Files.setLastModifiedTime(Files.writeString(cache.resolve("launcher.old.window.jsa"), ""), FileTime.fromMillis(0));
-
-        Files.writeString(cache.resolve("launcher.version"), "the next version\n");
+        Path replaced = archive();
+        Path recent = Files.writeString(replaced.resolveSibling("launcher.1-1.jsa"), "");
+        Path old = Files.writeString(replaced.resolveSibling("launcher.2-2.jsa"), "");
+        Files.setLastModifiedTime(old, FileTime.fromMillis(0));
+        Files.writeString(replaced.resolveSibling("launcher.version"), "the next version\n");
         run(project, Map.of(), "./kraft-audit");
-        try (Stream<Path> files = Files.list(cache)) {
-            List<String> left = files.map(file -> file.getFileName().toString().replaceAll("\\d+-\\d+", "OWN"))
-                .filter(name -> name.endsWith(".jsa")).sorted().toList();
-            assertEquals(List.of("launcher.OWN.jsa", "launcher.recent.window.jsa", "launcher.used.window.jsa"), left);
-        }
+        assertEquals(List.of(recent), Stream.of(replaced, recent, old).filter(Files::exists).toList());
     }
 
     @Test
@@ -239,20 +225,6 @@ class LauncherTest {
         }
     }
 
-    @Test
-    @EnabledIf("hasFullDevice")
-    void aFullDiskIsToldWithoutJavaToo() throws Exception {
-        run(project, Map.of(), "./kraft-audit");
-        Files.writeString(project.resolve("audit/target/launcher.help"), "noted\n");
-        Outcome outcome = run(project, Map.of(), "bash", "-c", "./kraft-audit --help >/dev/full");
-        assertEquals(3, outcome.code());
-        assertEquals("kraft-audit: the output could not be written\n", outcome.err());
-    }
-
-    static boolean hasFullDevice() {
-        return Files.isWritable(Path.of("/dev/full"));
-    }
-
     /** Pipes and files are no terminals: no colours, no progress, no width. */
     @Test
     void tellsWhichStreamsAreTerminals() throws Exception {
@@ -261,62 +233,38 @@ class LauncherTest {
     }
 
     @Test
-    void answersWithoutJavaWhatTheBuildHasNoted() throws Exception {
-        run(project, Map.of(), "./kraft-audit");
-        for (String text : List.of("version", "help")) {
-            Path noted = project.resolve("audit/target/launcher." + text);
-            assertTrue(Files.readString(noted).contains("[--" + text + "]"), Files.readString(noted));
-            Files.writeString(noted, "noted\n");
-            assertEquals("noted\n", run(project, Map.of(), "./kraft-audit", "--" + text).out());
-            assertEquals("noted\n", run(project, Map.of(), "./kraft-audit", text.equals("help") ? "--help" : "-V").out());
-            assertTrue(run(project, Map.of(), "./kraft-audit", "audit", "--" + text).out().contains("[audit]\n[--" + text + "]"));
-            Files.writeString(noted, "");
-            assertTrue(run(project, Map.of(), "./kraft-audit", "--" + text).out().contains("[--" + text + "]"));
-        }
+    void choosesOptionsByCommand() throws Exception {
+        String oneCompiler = "[-XX:TieredStopAtLevel=1]";
+        assertTrue(run(project, Map.of(), "./kraft-audit", "voters", "x").out().contains(oneCompiler));
+        assertFalse(run(project, Map.of(), "./kraft-audit", "logs", "x").out().contains(oneCompiler));
     }
 
     @Test
-    void sparesTheSecondCompilerWhereItCostsMoreThanItSaves() throws Exception {
-        String oneCompiler = "[-XX:TieredStopAtLevel=1]";
-        Path small = folder.resolve("small");
-        write(small.resolve("00000000000000000000.log"), "x");
-        assertTrue(run(project, Map.of(), "./kraft-audit", "audit", small.toString()).out().contains(oneCompiler));
-        assertTrue(run(project, Map.of(), "./kraft-audit", "audit", small + "/00000000000000000000.log").out()
-            .contains(oneCompiler));
-        // what is in an archive may be a thousand times as long
-        write(folder.resolve("small.zip"), "x");
-        assertFalse(run(project, Map.of(), "./kraft-audit", "audit", folder + "/small.zip").out().contains(oneCompiler));
-        String littleInlining = "[-XX:C1MaxInlineSize=12]";
-        for (long kilobytes : new long[] {32_767, 32_768, 524_287, 524_288, 819_199, 819_200, 2_097_151, 2_097_152}) {
-            Files.delete(tools.resolve("du"));
-            script(tools.resolve("du"), "#!/bin/sh\nprintf '7\\tlogs\\n" + kilobytes + "\\ttotal\\n'\n");
-            String out = run(project, Map.of(), "./kraft-audit", "audit", "--stopped", small.toString()).out();
-            assertEquals(kilobytes < 2 << 20, out.contains(oneCompiler), out);
-            assertEquals(kilobytes >= 32 << 10, out.contains("[-XX:+UseParallelGC]"), out);
-            assertEquals(kilobytes >= 32 << 10, out.contains("[-Xmn32m]"), out);
-            assertEquals(kilobytes < 512 << 10,
-                run(project, Map.of(), "./kraft-audit", "dump", small.toString()).out().contains(oneCompiler));
-            assertEquals(kilobytes < 32 << 10, out.contains(littleInlining), out);
-            // hashing needs the second compiler
-            for (String hashes : new String[] {"--format=sarif", "--output=x", "-ox"}) {
-                assertFalse(run(project, Map.of(), "./kraft-audit", "audit", hashes, small.toString()).out()
-                    .contains(oneCompiler));
+    void theUsersOptionsWin() throws Exception {
+        Map<String, String> replaced = Map.of("-XX:+UseG1GC", "GC]", "-XX:TieredStopAtLevel=4", "Tiered", "-Xmn1g", "-Xmn",
+            "-Xshare:off", "SharedArchiveFile", "-Xlog:gc", "-Xlog");
+        for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
+            String usual = run(project, Map.of(variable, "-Xmx1g"), "./kraft-audit", "audit").out();
+            for (Map.Entry<String, String> option : replaced.entrySet()) {
+                String out = run(project, Map.of(variable, option.getKey()), "./kraft-audit", "audit").out();
+                assertTrue(usual.contains(option.getValue()), usual);
+                assertTrue(out.contains("[audit]") && !out.contains(option.getValue()), out);
             }
         }
-        Files.delete(tools.resolve("du"));
-        assertFalse(run(project, Map.of(), "./kraft-audit", "audit", small.toString()).out().contains(oneCompiler));
     }
 
     @Test
-    void usesTheSecondCompilerSoonerForTextLogsThanForSegments() throws Exception {
-        Map<String, Boolean> spared = Map.of("00000000000000000000.log", true, "00000000000000000000.log.deleted", true,
-            "server.log", false, "controller.log.2026-12-14-01", false);
-        for (Map.Entry<String, Boolean> file : spared.entrySet()) {
-            Files.deleteIfExists(tools.resolve("du"));
-            script(tools.resolve("du"), "#!/bin/sh\nprintf '524288\\tnode-1/" + file.getKey() + "\\n524288\\ttotal\\n'\n");
-            String out = run(project, Map.of(), "./kraft-audit", "audit", folder.toString()).out();
-            assertEquals(file.getValue(), out.contains("[-XX:TieredStopAtLevel=1]"), file.getKey());
-        }
+    void anOptionThatJavaRefusesIsNoFinding() throws Exception {
+        Outcome outcome = run(project, Map.of("JDK_JAVA_OPTIONS", "-Xmx4gb"), "./kraft-audit", "audit");
+        assertEquals(2, outcome.code());
+        assertTrue(outcome.err().endsWith("options in your environment: Invalid maximum heap size\n"), outcome.err());
+    }
+
+    @Test
+    void takesTheAotCacheOfJava25() throws Exception {
+        write(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
+        String out = run(project, Map.of(), "./kraft-audit", "audit").out();
+        assertTrue(out.contains("[-XX:AOTCache=") && !out.contains("SharedArchiveFile"), out);
     }
 
     @Test
@@ -325,43 +273,7 @@ class LauncherTest {
         assertTrue(outcome.out().contains("/gui/target/gui-0.1.0.jar:"), outcome.out());
         assertTrue(outcome.out().contains("[--add-modules]\n[kraftaudit.gui]\n"), outcome.out());
         assertTrue(outcome.out().contains("[gui]\n[logs]\n"), outcome.out());
-        // Java fails to archive classes from a folder with a space in its name.
-        assertFalse(outcome.out().contains("ArchiveClassesAtExit"), outcome.out());
-    }
-
-    /** A start that shows no timeline, such as gui --help, leaves an archive that is of no use for the next window. */
-    @Test
-    void opensTheWindowFromTheClassesOfAnEarlierOne() throws Exception {
-        project = Files.move(project, folder.resolve("project"));
-        String option = "[-XX:ArchiveClassesAtExit=";
-        String first = run(project, Map.of(), "./kraft-audit", "gui", "logs").out();
-        assertTrue(first.contains(option), first);
-        Path left = Path.of(first.lines().filter(line -> line.startsWith(option)).findFirst().orElseThrow()
-            .replace(option, "").replace("]", ""));
-        Files.writeString(left, "classes of the command line");
-        assertTrue(run(project, Map.of(), "./kraft-audit", "gui", "logs").out().contains(option + left + "]"));
-        assertFalse(Files.exists(left));
-        Files.writeString(left, "classes, kraftaudit/gui/TimelinePane among them");
-        for (int i = 0; i < 2; i++) {
-            String later = run(project, Map.of(), "./kraft-audit", "gui", "logs").out();
-            assertTrue(later.contains("[-XX:SharedArchiveFile=" + left.toString().replace(".new.jsa", ".jsa") + "]"), later);
-            assertFalse(later.contains(option), later);
-        }
-    }
-
-    /** Java refuses to start if it is to add the window's classes to an archive that it does not have. */
-    @Test
-    void opensTheWindowWithAJavaThatHasNoArchiveOfItsOwn() throws Exception {
-        project = Files.move(project, folder.resolve("project"));
-        String out = run(project, Map.of("FAKE_BARE", "1"), "./kraft-audit", "gui", "logs").out();
-        String option = "[-XX:SharedArchiveFile=";
-        String base = out.lines().filter(line -> line.startsWith(option)).findFirst().orElseThrow()
-            .replace(option, "").replace("]", "");
-        assertEquals("made", Files.readString(Path.of(base)));
-        assertTrue(out.contains("[-XX:ArchiveClassesAtExit="), out);
-        Files.writeString(Path.of(base), "");
-        out = run(project, Map.of("FAKE_BARE", "1"), "./kraft-audit", "gui", "logs").out();
-        assertFalse(out.contains("SharedArchiveFile") || out.contains("ArchiveClassesAtExit"), out);
+        assertTrue(outcome.out().contains(".window]\n"), "an archive of its own: " + outcome.out());
     }
 
     @Test
