@@ -1,23 +1,39 @@
 package kraftaudit.audit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SliceRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
-/** No packages of the product depend on each other in a circle. */
+/** No packages of the product depend on each other in a circle, or against the layers of the manual. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PackageCirclesTest {
     /** Released classes and deprecated forwarders that point the wrong way, and cannot move. Do not add to them. */
     private static final List<String> RELEASED = List.of("Audit PartitionLeaders", "ClusterReport PartitionLeaders",
         "Audit Rules", "Finding Rules",
         "LogScan Hashes", "CaptureFinder NothingFound", "RemarkList Scan");
+
+    private final JavaClasses product = new ClassFileImporter()
+        .withImportOption(location -> isOfProduct(location.asURI().toString())).importPackages("kraftaudit");
 
     @Test
     void thereIsNoNewCircle() {
@@ -25,8 +41,52 @@ class PackageCirclesTest {
         for (String edge : RELEASED) {
             rule = rule.ignoreDependency(inFile(edge.split(" ")[0]), inFile(edge.split(" ")[1]));
         }
-        rule.check(new ClassFileImporter().withImportOption(location -> isOfProduct(location.asURI().toString()))
-            .importPackages("kraftaudit"));
+        rule.check(product);
+    }
+
+    @Test
+    void theLayersAreThoseOfTheManual() throws IOException {
+        Map<String, Integer> layers = layers();
+        assertEquals(new TreeSet<>(product.stream().map(JavaClass::getPackageName).toList()), layers.keySet(),
+            "the packages in docs/architecture.md");
+        Set<String> wrongWay = new TreeSet<>();
+        for (JavaClass user : product) {
+            for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
+                JavaClass used = dependency.getTargetClass().getBaseComponentType();
+                if (layers.getOrDefault(used.getPackageName(), 0) > layers.get(user.getPackageName())) {
+                    wrongWay.add(file(user) + " " + file(used));
+                }
+            }
+        }
+        RELEASED.forEach(wrongWay::remove);
+        assertEquals(Set.of(), wrongWay, "classes that use a later layer");
+    }
+
+    /** The line of the manual on which each package stands. */
+    private static Map<String, Integer> layers() throws IOException {
+        Map<String, Integer> layers = new TreeMap<>();
+        List<String> lines = Files.readAllLines(Path.of("../docs/architecture.md"));
+        for (int line = lines.indexOf("| module | layer | packages |") + 2; lines.get(line).startsWith("|"); line++) {
+            List<String> names = Pattern.compile("`(.+?)`").matcher(lines.get(line)).results().map(at -> at.group(1)).toList();
+            String module = "kraftaudit." + names.get(0);
+            Map<String, String> roots = Map.of(names.get(0), module, "kraftaudit", "kraftaudit");
+            for (String name : names.subList(1, names.size())) {
+                layers.put(roots.getOrDefault(name, module + "." + name), line);
+            }
+        }
+        return layers;
+    }
+
+    @Test
+    void theClassesOnTheWayToTheAnswersExist() throws IOException {
+        List<String> names = Pattern.compile("(?m)^\\| `([a-z.]+[A-Z]\\w+)`")
+            .matcher(Files.readString(Path.of("../docs/architecture.md"))).results().map(at -> at.group(1)).toList();
+        assertTrue(names.contains("replay.copy.StateBuilder"), names::toString);
+        names.forEach(name -> assertTrue(product.contain("kraftaudit." + name), name));
+    }
+
+    private static String file(JavaClass type) {
+        return type.getName().replaceAll(".*\\.|\\$.*", "");
     }
 
     private static DescribedPredicate<JavaClass> inFile(String name) {
