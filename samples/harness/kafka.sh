@@ -35,7 +35,7 @@ releases() {
 
 # tests: the class path of the tests, which the build knows
 tests() {
-    mvn -B -q -f "$root/pom.xml" -pl audit -am test-compile dependency:build-classpath -Dmdep.outputFile=target/test-classpath.txt >&2
+    mvn -B -q -f "$root/pom.xml" -pl audit -am test-compile dependency:build-classpath -Dmdep.outputFile=target/test-classpath.txt >&2 || return
     printf '%s:%s:%s' "$root/audit/target/test-classes" "$root/audit/target/classes" "$(cat "$root/audit/target/test-classpath.txt")"
 }
 

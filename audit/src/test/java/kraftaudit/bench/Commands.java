@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.written.BigLogs.Shape;
 import kraftaudit.written.Samples;
 
@@ -42,6 +44,7 @@ public final class Commands {
         switch (args[0]) {
             case "start" -> commands.start();
             case "targets" -> commands.targets(System.getenv("BASELINE"));
+            case "peers" -> commands.peers();
             case "audit" -> commands.audit();
             case "week" -> commands.week();
             case "tenfold" -> commands.tenfold();
@@ -71,6 +74,32 @@ public final class Commands {
         group.put("kraft-audit audit samples/reconfiguration", List.of(launcher, "audit", sample.toString()));
         group.put("kafka-dump-log on one of its segments", dumpLog(Captures.segments(sample.resolve("node1")).get(0), true));
         print(group, "kafka-dump-log on one of its segments");
+    }
+
+    /** The main commands on the usual week, beside Kafka's tool and the hash of the same files. */
+    private void peers() throws IOException, InterruptedException {
+        Path week = captures.week("usual");
+        String files;
+        try (Stream<Path> all = Files.walk(week)) {
+            files = all.map(Path::toString).filter(name -> name.matches(".*/[0-9-]+\\.(log|checkpoint)")).sorted()
+                .collect(Collectors.joining(","));
+        }
+        Map<String, List<String>> group = new LinkedHashMap<>();
+        for (String command : List.of("voters", "describe")) {
+            group.put(command + ", -Xmx256m", List.of("env", "JDK_JAVA_OPTIONS=-Xmx256m", launcher, command, week.toString()));
+        }
+        group.put("audit, -Xmx1g", ours(week, "-Xmx1g"));
+        group.put("a case folder, -Xmx1g", List.of("env", "JDK_JAVA_OPTIONS=-Xmx1g", launcher, "audit", "--overwrite", "--output",
+            captures.folder().resolve("case").toString(), week.toString()));
+        group.put("kafka-dump-log --cluster-metadata-decoder, -Xmx1g", List.of(java, "-Xmx1g", "-cp", kafka,
+            "org.apache.kafka.tools.DumpLogSegments", "--cluster-metadata-decoder", "--files", files));
+        group.put("sha256sum", List.of("find", week.toString(), "-type", "f", "-exec", "sha256sum", "{}", "+"));
+        Map<String, Double> ratios = Peers.print(group, "sha256sum", rounds);
+        Map.of("voters, -Xmx256m", 0.4, "describe, -Xmx256m", 0.4, "audit, -Xmx1g", 0.7).forEach((name, limit) -> {
+            if (ratios.get(name) >= limit) {
+                throw new IllegalStateException(name + " has to stay under " + limit + " times sha256sum");
+            }
+        });
     }
 
     /** @param baseline the launcher of an earlier build */

@@ -25,17 +25,19 @@ public final class FaultScore {
     private static final String EVERY_COMMAND = "all three";
 
     private final Map<String, Map<String, Integer>> totals = new TreeMap<>();
+    private boolean anyWrong;
 
     private FaultScore() {
     }
 
-    /** Takes the folders of captures. */
+    /** Takes the folders of captures. Exits with 1 if an answer is wrong, or if there is no capture. */
     public static void main(String[] args) throws IOException, NothingFound {
         FaultScore score = new FaultScore();
         for (Path capture : Stream.of(args).map(Path::of).filter(folder -> Files.exists(folder.resolve(Truth.FILE))).toList()) {
             score.add(capture, Truth.of(capture));
         }
         score.totals.forEach((row, counts) -> System.out.println(row + " " + counts));
+        System.exit(score.anyWrong || score.totals.isEmpty() ? 1 : 0);
     }
 
     private void count(String row, String column) {
@@ -77,6 +79,7 @@ public final class FaultScore {
         alwaysRight.forEach(fault -> count("total: " + EVERY_COMMAND, "right"));
         count("total: captures", truth.faults().size() + " faults");
         if (!report.isEmpty()) {
+            anyWrong = true;
             System.out.println(capture + " " + truth.release() + ", " + truth.layout() + " " + truth.faults());
             report.forEach(line -> System.out.println("    " + line));
         }

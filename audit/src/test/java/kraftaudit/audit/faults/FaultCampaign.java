@@ -42,6 +42,7 @@ public final class FaultCampaign {
         LongStream.range(0, count).parallel().forEach(any -> marks(next.getAndIncrement())
             .forEach(mark -> totals.merge(mark, 1, Integer::sum)));
         totals.forEach((mark, times) -> System.out.println(times + "\t" + mark));
+        System.exit(totals.containsKey("failed") ? 1 : 0);
     }
 
     /** Judges one history, prints its failures, and returns what to count. */
