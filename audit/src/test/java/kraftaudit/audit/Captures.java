@@ -1,10 +1,14 @@
 package kraftaudit.audit;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -12,33 +16,30 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 
 /**
- * Captures in {@code audit/src/test/captures}, and archives of larger ones in {@code audit/src/test/packed}. Unlike samples, they
- * may hold topic data and logs that Kafka cannot replay.
+ * The captures in {@code audit/src/test/packed}. Unlike samples, they may hold topic data and logs that Kafka cannot replay.
  */
 public final class Captures {
     private static final Path TESTS = Samples.all().resolveSibling("audit/src/test");
     private static final String PACKED = ".tar.xz";
+    private static final byte[] HOLE = new byte[1 << 16];
 
     private Captures() {
     }
 
     /** The capture with this name, or else the sample. The name can go on with a folder inside the capture. */
     public static Path folder(String name) {
-        Path own = TESTS.resolve("captures").resolve(name);
         String first = name.split("/")[0];
         Path archive = TESTS.resolve("packed").resolve(first + PACKED);
         if (Files.isRegularFile(archive)) {
             return unpacked(archive, first).resolveSibling(name);
         }
-        return Files.isDirectory(own) ? own : Samples.folder(name);
+        return Samples.folder(name);
     }
 
     /** The names of all captures, without the samples. */
     public static List<String> names() {
-        try (Stream<Path> plain = Files.list(TESTS.resolve("captures"));
-            Stream<Path> packed = Files.list(TESTS.resolve("packed"))) {
-            return Stream.concat(plain.filter(Files::isDirectory), packed)
-                .map(path -> path.getFileName().toString().replace(PACKED, "")).sorted().toList();
+        try (Stream<Path> packed = Files.list(TESTS.resolve("packed"))) {
+            return packed.map(path -> path.getFileName().toString().replace(PACKED, "")).sorted().toList();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
@@ -46,8 +47,8 @@ public final class Captures {
 
     private static synchronized Path unpacked(Path archive, String name) {
         try {
-            Path folder = TESTS.resolveSibling("../target/captures").normalize().resolve(Long.toString(Files.size(archive)))
-                .resolve(name);
+            String hash = UUID.nameUUIDFromBytes(Files.readAllBytes(archive)).toString().substring(0, 8);
+            Path folder = TESTS.resolveSibling("../target/captures").normalize().resolve(hash).resolve(name);
             if (!Files.isDirectory(folder)) {
                 Path unfinished = Files.createTempDirectory(Files.createDirectories(folder.getParent()), name);
                 unpack(archive, unfinished);
@@ -70,7 +71,7 @@ public final class Captures {
         }
     }
 
-    /** Unpacks a tar.xz into a folder. */
+    /** Unpacks a tar.xz into a folder, with the times of its files. */
     public static void unpack(Path archive, Path folder) throws IOException {
         try (TarArchiveInputStream in = new TarArchiveInputStream(new XZCompressorInputStream(Files.newInputStream(archive)))) {
             for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
@@ -78,9 +79,26 @@ public final class Captures {
                 if (entry.isDirectory()) {
                     Files.createDirectories(path);
                 } else {
-                    Files.copy(in, Files.createDirectories(path.getParent()).resolve(path.getFileName()));
+                    Files.createDirectories(path.getParent());
+                    copyWithHoles(in, Files.createFile(path));
+                    Files.setLastModifiedTime(path, entry.getLastModifiedTime());
                 }
             }
+        }
+    }
+
+    /** An index of a running broker is 10 MB of zeros. */
+    private static void copyWithHoles(InputStream in, Path file) throws IOException {
+        byte[] block = new byte[HOLE.length];
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+            for (int read = in.readNBytes(block, 0, block.length); read > 0; read = in.readNBytes(block, 0, block.length)) {
+                if (Arrays.equals(block, 0, read, HOLE, 0, read)) {
+                    out.seek(out.getFilePointer() + read);
+                } else {
+                    out.write(block, 0, read);
+                }
+            }
+            out.setLength(out.getFilePointer());
         }
     }
 }

@@ -238,7 +238,7 @@ class QuestionsTest {
     /** The quorum split, and only the side of node1 and node2 created the topic billing. */
     @Test
     void aTopicOfAnotherBranchLeadsToTheRecordOfThatBranch(FxRobot robot) {
-        open("captures/changes-on-both-sides");
+        open("packed/changes-on-both-sides.tar.xz");
         search(robot, "billing");
         List<ChangeEntry> rows = opened.rows(tables().changes(), found -> found.size() == 2);
         assertTrue(rows.get(0).aside() && rows.get(0).words().startsWith("topic billing created"), rows.toString());
@@ -258,7 +258,7 @@ class QuestionsTest {
 
     @Test
     void theDiagnosesAndTheirPartitionsAreThoseOfTheCommandLine() throws IOException {
-        Path capture = INPUTS.resolve("captures/unclean-2-elected");
+        Path capture = INPUTS.resolve("packed/unclean-2-elected.tar.xz");
         StringWriter printed = new StringWriter();
         CommandLineTool.run(new String[] {"audit", "--format", "json", capture.toString()}, new PrintWriter(printed),
             new PrintWriter(new StringWriter()));

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
+import kraftaudit.audit.Captures;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Partitions;
@@ -28,8 +29,7 @@ class ClusterHistoryTest {
     private static final String NIGHT = "night-of-trouble";
 
     private static Ran run(String sample, String command) {
-        return Ran.run(Stream.concat(Stream.of(command.split(" ")), Stream.of(Path.of(sample.equals(NIGHT) ? "../samples"
-            : "src/test/captures", sample).toString()))
+        return Ran.run(Stream.concat(Stream.of(command.split(" ")), Stream.of(Captures.folder(sample).toString()))
             .toArray(String[]::new));
     }
 

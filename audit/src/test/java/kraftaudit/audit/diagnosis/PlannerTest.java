@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import kraftaudit.audit.Captures;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Purpose;
@@ -69,9 +70,9 @@ class PlannerTest {
     @Test
     void theGateSeesTheRestartsOfAMigrationAndOfAWrongCheckpoint() throws Exception {
         assertEquals(List.of(new Step.Start(11), new Step.Start(12)),
-            Planned.of(Path.of("src/test/captures/migration-2-dual-write")).effects(Step.Start.class));
+            Planned.of(Captures.folder("migration-2-dual-write")).effects(Step.Start.class));
         assertEquals(List.of(new Step.Start(8)),
-            Planned.of(Path.of("src/test/captures/migration-not-enabled")).effects(Step.Start.class));
+            Planned.of(Captures.folder("migration-not-enabled")).effects(Step.Start.class));
         Planned checkpoint = Planned.of(Path.of("../samples/wrong-checkpoint"));
         assertEquals(List.of(Type.SHUT_DOWN, Type.REPAIR_FILES, Type.RESTART), checkpoint.types());
         assertEquals(List.of(new Step.Start(1)), checkpoint.effects(Step.Start.class));

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.PlanStep;
+import kraftaudit.audit.files.ArchiveLimits;
+import kraftaudit.audit.files.Archives;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.RawLocalFileSystem;
 import org.apache.spark.sql.Dataset;
@@ -96,12 +98,15 @@ class FleetTest {
 
     /** The tables of version 1 are those of lost-voter-change, stored on the same day. */
     @Test
-    void tablesOnlyGrow() throws IOException {
+    void tablesOnlyGrow() throws Exception {
         Path tables = folder.resolve("tables");
         copy(SAMPLES.resolve("fleet/src/test/resources/tables-1"), tables);
         copy(SAMPLES.resolve("lost-voter-change"), folder.resolve("a/lost-voter-change"));
-        copy(SAMPLES.resolve("../audit/src/test/captures/settings-and-acls"), folder.resolve("a/at 02:13"));
-        copy(SAMPLES.resolve("../audit/src/test/captures/settings-and-acls"), folder.resolve("b/at 02:13"));
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            Path capture = archives.unpack(SAMPLES.resolve("../audit/src/test/packed/settings-and-acls.tar.xz")).path();
+            copy(capture, folder.resolve("a/at 02:13"));
+            copy(capture, folder.resolve("b/at 02:13"));
+        }
         Files.move(folder.resolve("a/at 02:13/node1"), folder.resolve("a/at 02:13/host:1"));
         Files.setLastModifiedTime(Files.writeString(folder.resolve("a/at 02:13/note 02:14"), ""), FileTime.fromMillis(1));
         try (SparkSession spark = spark()) {
