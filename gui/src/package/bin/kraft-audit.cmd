@@ -56,7 +56,7 @@ if defined _JAVA_OPTIONS set "tuning="
 "%java%" %native% %tuning% -cp "%home%\lib\*" kraftaudit.audit.cli.Main %*
 goto end
 :window
-"%java%" %drawing% -p "%home%\lib;%home%\window;%home%\window\win" --add-modules kraftaudit.gui -m kraftaudit.audit/kraftaudit.audit.cli.Main %*
+"%java%" %drawing% "-Dkraftaudit.samples=%home%\samples" -p "%home%\lib;%home%\window;%home%\window\win" --add-modules kraftaudit.gui -m kraftaudit.audit/kraftaudit.audit.cli.Main %*
 :end
 set "code=%errorlevel%"
 if defined page chcp %page% >nul

@@ -228,6 +228,10 @@ final class CaptureView extends BorderPane implements Links {
         return findings;
     }
 
+    Legend legend() {
+        return legend;
+    }
+
     TimelinePane timeline() {
         return timeline;
     }

@@ -11,8 +11,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import javafx.geometry.Insets;
+import javafx.scene.SnapshotParameters;
 import javafx.scene.image.Image;
+import javafx.scene.image.ImageView;
 import javafx.scene.image.PixelFormat;
+import javafx.scene.layout.VBox;
+import javafx.scene.paint.Color;
+import javafx.scene.text.Font;
+import javafx.scene.text.Text;
+import javafx.scene.transform.Transform;
 import javax.imageio.ImageIO;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.TimelineCsv;
@@ -47,15 +55,33 @@ enum Export {
     }
 
     /** The bytes of the file. */
-    byte[] of(TimelinePane pane, Palette palette) {
+    byte[] of(CaptureView view, Palette palette) {
+        TimelinePane pane = view.timeline();
         ClusterViewModel model = pane.model();
         return switch (this) {
-            case PNG -> png(pane.image());
+            case PNG -> png(titled(view, palette));
             case SVG -> TimelineSvg.svg(pane.wholePicture(), palette).getBytes(StandardCharsets.UTF_8);
             case CSV -> TimelineCsv.render(model.whole(), chosen(model), false).getBytes(StandardCharsets.UTF_8);
             case JSON -> Json.write(chosen(model).stream().map(c -> TimelineDocuments.item(c.item())).toList())
                 .getBytes(StandardCharsets.UTF_8);
         };
+    }
+
+    /** The lanes between a title and the legend, so that the picture can be read without the window. */
+    private static Image titled(CaptureView view, Palette palette) {
+        Image lanes = view.timeline().image();
+        double scale = lanes.getWidth() / view.legend().getWidth();
+        String id = view.model().whole().clusterId();
+        Text title = new Text("Timeline of cluster " + (id.isEmpty() ? "without a known id" : CanvasPen.printable(id)));
+        title.setFont(Font.font(16 * scale));
+        title.setFill(Color.web(palette.text()));
+        VBox.setMargin(title, new Insets(12 * scale));
+        SnapshotParameters plain = new SnapshotParameters();
+        plain.setFill(Color.web(palette.background()));
+        SnapshotParameters enlarged = new SnapshotParameters();
+        enlarged.setFill(plain.getFill());
+        enlarged.setTransform(Transform.scale(scale, scale));
+        return new VBox(title, new ImageView(lanes), new ImageView(view.legend().snapshot(enlarged, null))).snapshot(plain, null);
     }
 
     /** An image as a PNG file. */

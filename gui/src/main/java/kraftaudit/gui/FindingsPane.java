@@ -153,7 +153,6 @@ final class FindingsPane extends VBox {
         Cell(Runnable enlarge) {
             setPrefWidth(0);
             getStyleClass().add("finding-cell");
-            WholeRows.hideIfCut(this);
             addEventFilter(MouseEvent.MOUSE_PRESSED, e -> {
                 if (isSelected() && !(getItem() instanceof Entry.Folder)) {
                     chosen(getItem());

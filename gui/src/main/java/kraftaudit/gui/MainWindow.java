@@ -168,6 +168,11 @@ final class MainWindow extends StackPane {
     }
 
     void openFolder() {
+        if (System.getProperty("os.name").equals("Linux")) {
+            new FolderSheet(sheets, folder -> open(List.of(folder), Optional.empty(), Optional.empty()))
+                .show(lastFolder().map(File::toPath).orElse(Path.of("")));
+            return;
+        }
         DirectoryChooser chooser = new DirectoryChooser();
         chooser.setTitle("Open captured log directories");
         lastFolder().ifPresent(chooser::setInitialDirectory);
@@ -247,7 +252,7 @@ final class MainWindow extends StackPane {
 
     /** Writes an export. */
     void export(Export export, Path file) {
-        view().ifPresent(view -> write(file, export.of(view.timeline(), palette)));
+        view().ifPresent(view -> write(file, export.of(view, palette)));
     }
 
     /** Asks for the name of a new folder and writes the whole audit there, while the window goes on. */

@@ -206,7 +206,6 @@ final class RowTable<T> extends VBox {
         });
         table.setRowFactory(any -> {
             TableRow<T> row = new TableRow<>();
-            WholeRows.hideIfCut(row);
             row.itemProperty().addListener((of, old, now) ->
                 row.pseudoClassStateChanged(PseudoClass.getPseudoClass("grave"), now != null && grave.test(now)));
             row.setOnMouseClicked(e -> {

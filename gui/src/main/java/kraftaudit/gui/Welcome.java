@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,9 @@ import javafx.scene.layout.VBox;
 
 /** The first page: how to open a capture, and the captures that were open before. */
 final class Welcome {
+    /** The property in which the launcher names the folder of the samples. */
+    static final String SAMPLES = "kraftaudit.samples";
+
     private Welcome() {
     }
 
@@ -28,6 +32,13 @@ final class Welcome {
         VBox box = new VBox(14, title, how, buttons);
         box.setAlignment(Pos.CENTER);
         box.setId("welcome");
+        Path sample = Path.of(System.getProperty(SAMPLES, "samples"), "lost-voter-change").normalize();
+        if (Files.isDirectory(sample)) {
+            Node link = Controls.link("Try a sample: a voter change that was lost",
+                () -> window.open(List.of(sample), Optional.empty(), Optional.empty()));
+            link.setId("sample");
+            box.getChildren().add(link);
+        }
         List<List<Path>> recent = window.remembered().recent();
         if (!recent.isEmpty()) {
             box.getChildren().add(Controls.label("Recent", "section"));

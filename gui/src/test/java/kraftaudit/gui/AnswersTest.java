@@ -4,10 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javafx.event.ActionEvent;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.rules.Rules;
@@ -15,7 +21,9 @@ import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Layout;
+import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Row;
+import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +105,9 @@ class AnswersTest {
     void aSplitIsDrawnOnBothSides() {
         opened.open("split-quorum");
         assertEquals(List.of("split: controllers 1 and 2", "split: controllers 3, 4 and 5"), redBars());
+        assertEquals(List.of(Look.VOTERS),
+            opened.lane("voters, only on node1 and node2").items().stream().map(item -> Look.of(item, 0)).toList());
+        assertTrue(spans("silences").toString().contains("no records for 31 s"), spans("silences").toString());
         opened.shows("findings", "The quorum has split");
         assertFalse(opened.words("summary").contains("The quorum has split"), "the banner and the list have it already");
     }
@@ -106,9 +117,11 @@ class AnswersTest {
         opened.open("emergencies/power-loss.tar.xz");
         assertEquals(List.of("broker 1", "broker 2", "broker 3"), redBars().stream().map(bar -> bar.split(":")[0]).toList());
         assertTrue(spans("voters").contains("high watermarks 194 to 220: {1, 3}"), spans("voters").toString());
+        assertTrue(rowsInView().stream().noneMatch(row -> row.title().equals("voter 1")), "closed, to leave the brokers in view");
+        opened.run(() -> opened.model().choice().set(Layout.Choice.DEFAULT));
         List<Group> groups = opened.model().layout().get().lines().stream().filter(line -> line.row().isEmpty())
             .map(Layout.Line::group).toList();
-        assertEquals(List.of(Group.CLUSTER, Group.VOTERS), groups.subList(0, 2), "the single voters are open, below the brokers");
+        assertEquals(List.of(Group.VOTERS, Group.CLUSTER), groups.subList(0, 2), "the single voters open near their sets");
     }
 
     @Test
@@ -117,5 +130,31 @@ class AnswersTest {
             Optional.empty()));
         opened.until(() -> opened.window().lookup("#text-logs") != null);
         opened.shows("log-events", "no space left on device");
+    }
+
+    @Test
+    void theEmptyWindowOffersASample() {
+        System.setProperty(Welcome.SAMPLES, Samples.all().toString());
+        try {
+            opened.run(() -> ((ButtonBase) Welcome.of(opened.window()).lookup("#sample")).fire());
+        } finally {
+            System.clearProperty(Welcome.SAMPLES);
+        }
+        opened.until(() -> opened.window().view().isPresent());
+        opened.shows("verdict", "1, 2, 3");
+    }
+
+    @Test
+    void choosingAFolderCreatesNone() throws IOException {
+        Path captures = Files.createDirectories(folder.resolve("captures/node1")).getParent();
+        List<Path> chosen = new ArrayList<>();
+        opened.run(() -> new FolderSheet(opened.window().sheets(), chosen::add).show(captures));
+        TextField typed = (TextField) opened.node("folder-path");
+        for (String path : List.of(captures + "/node", captures + "/")) {
+            opened.run(() -> typed.setText(path));
+            opened.run(() -> typed.fireEvent(new ActionEvent()));
+        }
+        assertEquals(List.of(captures), chosen);
+        assertFalse(Files.exists(captures.resolve("node")));
     }
 }

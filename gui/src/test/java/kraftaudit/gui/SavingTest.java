@@ -109,6 +109,8 @@ class SavingTest {
                     assertFalse(image.isError());
                     double lanes = opened.get(() -> opened.model().layout().get().height());
                     assertTrue(image.getWidth() > 1000 && image.getHeight() > 2 * lanes, "lanes out of view are in it too");
+                    double bare = opened.get(opened.view().timeline()::image).getHeight();
+                    assertTrue(image.getHeight() > bare + 100, "and so are a title and the legend");
                 }
                 case SVG -> {
                     String svg = new String(bytes, StandardCharsets.UTF_8);

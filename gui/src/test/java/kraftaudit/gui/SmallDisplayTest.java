@@ -113,13 +113,13 @@ class SmallDisplayTest {
     }
 
     @Test
-    void noRowAndNoHintIsCut() {
+    void noRowIsBlankedAndNoHintIsCut() {
         opened.open("split-quorum");
         opened.until(() -> !opened.window().lookupAll(".table-row-cell:selected").isEmpty());
-        List<String> cut = opened.get(() -> opened.window().lookupAll(".table-row-cell").stream().map(row -> (Cell<?>) row)
-            .filter(row -> row.isVisible() && !row.isEmpty() && row.getOpacity() > 0 && row.getLayoutY() < -4).map(Opened::words)
+        List<String> blank = opened.get(() -> opened.window().lookupAll(".table-row-cell").stream().map(row -> (Cell<?>) row)
+            .filter(row -> row.isVisible() && !row.isEmpty() && row.getOpacity() < 1).map(Opened::words)
             .toList());
-        assertEquals(List.of(), cut);
+        assertEquals(List.of(), blank);
         TextField search = (TextField) opened.node("search");
         assertTrue(opened.get(() -> {
             Text hint = new Text(search.getPromptText());

@@ -105,9 +105,10 @@ public final class ClusterLanes implements Change.Listener {
         for (int i = 1; epochs.isPresent() && i < epochs.get().items().size(); i++) {
             Item next = epochs.get().items().get(i);
             double first = epochs.get().from(next, Axis.TIME);
-            // On any branch: the previous leader may have written records that were lost.
-            long last = timeline.lanes().stream().map(Lane::clock).distinct().mapToLong(clock -> clock.lastBefore(first)).max()
-                .orElse(0);
+            // On any branch: the previous leader may have written records that were lost. Not so in a split, where the
+            // other side's records say nothing about the leader of this one.
+            List<Lane> written = analysis.cluster().conflict() ? List.of(epochs.get()) : timeline.lanes();
+            long last = written.stream().map(Lane::clock).distinct().mapToLong(clock -> clock.lastBefore(first)).max().orElse(0);
             if (last > 0 && first - Math.max(last, clock.timeAt(next.offsetFrom() - 1)) > SILENCE) {
                 boolean gap = analysis.coverage().holes().stream()
                     .anyMatch(hole -> hole.reason() == Coverage.Reason.GAP && hole.to() == next.offsetFrom());

@@ -37,7 +37,7 @@ public enum Look {
     RECORD(Form.TICK, '|', "record", "#a3adb7", "#a3adb7", "#6a747e", "#6a747e"),
     ONLINE(Form.THIN, Look.NO_SIGN, "broker online", "#dde2e8", "#c3cad2", "#323b46", "#4a545e"),
     FENCED(Form.BAR, 'D', "broker fenced", "#f7b67e", "#bc4c00", "#8c4a12", "#f0883e"),
-    STARTING_OR_STOPPING(Form.BAR, 'r', "routine", "#f3efe6", "#cfc6b4", "#37332a", "#7d7462"),
+    STARTING_OR_STOPPING(Form.BAR, 'r', "routine", "#d9cba6", "#8a7846", "#37332a", "#7d7462"),
     LEADERLESS(Form.BAR, 'O', "without a leader", "#f59a96", "#a4132a", "#a32a26", "#ff6a5e"),
     UNDER_MIN_ISR(Form.BAR, 'b', "below min ISR", "#f7b67e", "#bc4c00", "#8c4a12", "#f0883e"),
     UNCLEAN_LEADER(Form.TRIANGLE, 'U', "unclean leader", "#e2762d", "#bc4c00", "#f0883e", "#f0883e"),

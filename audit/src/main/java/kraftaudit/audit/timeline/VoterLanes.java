@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
@@ -76,7 +77,8 @@ final class VoterLanes {
     private List<Item> sets(Branch branch) {
         List<Item> sets = new ArrayList<>();
         Watermarks watermarks = new Watermarks(history, branch);
-        List<VoterSpan> spans = watermarks.spans();
+        // Each side of a split is drawn like the main branch: proven voters, with a label that says how far the proof reaches.
+        List<VoterSpan> spans = Split.of(history, branch).isPresent() ? history.spansOf(branch) : watermarks.spans();
         for (int i = 0; i < spans.size(); i++) {
             VoterSpan span = spans.get(i);
             // The axis begins where the log begins.

@@ -35,8 +35,6 @@ import kraftaudit.replay.Status;
 final class Rows {
     /** Rules about the files of a single copy. */
     private static final Set<Family> OWN = EnumSet.of(Family.F, Family.C, Family.I);
-    private static final Comparator<Group> VOTERS_AFTER_CLUSTER = Comparator
-        .comparing((Group group) -> group == Group.VOTERS ? Group.CLUSTER : group).thenComparing(group -> group == Group.VOTERS);
     /** The rows that are always on top and open, in their order. */
     private static final List<Subject.Type> ANSWERS = List.of(Subject.Type.VOTER_SETS, Subject.Type.METADATA_VERSION,
         Subject.Type.CLUSTER_ID);
@@ -51,7 +49,6 @@ final class Rows {
     private record Summary(Row row, List<String> parts) {
     }
 
-    private final Comparator<Group> groups;
     private final List<Summary> summaries;
     private final List<String> answers;
     /** Key of the row with the curve of proofs, which is for those who know it. */
@@ -73,10 +70,9 @@ final class Rows {
             .anyMatch(row -> summary.parts().contains(row.key()) && hasEmergency(row)))
             .forEach(summary -> folded.remove(summary.row().key()));
         // The lanes of single voters show who came and who went, but must not push an emergency out of view.
-        groups = rows.stream().anyMatch(Rows::hasEmergency) ? VOTERS_AFTER_CLUSTER : Comparator.naturalOrder();
         boolean changed = rows.stream().flatMap(row -> row.lanes().stream()).flatMap(lane -> lane.items().stream())
             .anyMatch(item -> item.fact() instanceof Fact.Voters set && set.number() > 0);
-        if (changed) {
+        if (changed && rows.stream().noneMatch(Rows::hasEmergency)) {
             voters.ifPresent(summary -> folded.remove(summary.row().key()));
         }
         answers = ANSWERS.stream().flatMap(type -> rows.stream()
@@ -174,7 +170,7 @@ final class Rows {
             .collect(Collectors.toSet());
         List<String> onTop = Stream.concat(answers.stream(), choice.pinned().stream()).distinct().toList();
         Layout layout = Layout.of(of(timeline, choice).stream().filter(filter::test).toList(),
-            new Layout.Choice(onTop, choice.order(), strips, choice.hidden()), groups);
+            new Layout.Choice(onTop, choice.order(), strips, choice.hidden()));
         // Only what the user has pinned is marked as pinned.
         return new Layout(layout.lines().stream().map(line -> line.row().filter(this::isAnswer).isEmpty() ? line
             : new Layout.Line(line.group(), line.row(), line.left(), line.right(), line.y(), line.height(), false, false))
