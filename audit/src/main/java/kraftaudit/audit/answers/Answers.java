@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
@@ -112,9 +114,18 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
     /** The same answers, with options such as {@code --stopped} in each command of the plan that reads the copies again. */
     public Answers readWith(List<String> options) {
         String copies = NextCommand.paths(List.of(), options);
+        return withCommands(commands -> commands.map(command -> NextCommand.filled(command, copies)));
+    }
+
+    /** The same answers as a command such as {@code disk} prints them, which need not advise running itself. */
+    public Answers shownBy(String name) {
+        String itself = new NextCommand(name, "").line(NextCommand.COPIES);
+        return withCommands(commands -> commands.filter(command -> !command.equals(itself)));
+    }
+
+    private Answers withCommands(UnaryOperator<Stream<String>> change) {
         List<PlanStep> plan = triage.plan().stream().map(step -> new PlanStep(step.number(), step.action(), step.clusterId(),
-            step.nodes(), step.text(), step.commands().stream().map(command -> NextCommand.filled(command, copies)).toList()))
-            .toList();
+            step.nodes(), step.text(), change.apply(step.commands().stream()).toList())).toList();
         return new Answers(headline, worst, clusters, shared, told,
             new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files(),
                 triage.effects(), triage.newVoters(), triage.question()));

@@ -332,8 +332,9 @@ final class AuditCommand extends CaptureCommand {
 
     private String text(AuditReport report) throws WrongUsage {
         String paths = NextCommand.paths(input().paths(), readingOptions());
-        return details ? AuditText.render(report, paths, output().style())
-            : AnswersText.render(Answers.of(report), paths, output().style());
+        Answers answers = Answers.of(report, PlanFolder.nameIsTaken());
+        return details ? AuditText.render(report, answers, paths, output().style())
+            : AnswersText.render(answers, paths, output().style());
     }
 
     private int exitCode(PeriodTables chosen, AuditReport report) throws IOException {

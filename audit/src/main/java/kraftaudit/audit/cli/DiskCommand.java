@@ -74,7 +74,7 @@ final class DiskCommand extends CaptureCommand {
     @Override
     int answer(CaptureInput capture) throws IOException, WrongUsage {
         AuditReport report = checkWhileMeasuring(capture);
-        Answers answers = Answers.of(report);
+        Answers answers = Answers.of(report, PlanFolder.nameIsTaken());
         Map<DiskUsage, KafkaTools> all = new LinkedHashMap<>();
         List<DiskDocument.ClusterDisks> clusters = new ArrayList<>();
         for (CaptureHistory cluster : capture.clusters()) {
@@ -85,7 +85,7 @@ final class DiskCommand extends CaptureCommand {
             clusters.add(DiskDocument.ClusterDisks.of(String.join(";", cluster.clusterIds()), directories, tools));
         }
         print(switch (format.format()) {
-            case TEXT -> text(answers, all);
+            case TEXT -> text(answers.shownBy("disk"), all);
             case CSV -> DiskDocument.of(clusters, answers.triage()).csv(output().csvRaw());
             case JSON -> Json.write(DiskDocument.of(clusters, answers.triage()));
         });

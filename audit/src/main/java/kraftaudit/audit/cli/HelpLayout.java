@@ -59,13 +59,11 @@ final class HelpLayout {
             .forEach(example -> page.command(2, example));
         page.blank();
         if (command.subcommands().isEmpty()) {
-            for (OptionGroup group : OptionGroup.values()) {
-                List<String> names = group.options(command).stream().map(OptionSpec::longestName).toList();
-                if (!names.isEmpty()) {
-                    page.line(0, 2, group.title() + ": " + String.join(" ", names));
-                }
+            List<List<String>> usual = UsualOptions.rows(command);
+            if (!usual.isEmpty()) {
+                page.line(0, 0, "Usual options:").table(2, usual).blank();
             }
-            return page.blank().line(0, 0, command.qualifiedName() + " --help explains them.").toString();
+            return page.line(0, 0, command.qualifiedName() + " --help explains all options.").toString();
         }
         commands(page, command, CommandGroup.START).blank();
         Stream.of(CommandGroup.values()).filter(group -> group != CommandGroup.START)

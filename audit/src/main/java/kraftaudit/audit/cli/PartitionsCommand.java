@@ -76,23 +76,30 @@ final class PartitionsCommand extends CaptureCommand {
     int answer(CaptureInput capture) throws IOException, OutputRefused, WrongUsage {
         Wanted wanted = new Wanted(Set.of(), name, broker.map(OptionalInt::of).orElse(OptionalInt.empty()), Optional.empty());
         AuditReport report = Rules.check(capture);
-        Answers answers = Answers.of(report, folder.filter(PlanFolder::followsAnother).isPresent());
+        Answers answers = Answers.of(report, folder.map(PlanFolder::followsAnother).orElseGet(PlanFolder::nameIsTaken));
         if (folder.isPresent()) {
             PlanFolder.write(folder.get(), input().paths(), report, answers, NextCommand.paths(List.of(), readingOptions()),
                 false);
         }
         List<ChosenPartitions> clusters = new ArrayList<>();
         Page page = new Page(output().style());
-        TriageText.writeExplained(page, answers, NextCommand.paths(input().paths(), readingOptions()));
+        String paths = NextCommand.paths(input().paths(), readingOptions());
+        boolean answerFirst = (name.isPresent() || broker.isPresent()) && folder.isEmpty();
+        if (!answerFirst) {
+            TriageText.writeExplained(page, answers, paths);
+        }
         for (CaptureHistory cluster : capture.clusters()) {
             ChosenPartitions chosen = ChosenPartitions.of(capture.analysis(cluster).orThrow(), wanted);
             if (format.format() == FormatOption.Format.TEXT && folder.isEmpty()) {
-                PartitionsText.write(page.blank(), chosen, answers.triage(), details);
+                PartitionsText.write(answerFirst && clusters.isEmpty() ? page : page.blank(), chosen, answers.triage(), details);
             } else if (chosen.analysis().replicas().areExamined()) {
                 // Otherwise every row says that it was not copied.
                 tellOfMissing(chosen.limits());
             }
             clusters.add(chosen);
+        }
+        if (answerFirst) {
+            TriageText.writeExplained(page.blank(), answers, paths);
         }
         folder.ifPresent(written -> page.blank().line(0, 2, PlanFolder.written(written, report, answers)));
         print(switch (format.format()) {

@@ -110,7 +110,7 @@ final class PlanCommand extends CaptureCommand {
     }
 
     private Answers answers(AuditReport report) {
-        return Answers.of(report, folder.filter(PlanFolder::followsAnother).isPresent());
+        return Answers.of(report, folder.map(PlanFolder::followsAnother).orElseGet(PlanFolder::nameIsTaken));
     }
 
     private int deliver(AuditReport report, Answers answers) throws OutputRefused, WrongUsage {

@@ -84,9 +84,14 @@ final class PlanFolder {
         }
     }
 
-    /** Whether the folder of an earlier plan lies beside this one, under the usual name. */
+    /** Whether something lies beside this folder under the usual name, such as an earlier plan. */
     static boolean followsAnother(Path folder) {
-        return !folder.endsWith(Script.FOLDER) && Files.exists(folder.resolveSibling(Script.FOLDER).resolve(Script.NAME));
+        return !folder.endsWith(Script.FOLDER) && Files.exists(folder.resolveSibling(Script.FOLDER));
+    }
+
+    /** Whether the working directory has something under the usual name, so that advice has to name another folder. */
+    static boolean nameIsTaken() {
+        return Files.exists(Path.of(Script.FOLDER));
     }
 
     /** The printed commands name the folder, and could otherwise run the script of an earlier plan. */

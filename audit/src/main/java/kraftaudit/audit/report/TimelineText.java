@@ -19,6 +19,7 @@ import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Row;
 import kraftaudit.audit.timeline.Strip;
+import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.TimelineSvg;
 import kraftaudit.audit.timeline.Viewport;
@@ -79,7 +80,7 @@ public final class TimelineText {
         Group group = Group.FINDINGS;
         boolean hasBorders = false;
         for (Row row : BrokerLanes.foldedRows(timeline)) {
-            if (row.group() == Group.RECORDS) {
+            if (row.group() == Group.RECORDS || isConstantFeature(row)) {
                 continue;
             }
             String strip = Strip.of(row, viewport, used);
@@ -94,6 +95,10 @@ public final class TimelineText {
             page.raw(cut(Escape.text(name(row)), NAMES) + " " + Escape.text(strip) + " ");
         }
         legend(page, used, hasBorders);
+    }
+
+    private static boolean isConstantFeature(Row row) {
+        return row.lanes().stream().allMatch(lane -> lane.subject().is(Subject.Type.FEATURE) && lane.items().size() == 1);
     }
 
     /** The title, with enough detail to tell rows apart. */
@@ -118,16 +123,25 @@ public final class TimelineText {
     private static void legend(Page page, Set<Look> used, boolean hasBorders) {
         Map<String, String> words = new LinkedHashMap<>();
         for (Look look : used) {
-            boolean epoch = look == Look.EPOCH || look == Look.NEXT_EPOCH;
-            words.merge(epoch ? "0-9" : String.valueOf(Strip.sign(look)), epoch ? "last digit of the epoch"
-                : TimelineSvg.words(look),
-                (a, b) -> a.contains(b) ? a : a + "; " + b);
+            char sign = Strip.sign(look == Look.EPOCH || look == Look.NEXT_EPOCH ? Look.LEVEL : look);
+            words.merge(String.valueOf(sign), meaning(look), (a, b) -> a.contains(b) ? a : a + "; " + b);
         }
         if (hasBorders) {
-            words.put(String.valueOf(Strip.NEXT_VALUE), "the next set of voters or level begins");
+            words.put(String.valueOf(Strip.NEXT_VALUE), "the next epoch, set of voters or level begins");
         }
         page.blank();
         page.table(2, words.entrySet().stream().map(e -> List.of(e.getKey(), e.getValue())).toList());
+    }
+
+    /** Looks that share a sign share their words too. */
+    private static String meaning(Look look) {
+        return switch (look) {
+            case COMMITTED, VOTERS, LEVEL, EPOCH, NEXT_EPOCH -> "in force";
+            case LOG -> TimelineSvg.words(Look.PROVEN);
+            case LOG_UNPROVEN -> TimelineSvg.words(Look.UNPROVEN);
+            case DEAD_BRANCH -> TimelineSvg.words(Look.LOST);
+            default -> TimelineSvg.words(look);
+        };
     }
 
     // ---- what happened ----
@@ -153,7 +167,7 @@ public final class TimelineText {
             }
         }
         int listed = all.size();
-        if (listed > 3 * LISTED) {
+        if (listed > (part.isEmpty() ? LISTED : 3 * LISTED)) {
             all.removeIf(happening -> isRoutine(happening.item()));
         }
         all.sort(Comparator.comparingLong(h -> h.item().offsetFrom()));

@@ -95,7 +95,7 @@ final class DiskRules {
             .because(segment + " Kafka deletes segments in order, so this one and all later ones stay "
                 + (isDate ? "until " + TimeWords.second(obstacle.until().orElseThrow()) : "for good") + ".")
             .needs(Action.of(Action.Type.FOLLOW_UP, "Find the producer with the wrong clock. " + prevention(releases)
-                + " To free the space, see the options that this command lists.").tool("disk", ""));
+                + " To free the space, see the options in the disk report.").tool("disk", ""));
     }
 
     private static String prevention(Releases releases) {

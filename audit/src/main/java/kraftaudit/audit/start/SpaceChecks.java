@@ -31,7 +31,7 @@ final class SpaceChecks {
     private static final String ENLARGE = "Enlarge the volume, or move other programs' files off it. Never delete segments by "
         + "hand, especially in __cluster_metadata-0.";
     private static final Action LOOK = Action.of(Type.FOLLOW_UP, "To keep the disk from filling up, limit the size of the "
-        + "largest topics. The command below lists them.")
+        + "largest topics. The disk report lists them.")
         .tool("disk", "");
 
     private final Analysis analysis;

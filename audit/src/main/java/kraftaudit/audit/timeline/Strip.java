@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** Draws a row in plain characters, for terminals. One pixel of the viewport is one column here. */
 public final class Strip {
-    /** Stands where a set of voters or a level follows another. */
+    /** Stands where an epoch, a set of voters or a level follows another. */
     public static final char NEXT_VALUE = '|';
 
     private Strip() {
@@ -41,10 +41,9 @@ public final class Strip {
     private static void draw(char[] cells, double x1, double x2, Item item, Look look, int count) {
         int from = Math.min(cells.length - 1, Math.max(0, (int) Math.floor(x1)));
         int to = look.form().isMark() ? from + 1 : Math.min(cells.length, Math.max(from + 1, (int) Math.ceil(x2 - 1e-9)));
-        char sign = (look == Look.EPOCH || look == Look.NEXT_EPOCH) && item.fact() instanceof Fact.Epoch epoch
-            ? Character.forDigit(Math.abs(epoch.epoch() % 10), 10) : sign(look);
-        Arrays.fill(cells, from, to, sign);
-        boolean says = look == Look.LEVEL || look == Look.CLUSTER_ID || look == Look.VOTERS || look == Look.PENDING
+        boolean epoch = look == Look.EPOCH || look == Look.NEXT_EPOCH;
+        Arrays.fill(cells, from, to, sign(epoch ? Look.LEVEL : look));
+        boolean says = epoch || look == Look.LEVEL || look == Look.CLUSTER_ID || look == Look.VOTERS || look == Look.PENDING
             && item.kind() == Kind.VOTERS;
         if (!says) {
             return;
@@ -53,11 +52,15 @@ public final class Strip {
         if (from > 0 && cells[from - 1] != ' ') {
             cells[from] = NEXT_VALUE;
         }
-        Stream.of(item.label(), brief(item)).filter(label -> count == 1 && label.length() + 2 <= to - from).findFirst()
+        Stream.of(item.label().replace(" · ", ", "), brief(item))
+            .filter(label -> count == 1 && label.length() + 2 <= to - from).findFirst()
             .ifPresent(label -> label.getChars(0, label.length(), cells, from + 1));
     }
 
     private static String brief(Item item) {
+        if (item.fact() instanceof Fact.Epoch epoch) {
+            return Integer.toString(epoch.epoch());
+        }
         return item.fact() instanceof Fact.Voters voters
             ? voters.ids().stream().map(String::valueOf).collect(Collectors.joining(",")) : "";
     }

@@ -191,8 +191,11 @@ class CommandLineToolTest {
         CommandLineTool.whole().getSubcommands().forEach((name, command) -> {
             assertTrue(screens.get(0).contains(" " + name), name);
             String screen = run(name, "-h").out();
+            assertTrue(screen.contains(name + " --help explains all options"), screen);
+            assertTrue(screen.lines().filter(line -> line.startsWith("  --")).count() <= 5, screen);
+            String whole = run(name, "--help").out();
             command.getCommandSpec().options().stream().filter(option -> !option.hidden())
-                .forEach(option -> assertTrue(screen.contains(option.longestName()), screen));
+                .forEach(option -> assertTrue(whole.contains(option.longestName()), whole));
             screens.add(screen);
         });
         screens.forEach(screen -> assertTrue(screen.lines().mapToInt(line -> 1 + (line.length() - 1) / 80).sum() < 24, screen));

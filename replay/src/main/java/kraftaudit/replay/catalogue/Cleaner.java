@@ -22,9 +22,15 @@ public final class Cleaner {
         "(?:[A-Z]:\\\\|\\.?/)[\\w.+-]{1,255}(?:[/\\\\][\\w.+-]{1,255}){1,30}/?",
         "(?:[\\w.-]{1,100}[/\\\\]){0,10}[\\w.-]{1,100}\\.(?:properties|conf|yaml|jks|p12|pem|keytab)",
         "[a-z0-9.-]{0,100}/?[a-z0-9.-]{1,100}:[0-9]{2,5}", "[a-z_][a-z_.-]{0,100}-[0-9]{1,4}"));
+    /** Fixed words and numbers of Kafka, ZooKeeper and TLS that look unusual. They stay unless credentials are the subject. */
+    private static final Pattern KNOWN = Pattern.compile(String.join("|",
+        "[0-9]{1,3}-[0-9]{1,3}", "(?:voters=|controller\\.quorum\\.voters=)?(?:Set\\(|Optional(?:Int|Long)?\\[)[0-9]{1,10}",
+        "Optional(?:Int|Long)?\\.empty", "CONNECTING|CONNECTED|CLOSED", "topic-partition\\.uniqueId-delete", "lost\\+found",
+        "name=(?:metadata|kraft|transaction|group)\\.version", "(?:bad|unsupported)_certificate",
+        "certificate_(?:unknown|expired|required|revoked)|handshake_failure|unknown_ca|protocol_version"));
     private static final Pattern IS_NAME = Pattern.compile(QUALIFIED_NAME);
     private static final Pattern JAAS_SECTION = Pattern.compile("(?:[a-z]{1,30}\\.)?Kafka(?:Server|Client)");
-    private static final Set<String> KAFKAS_WORDS = Set.of("broker", "controller", "listeners");
+    private static final Set<String> KAFKAS_WORDS = Set.of("broker", "controller", "listeners", "lost+found");
     private static final Pattern OF_CREDENTIALS = Pattern.compile("(?i)passw|passphrase|pwd|secret|jaas|credential|login|token"
         + "|private|salt|api.?key|bearer");
     private static final Pattern ANNOUNCES = Pattern.compile("(?i).*(password|passwd|passphrase|pwd|secret|token|credentials?"
@@ -77,6 +83,9 @@ public final class Cleaner {
             return HIDDEN;
         }
         String core = parts.group(2);
+        if (!sensitive && KNOWN.matcher(core).matches()) {
+            return word;
+        }
         int equals = core.indexOf('=');
         if (equals < 0) {
             return HARMLESS.matcher(core).matches() || IS_NAME.matcher(core + ")").matches() ? word : HIDDEN;

@@ -25,7 +25,10 @@ class CleanerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Java heap space", "/var/lib/kafka/data/meta.properties (Permission denied)",
+    @ValueSource(strings = {"this controller only supports versions 1-19", "Received fatal alert: certificate_unknown",
+        "Timed out waiting for connection while in state: CONNECTING", "leader OptionalInt[2] and epoch 7",
+        "is not in the form of topic-partition or topic-partition.uniqueId-delete (if marked for deletion)",
+        "Java heap space", "/var/lib/kafka/data/meta.properties (Permission denied)",
         "Connection to kafka-2:9093 (id: 2 rack: null) failed.", "Unable to apply PartitionChangeRecord at offset 4711",
         "No MetadataVersion with feature level 31. Valid feature levels are from 7 to 30.",
         "requirement failed: controller.listener.names must contain at least one value",
@@ -36,7 +39,7 @@ class CleanerTest {
 
     @Test
     void kafkasOwnWordsStayInQuotes() {
-        assertEquals("just the broker role, not in voters=(hidden)",
+        assertEquals("just the broker role, not in voters=Set(0)",
             Cleaner.clean("just the 'broker' role, not in voters=Set(0)"));
         assertEquals("a KafkaServer or controller.KafkaServer entry in the JAAS configuration",
             Cleaner.clean("a 'KafkaServer' or 'controller.KafkaServer' entry in the JAAS configuration"));
