@@ -50,6 +50,12 @@ public final class Pipe {
             return new Settings(profile, schemas, options, threads, logZones, false);
         }
 
+        /** The same settings, with your word that every node was stopped when it was copied. */
+        public Settings withStoppedNodes() {
+            return new Settings(profile, schemas, new ReplayOptions(true, options.highWatermark(), options.staticVoters()),
+                threads, logZones, readsTextLogs);
+        }
+
         /** The built-in profile and schemas, with no additions. */
         public static Settings defaults() {
             return new Settings(Profiles.builtIn().get(0), Schemas.builtIn(), ReplayOptions.NONE,

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import kraftaudit.KraftAudit;
+import kraftaudit.audit.Pipe;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,5 +52,13 @@ class NewUserTest {
             emergency("stray-folders")).directory(folder.toFile()).redirectErrorStream(true).start();
         String said = new String(plan.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(said.matches("(?s).*--output (fix-\\w+)\n.*sh \\1/fix.sh.*"), said);
+    }
+
+    @Test
+    void theLibraryCanSayThatTheNodesWereStopped() throws Exception {
+        Pipe.Settings stopped = Pipe.Settings.defaults().withStoppedNodes();
+        try (KraftAudit capture = KraftAudit.read(List.of(Samples.folder("static-3.9")), stopped)) {
+            assertTrue(capture.clusters().get(0).options().wasStopped(1));
+        }
     }
 }
