@@ -397,6 +397,22 @@
 
   <profiles>
     <profile>
+      <!-- The long sweeps with all their captures and seeds: mvn -B -Psweeps verify -->
+      <id>sweeps</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <sweep>long</sweep>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- The tests to run while working: mvn -B -Pquick package -pl audit -am -->
       <id>quick</id>
       <build>

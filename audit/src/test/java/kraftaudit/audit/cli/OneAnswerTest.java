@@ -36,6 +36,7 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.simulation.SimulatedCapture;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every view gives the library's answer, for every high watermark of every branch. The window has a test of its own. */
 class OneAnswerTest {
-    private static final int HISTORIES = Integer.getInteger("histories", 30);
+    private static final int HISTORIES = Integer.getInteger("histories", Sweep.of(30));
 
     /** What all views can say of one high watermark of one branch. */
     private record Said(String voters, String status, boolean reached) {

@@ -33,6 +33,7 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -44,7 +45,7 @@ class OnePlanTest {
     private static final Pattern UNTIL = Pattern.compile("until step (\\d+)");
 
     static Stream<Arguments> captures() throws IOException {
-        return Stream.concat(Samples.names().stream(), Captures.names().stream())
+        return Sweep.of(Stream.concat(Samples.names().stream(), Captures.names().stream()))
             .flatMap(name -> Stream.of(Arguments.of(name, false), Arguments.of(name, true)));
     }
 

@@ -41,6 +41,7 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +60,7 @@ class OneValueTest {
                 files.map(Path::toString).filter(name -> name.endsWith(".tar.xz")).sorted().forEach(captures::add);
             }
         }
-        return captures.stream();
+        return Sweep.of(captures.stream());
     }
 
     private static JsonNode ask(String command, String capture) throws Exception {

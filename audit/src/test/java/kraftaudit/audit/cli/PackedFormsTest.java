@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.files.ArchiveWriter;
 import kraftaudit.audit.files.Packer;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,7 +83,7 @@ class PackedFormsTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, 20);
+        return LongStream.range(0, Sweep.of(20));
     }
 
     /** A property: no choice of formats, names, banners, folders and nesting changes the answer. */

@@ -20,6 +20,7 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.replay.cluster.Coverage.Extent;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,7 +32,7 @@ class RemovedSourceTest {
     private Path folder;
 
     static Stream<String> captures() throws IOException {
-        return Stream.concat(Samples.names().stream(), Captures.names().stream());
+        return Sweep.of(Stream.concat(Samples.names().stream(), Captures.names().stream()));
     }
 
     @ParameterizedTest

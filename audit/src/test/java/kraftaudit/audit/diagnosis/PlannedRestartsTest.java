@@ -11,6 +11,7 @@ import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.simulation.restart.RestartCampaign;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlannedRestartsTest {
     @Test
     void theMergedPlanLosesNothingAndEndsInARunningCluster() {
-        assertEquals(List.of(), RestartCampaign.run(-1500, 3000, new PlannedRestarts()).faults());
+        assertEquals(List.of(), RestartCampaign.run(-Sweep.of(1500), Sweep.of(3000), new PlannedRestarts()).faults());
     }
 
     /**

@@ -18,6 +18,7 @@ import kraftaudit.written.Batches;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * parsed.
  */
 class DumpDamageTest {
-    private static final int MUTANTS = 150;
+    private static final int MUTANTS = Sweep.of(150);
     private static final int LONGEST = 6_000;
     private static final int HEADER = 61;
     private static final Set<String> TILES = Set.of("BATCH", "DAMAGE", "ZEROS");

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.faults.Judge.Invariant;
 import kraftaudit.production.Agenda;
+import kraftaudit.written.Sweep;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A slice of {@link FaultCampaign}, and the checks of the simulation itself. */
 class FaultSimulationTest {
-    private static final int HISTORIES = 25;
+    private static final int HISTORIES = Sweep.of(25);
     /** Node 3 is killed and comes back, and then node 1 is cut off for good. */
     private static final long MIXED = 1;
 

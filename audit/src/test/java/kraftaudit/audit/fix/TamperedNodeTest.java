@@ -25,6 +25,7 @@ import kraftaudit.audit.Captures;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.reader.folder.SoundBatches;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Changes, adds or removes a file of a node, or of what it has saved, before any of the calls that the plan makes there. */
 @DisabledOnOs(OS.WINDOWS)
 class TamperedNodeTest {
-    private static final int TRIALS = 60;
+    private static final int TRIALS = Sweep.of(60);
     private static final Writes.Hook NOTHING = () -> { };
 
     @TempDir

@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,7 +45,7 @@ class RestartSimulationTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NONE", "ISR_HAS_A_BROKER_THAT_NEVER_RETURNS",
         "CHECKPOINT_BEYOND_THE_LOG_IS_IGNORED", "LEADER_EPOCHS_ARE_NOT_COMPARED"})
     void theGateRefusesEveryPlanThatTheSimulationFindsHarmful(Canary canary) {
-        List<Long> passed = LongStream.range(0, HISTORIES / 10).boxed().filter(seed -> {
+        List<Long> passed = LongStream.range(0, Sweep.of(HISTORIES / 10)).boxed().filter(seed -> {
             Trial.Result result = new Trial(seed, canary).run();
             return !result.refused() && result.fault().filter(fault -> !fault.contains("offline")).isPresent();
         }).toList();
