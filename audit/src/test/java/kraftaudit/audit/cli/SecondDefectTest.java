@@ -203,6 +203,8 @@ class SecondDefectTest {
         int firstBatch = 12 + ByteBuffer.wrap(bytes).getInt(8);
         Files.write(segment, Arrays.copyOf(bytes, torn ? firstBatch + 70 : firstBatch));
         if (!torn) {
+            // The cleaner replaces the indexes together with the segment.
+            Files.write(segment.resolveSibling("00000000000000000000.timeindex"), new byte[0]);
             assertTrue(repair(folder).batch().elections().get("profiles-1").isr().contains(3), "it may have been cleaned");
             for (String node : List.of("node1", "node3")) {
                 Files.writeString(folder.resolve(node).resolve("data/cleaner-offset-checkpoint"), "");
