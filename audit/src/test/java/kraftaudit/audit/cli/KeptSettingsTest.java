@@ -138,7 +138,7 @@ class KeptSettingsTest {
         "environment:\\n      CLUSTER_ID: kRaftAuditSampleClust0\\n      KAFKA_NODE_ID: 1"
             + " | command: export KAFKA_NODE_ID=1; /etc/kafka/docker/run\\n    environment: | " + UNKNOWN,
         "apache/kafka:4.0.0\\n    environment:\\n      CLUSTER_ID | confluentinc/cp-kafka:7.9.0\\n    environment:\\n      ID"
-            + " | whether its image starts without CLUSTER_ID"})
+            + " | start script ends because CLUSTER_ID is not set"})
     void aComposeFileIsReadAsComposeAndTheImageReadIt(String sound, String changed, String words) throws IOException {
         String said = said("compose.yaml", NODE.replace(sound.replace("\\n", "\n"), changed.replace("\\n", "\n")));
         assertTrue(said.contains(words), said);
@@ -146,7 +146,8 @@ class KeptSettingsTest {
 
     @Test
     void aServiceNamedKafkaMayEndOnlyConfluentsImage() throws IOException {
-        assertTrue(said("pod.yaml", POD).contains("whether its image starts with KAFKA_PORT"));
+        String said = said("pod.yaml", POD);
+        assertTrue(said.startsWith(REFUSED) && said.contains("KAFKA_PORT"), said);
         assertFalse(said("pod.yaml", POD + "  enableServiceLinks: false").contains("KAFKA_PORT"));
         assertFalse(said("pod.yaml", POD.replace("confluentinc/cp-kafka:7.9.0", "apache/kafka:3.9.0")).contains("KAFKA_PORT"));
     }

@@ -57,9 +57,13 @@ class OnePlanTest {
         for (JsonNode diagnosis : report.path("diagnoses")) {
             Urgency urgency = Urgency.valueOf(diagnosis.path("urgency").asText());
             boolean voterMayBeDown = urgency == Urgency.UNCERTAIN && diagnosis.at("/rules/0").asText().equals("H08");
-            ranks.add(voterMayBeDown ? 2 * Urgency.OVER.ordinal() - 1 : 2 * urgency.ordinal());
+            boolean leadsAsDoubt = urgency == Urgency.UNCERTAIN
+                && ranks.stream().allMatch(rank -> rank < 2 * Urgency.OVER.ordinal())
+                && diagnosis.path("summary").asText().matches(".*(messages|down|running).*");
+            ranks.add(voterMayBeDown || leadsAsDoubt ? 2 * Urgency.OVER.ordinal() - 1 : 2 * urgency.ordinal());
         }
-        assertEquals(ranks.stream().sorted().toList(), ranks, "by urgency, but a voter that may be down before what is over");
+        assertEquals(ranks.stream().sorted().toList(), ranks, () -> "by urgency, but what may be lost or down before what is "
+            + "over: " + report.path("diagnoses").findValuesAsText("summary"));
         assertStepsCanBeFollowed(report.path("plan"));
 
         String audit = run(name, stopped, "audit").flat();

@@ -76,9 +76,10 @@ class OneValueTest {
         return list.valueStream().map(JsonNode::asText).toList();
     }
 
-    private static List<String> column(Path csv, String name) throws IOException {
+    private static List<String> column(Path csv, String name, boolean unrecorded) throws IOException {
         try (CSVParser rows = CSVFormat.RFC4180.builder().setHeader().get().parse(Files.newBufferedReader(csv))) {
-            return rows.stream().map(row -> row.get(name)).toList();
+            return rows.stream().filter(row -> "UNRECORDED".equals(row.toMap().get("kind")) == unrecorded)
+                .map(row -> row.get(name)).toList();
         }
     }
 
@@ -98,7 +99,10 @@ class OneValueTest {
         }
         JsonNode audit = new ObjectMapper().readTree(folder.resolve("report.json").toFile());
         List<JsonNode> diagnoses = audit.get("diagnoses").valueStream().toList();
-        List<JsonNode> incidents = all(ask("incidents", capture), "clusters", "incidents");
+        JsonNode faults = ask("incidents", capture);
+        List<JsonNode> incidents = all(faults, "clusters", "incidents");
+        assertEquals(all(faults, "clusters", "unrecorded").stream().map(fault -> fault.get("summary").asText()).toList(),
+            column(folder.resolve("incidents.csv"), "summary", true));
         JsonNode partitions = ask("partitions", capture);
         JsonNode logs = ask("logs", capture);
         assertSameInCaseFolder(folder, diagnoses, incidents);
@@ -129,7 +133,7 @@ class OneValueTest {
 
     private static void assertSameColumn(Path csv, String column, List<JsonNode> entries, String field) {
         assertEquals(entries.stream().map(entry -> entry.get(field).asText("")).toList(),
-            assertDoesNotThrow(() -> column(csv, column)), column);
+            assertDoesNotThrow(() -> column(csv, column, false)), column);
     }
 
     /** What the window prints of each cluster, loaded as the window does it. */
