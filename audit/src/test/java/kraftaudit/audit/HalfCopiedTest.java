@@ -221,7 +221,9 @@ class HalfCopiedTest {
     @Test
     void anEmptyFolderAndNoMajority() throws Exception {
         copy("reconfiguration", "node1");
-        assertTrue(run(0, "audit", folder).startsWith("UNCERTAIN The last voter change may not have been committed"));
+        String alone = run(0, "audit", folder);
+        assertTrue(alone.startsWith("UNCERTAIN Broker 11 is still down"), alone);
+        assertTrue(alone.contains("UNCERTAIN The last voter change may not have been committed"), alone);
         Files.createDirectory(folder.resolve("node2"));
         String report = run(1, "audit", folder);
         assertTrue(report.startsWith("AT RISK Not read: node2 (empty folder"), report);

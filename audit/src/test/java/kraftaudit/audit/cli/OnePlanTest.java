@@ -59,7 +59,7 @@ class OnePlanTest {
             boolean voterMayBeDown = urgency == Urgency.UNCERTAIN && diagnosis.at("/rules/0").asText().equals("H08");
             boolean leadsAsDoubt = urgency == Urgency.UNCERTAIN
                 && ranks.stream().allMatch(rank -> rank < 2 * Urgency.OVER.ordinal())
-                && diagnosis.path("summary").asText().matches(".*(messages|down|running).*");
+                && diagnosis.path("summary").asText().matches(".*(messages|may have lost|down|running).*");
             ranks.add(voterMayBeDown || leadsAsDoubt ? 2 * Urgency.OVER.ordinal() - 1 : 2 * urgency.ordinal());
         }
         assertEquals(ranks.stream().sorted().toList(), ranks, () -> "by urgency, but what may be lost or down before what is "
@@ -68,7 +68,11 @@ class OnePlanTest {
 
         String audit = run(name, stopped, "audit").flat();
         if (!ranks.isEmpty()) {
-            assertTrue(audit.contains(report.path("diagnoses").get(0).path("summary").asText()), audit);
+            List<String> summaries = report.path("diagnoses").findValuesAsText("summary");
+            // The headline has the doubt about a crash in its own words, and the next diagnosis follows it.
+            boolean isInHeadline = audit.startsWith("If the cluster has crashed") && summaries.size() > 1
+                && summaries.get(0).contains("can destroy acknowledged messages");
+            assertTrue(audit.contains(summaries.get(isInHeadline ? 1 : 0)), () -> summaries + " in: " + audit);
         }
         if (!report.path("plan").isEmpty()) {
             String partitions = run(name, stopped, "partitions").flat();
