@@ -49,6 +49,12 @@ class PlannedRestartsTest {
         assertEquals(List.of(), RestartCampaign.run(seed, 1, new PlannedRestarts()).faults());
     }
 
+    /** The unclean leader and the former one both lack acknowledged messages, which a folder that awaits deletion still has. */
+    @Test
+    void whatOnlyALeftoverFolderHasOfTheOldBranchIsSaved() {
+        assertEquals(List.of(), RestartCampaign.run(464239, 1, new PlannedRestarts()).faults());
+    }
+
     /** The only broker that is down is held, and the others have gone on without some of its messages. */
     @ParameterizedTest
     @ValueSource(longs = {5383361, 5389212, 5529417, 5714175, 5996713})

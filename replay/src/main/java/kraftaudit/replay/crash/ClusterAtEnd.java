@@ -150,6 +150,14 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
                 && (leadership.isr().contains(replica.broker()) || leadership.eligible().contains(replica.broker()));
         }
 
+        /**
+         * The records of a leftover that no replica can vouch against. After an unclean election the replicas in sync speak only
+         * for the new branch, and the leftover can be all that remains of the old one.
+         */
+        Offsets mayBeCommitted(Leftover leftover) {
+            return replicas.stream().anyMatch(Replica::missedUncleanLeader) ? leftover.records() : leftover.committed();
+        }
+
         /** As after a recovery, which raises the leader epochs above those on the disks. */
         public Partition withRaisedEpoch() {
             return new Partition(name, topic, leadership, Integer.MAX_VALUE, replicas, leftovers);

@@ -45,7 +45,7 @@ final class Takeover {
             }
             boolean vouched = partition.replicas().stream().anyMatch(partition::vouches);
             losses.add(new Loss(Loss.Kind.LEFT_OVER, partition.name(), Leadership.NONE, leftover.broker(), leftover.folder(),
-                vouched ? records.sharedWith(leftover.committed()) : records));
+                vouched ? records.sharedWith(partition.mayBeCommitted(leftover)) : records));
         }
         return losses.stream().filter(loss -> !loss.isEmpty()).toList();
     }
@@ -84,7 +84,7 @@ final class Takeover {
     }
 
     private void discard(Leftover leftover) {
-        Offsets worthKeeping = worthKeeping(leftover.records(), leftover.committed());
+        Offsets worthKeeping = worthKeeping(leftover.records(), partition.mayBeCommitted(leftover));
         add(Loss.Kind.LEFT_OVER, leftover.broker(), leftover.folder(), lacking(worthKeeping).orElse(worthKeeping));
     }
 
