@@ -131,7 +131,7 @@ final class MissingMessages {
         long highWatermark = highWatermark(partition, witness);
         model.outlooks().get(partition.name()).served(witness.broker())
             .ifPresent(folder -> witnesses.put(partition.name(), folder));
-        Offsets absent = Offsets.between(log.start(), highWatermark).minus(onDisks);
+        Offsets absent = Offsets.between(deletedBelow(partition, log), highWatermark).minus(onDisks);
         // The cleaner's checkpoint can lag behind its work, so an old gap in a compacted log proves no loss.
         boolean compacted = model.outlooks().get(partition.name()).partition().filter(analysis.replicas()::mayBeCompacted)
             .isPresent();
@@ -154,6 +154,15 @@ final class MissingMessages {
                 .flatMap(recovered -> recovered.openTransactions().stream().findFirst())
                 .ifPresent(offset -> openTransactions.put(partition.name(), offset));
         }
+    }
+
+    /**
+     * The best replica can be a stale one, which has missed the retention of the others. The start of a log on an older branch
+     * says nothing about the messages that took those offsets later.
+     */
+    private static long deletedBelow(Partition partition, ReplicaLog best) {
+        return partition.replicas().stream().filter(replica -> !replica.missedUncleanLeader())
+            .mapToLong(replica -> replica.log().orElseThrow().start()).reduce(best.start(), Math::max);
     }
 
     private void note(Partition partition, int witness, Offsets missing) {

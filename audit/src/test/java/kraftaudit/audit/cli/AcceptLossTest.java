@@ -73,4 +73,11 @@ class AcceptLossTest {
         assertTrue(table.contains("policy-1,SAVED,1,60,69"), table);
         assertTrue(table.contains("ledger-2,SAVED,2,0,59"), table);
     }
+
+    /** Retention had moved the start of policy-2 to 50 on the nodes in sync. The stale node, which leads, ends at 45. */
+    @Test
+    void whatRetentionHasDeletedIsNotCalledLost() {
+        String said = Ran.run("audit", "--stopped", "--details", "src/test/crashes/loss-that-looks-like-cleaning.tar.xz").flat();
+        assertTrue(said.contains("policy-2 offsets 50 to 94"), said);
+    }
 }
