@@ -49,8 +49,7 @@ final class BrokerSettings {
     private synchronized RetentionSettings find(String topic) {
         Optional<List<String>> policy = value(topic, "cleanup.policy", "log.cleanup.policy")
             .map(list -> Stream.of(list.split(",")).map(String::trim).toList());
-        boolean tiered = ofTopic(topic, "remote.storage.enable").flatMap(Found::value).flatMap(BrokerSettings::flag)
-            .orElse(false);
+        boolean tiered = state.filter(end -> end.isTiered(topic)).isPresent();
         // Until Kafka closes a preallocated segment, its file is longer than its messages.
         boolean lengthsMislead = value(topic, "preallocate", "log.preallocate").flatMap(BrokerSettings::flag).orElse(false)
             && !node.disks().stream().allMatch(disk -> disk.stoppedInOrder() || !disk.servedBroker());

@@ -80,8 +80,7 @@ final class Metadata {
     }
 
     boolean isTiered(Entity partition) {
-        return state.orElseThrow().setting(ConfigResource.topic(partition.topic().name()), "remote.storage.enable").toString()
-            .trim().equalsIgnoreCase("true");
+        return state.orElseThrow().isTiered(partition.topic().name());
     }
 
     boolean isCompacted(Entity partition, NodeCopy node) {

@@ -24,7 +24,6 @@ import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
-import kraftaudit.replay.state.Value;
 
 /** N14: what the metadata demands of a node before it can register and load its partitions. */
 final class AdmissionChecks {
@@ -117,9 +116,7 @@ final class AdmissionChecks {
             return;
         }
         List<Entity> tiered = end.entities(Kind.CONFIG).flatMap(config -> config.resource().stream())
-            .filter(ConfigResource::isTopic)
-            .filter(topic -> end.setting(topic, "remote.storage.enable") instanceof Value.Text text
-                && text.text().trim().equalsIgnoreCase("true"))
+            .filter(ConfigResource::isTopic).filter(topic -> end.isTiered(topic.name()))
             .flatMap(topic -> end.topic(topic.name()).stream()).filter(topic -> end.partitions(topic).stream()
                 .anyMatch(partition -> partition.partitionState().replicas().has(node.id()))).toList();
         if (!tiered.isEmpty()) {

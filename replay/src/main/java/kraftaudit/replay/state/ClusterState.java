@@ -115,6 +115,12 @@ public final class ClusterState {
         return config != null ? certain(config, name) : partial ? Value.UNKNOWN : Value.NONE;
     }
 
+    /** Whether a topic is known to keep its old segments in remote storage. No setting of a broker can turn that on. */
+    public boolean isTiered(String topic) {
+        return setting(ConfigResource.topic(topic), "remote.storage.enable") instanceof Value.Text text
+            && text.text().trim().equalsIgnoreCase("true");
+    }
+
     /** The topic with a name. */
     public Optional<Entity> topic(String name) {
         return Optional.ofNullable(topicsByName.get(name));
