@@ -11,7 +11,7 @@
 # It reads these variables:
 #
 #     OLD      a folder for what is moved aside: outside the log directories, and best on the same disk
-#     CONFIG   the node's server.properties, if its log directories are not where the copies say
+#     CONFIG   the node's server.properties, if its log directories are not where the copies say, or to leave out other nodes
 #     DATA     a log directory, for the same case. Run the step once for each
 #     KAFKA    where Kafka is installed, for steps that use its tools
 #     BROKER   host:port of a running broker, if not the registered address

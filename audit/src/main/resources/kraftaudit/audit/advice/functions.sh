@@ -56,15 +56,23 @@ is_directory() {
   fi
 }
 
+# is_of_other_node NODE PATH tells whether $CONFIG has another node's id, and does not name this log directory either.
+is_of_other_node() {
+  [ -n "${CONFIG:-}" ] || return 1
+  case $(node_id "$CONFIG") in '' | *[!0-9]* | "$1") return 1 ;; esac
+  ! configured_directories | grep -qxF -e "${2%/}" -e "${2%/}/"
+}
+
 # locate NODE CLUSTER_ID DIRECTORY_ID PATH prints the log directory that was copied, if it is on this machine.
 # Whoever sets DATA for fix.sh may be practising on a copy, so the original path does not count then.
+# Nor does it with the CONFIG of another node, because several nodes can share a machine.
 locate() {
   {
     # Without directory ids, only its path tells a node's second log directory from the first.
     [ -z "${data_from_config:-}" ] || configured_directories | grep -xF -e "${4%/}" -e "${4%/}/" || :
     echo "${DATA:-}"
     [ -z "$3" ] || configured_directories
-    [ -n "${FIX:+${DATA:-}}" ] || echo "$4"
+    [ -n "${FIX:+${DATA:-}}" ] || is_of_other_node "$1" "$4" || echo "$4"
   } | while IFS= read -r dir; do
     if is_directory "$dir" "$1" "$2" "$3"; then echo "$dir"; break; fi
   done
