@@ -73,6 +73,9 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
         actions.removeIf(action -> !action.type().isHarmless() && !action.nodes().isEmpty()
             && held.containsAll(action.nodes())
             && (!action.tasks().isEmpty() || !Collections.disjoint(emptyDisks, action.nodes())));
+        if (repair.hold().isPresent()) {
+            actions.removeIf(Repairs::isForLater);
+        }
         // The repair gives its controllers their leader epochs itself.
         repair.blocked().forEach(id -> actions.removeIf(action -> action.effects().contains(new Step.RestoreEpochs(id))));
         actions.addAll(carryingOut.apply(repair, actions));
@@ -91,6 +94,11 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
             actions.add(confirm(nodes, toConfirm));
         }
         return new Repairs(actions, repair, toConfirm);
+    }
+
+    /** What is run once the cluster is back belongs to the plan that follows a hold, which knows more of the nodes. */
+    private static boolean isForLater(Action action) {
+        return action.type() == Type.FOLLOW_UP && !(action.tasks().isEmpty() && action.commands().isEmpty());
     }
 
     /** The partitions in which a plan leaves the operator a choice. There is none while it holds the nodes. */

@@ -103,8 +103,10 @@ final class EarlierRepairs {
         if (mark.at().offset() == analysis.last().offset()) {
             assessment = beforeStart();
         }
+        // Each repair asks for the same step, so the plan has it once.
+        Set<Integer> epochs = marks.stream().map(any -> any.at().epoch()).collect(Collectors.toSet());
         return new Problem(CrashChecks.RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(),
-            Optional.of(assessment.needs(RepairActions.restoreSetting(overridden(Set.of(mark.at().epoch()))).stream().toList())));
+            Optional.of(assessment.needs(RepairActions.restoreSetting(overridden(epochs)).stream().toList())));
     }
 
     private Assessment beforeStart() {

@@ -124,6 +124,14 @@ class RepairAdviceTest {
         assertEquals(List.of(1, 2), planned.nodes(Type.START));
     }
 
+    /** Two repairs have turned unclean election off. Whether it was on depends on the settings of the node that is missing. */
+    @Test
+    void aHoldHasNoCommandsForTheTimeAfterIt() throws Exception {
+        String said = plan(Planned.unpack("no-way-back-from-block", folder));
+        has(said, "Leave Kafka stopped until you have repeated the audit");
+        assertFalse(said.contains("fix.sh") || said.contains("put the setting back"), said);
+    }
+
     @Test
     void stoppingTheLastBrokersIsCalledAnOutage() throws Exception {
         has(Ran.run("plan", Planned.unpack("last-brokers-stop", folder).toString()).flat(), "takes the whole cluster down");
