@@ -19,7 +19,7 @@ import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.QuorumSentences;
 import kraftaudit.audit.evidence.Evidence;
-import kraftaudit.audit.quorum.QuorumLine;
+import kraftaudit.audit.quorum.Excerpt;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -98,8 +98,9 @@ final class PageOneHtml {
             + "full table is on a later page)" : "The tables of committed voters are on the next pages.").close("p");
         if (single) {
             page.open("div");
-            List<QuorumLine> lines = QuorumLines.ofVoters(clusters.get(0).table());
-            HistoryHtml.lines(page, lines.subList(Math.max(0, lines.size() - ROWS), lines.size()));
+            Excerpt excerpt = Excerpt.of(QuorumLines.ofVoters(clusters.get(0).table()), ROWS);
+            excerpt.omission().ifPresent(sentence -> page.open("p", "small").text(sentence).close("p"));
+            HistoryHtml.lines(page, excerpt.shown());
             page.close("div");
         }
         page.close("div");
