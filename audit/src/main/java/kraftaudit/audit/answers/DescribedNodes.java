@@ -8,10 +8,12 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import kraftaudit.audit.Registry;
+import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -107,7 +109,7 @@ final class DescribedNodes {
         for (CopyHistory copy : logEnd.isPresent() ? history.series().current() : history.copies()) {
             OptionalInt id = copy.id().nodeId();
             boolean voter = voters.stream().anyMatch(v -> Copies.of(history, v).contains(copy));
-            boolean reaches = logEnd.isPresent() || Copies.endOn(copy, branch) >= highWatermark;
+            boolean reaches = logEnd.isPresent() || Copies.endOn(copy, branch) >= highWatermark && !isLaterDisk(copy);
             if (id.isPresent() && !voter && reaches) {
                 copies.computeIfAbsent(id.getAsInt(), i -> new ArrayList<>()).add(copy);
             }
@@ -123,6 +125,27 @@ final class DescribedNodes {
             }
         }
         return observers.values().stream().map(o -> leader.map(l -> l.id() == o.id()).orElse(false) ? leading(o) : o).toList();
+    }
+
+    /** A new disk fetches the whole log, also that of the time when its node still ran on the disk that it replaced. */
+    private boolean isLaterDisk(CopyHistory copy) {
+        int node = copy.id().nodeId().orElse(-1);
+        boolean otherDiskVotes = false;
+        for (VoterSpan span : branch.spans()) {
+            for (Voter voter : span.voters().map(VoterSet::voters).orElse(List.of())) {
+                if (voter.id() == node && Copies.of(history, voter).contains(copy)) {
+                    return otherDiskVotes && startsLater(node);
+                }
+                otherDiskVotes |= voter.id() == node && span.to() >= highWatermark;
+            }
+        }
+        return otherDiskVotes && startsLater(node);
+    }
+
+    /** A controller registers at every start, so one that has not done so since already had its last disk. */
+    private boolean startsLater(int node) {
+        return branch.state().events().only(Event.RegisterController.class)
+            .anyMatch(start -> start.controllerId() == node && start.at().offset() >= highWatermark);
     }
 
     private static NodeState leading(NodeState observer) {
