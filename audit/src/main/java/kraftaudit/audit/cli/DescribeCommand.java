@@ -35,10 +35,10 @@ final class DescribeCommand extends CaptureCommand {
     @Mixin
     private AtOption at = new AtOption();
 
-    @Option(names = "--status", description = "text: only leader, high watermark and voters")
+    @Option(names = "--status", description = "text: leader, high watermark and voters, as Kafka prints them")
     private boolean status;
 
-    @Option(names = "--replication", description = "text: only the table of nodes")
+    @Option(names = "--replication", description = "text: the table of nodes, as Kafka prints it")
     private boolean replication;
 
     @Override

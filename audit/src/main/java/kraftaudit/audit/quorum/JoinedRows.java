@@ -21,7 +21,7 @@ final class JoinedRows {
 
     /**
      * A row begins only where the voters or the cluster id check change. What says nothing new has none: the first batch of a new
-     * cluster, unproven records that change nothing, and the stretches between checkpoints that have no log at all.
+     * cluster, unproven last records that change nothing, and the stretches between checkpoints that have no log at all.
      */
     static List<QuorumRow> byVoters(QuorumTable table) {
         List<QuorumRow> rows = joined(table.allRows(), (one, next) -> one.standing() == next.standing());
@@ -30,7 +30,8 @@ final class JoinedRows {
         for (int i = 0; i < rows.size(); i++) {
             QuorumRow row = rows.get(i);
             boolean firstBatch = row.facts().isPresent() && facts(row).voters().bootstrap();
-            boolean tail = i > 0 && row.standing() == Standing.UNDECIDED && continues(rows.get(i - 1), row);
+            boolean tail = i > 0 && row.standing() == Standing.UNDECIDED && continues(rows.get(i - 1), row)
+                && (i + 1 == rows.size() || !adjoins(row, rows.get(i + 1)));
             if (row.result() == QuorumRow.Result.FAIL || !(firstBatch || tail || onlyCheckpoints && row.facts().isEmpty())) {
                 telling.add(row);
             }
@@ -53,14 +54,20 @@ final class JoinedRows {
         return joined;
     }
 
+    /** Whether both were examined, and the second follows the first on the same branch. */
+    private static boolean adjoins(QuorumRow one, QuorumRow next) {
+        return one.facts().isPresent() && next.facts().isPresent()
+            && facts(one).voters().branch() == facts(next).voters().branch()
+            && one.last().orElseThrow() + 1 == next.first().orElseThrow();
+    }
+
     private static boolean continues(QuorumRow one, QuorumRow next) {
-        if (one.facts().isEmpty() || next.facts().isEmpty()) {
+        if (!adjoins(one, next)) {
             return false;
         }
         VoterAnswer voters = facts(one).voters();
         VoterAnswer later = facts(next).voters();
-        return voters.branch() == later.branch() && one.last().orElseThrow() + 1 == next.first().orElseThrow()
-            && voters.bootstrap() == later.bootstrap() && voters.span().voters().equals(later.span().voters())
+        return voters.bootstrap() == later.bootstrap() && voters.span().voters().equals(later.span().voters())
             && voters.actedOn().equals(later.actedOn()) && facts(one).check() == facts(next).check()
             && one.brokenRules().equals(next.brokenRules());
     }

@@ -87,9 +87,13 @@ public final class QuorumLines {
 
     private QuorumLine line(QuorumRow row) {
         Standing standing = asked.standing(row);
-        if (row.facts().isEmpty()) {
+        if (row.facts().isEmpty() && table.formatted().isPresent()) {
+            String voters = table.formattedVoters().map(answer -> QuorumWords.voters(answer.span())).orElse("");
+            return new QuorumLine(row.from(), Optional.of(row), Optional.empty(), voters, QuorumWords.NOT_RUN_YET,
+                Standing.AS_FORMATTED, Standing.AS_FORMATTED.word(), "", ClusterIdWords.result(table));
+        } else if (row.facts().isEmpty()) {
             return new QuorumLine(row.from(), Optional.of(row), Optional.empty(), "", QuorumWords.missing(row.place()), standing,
-                standing.word(), "", table.formatted().map(now -> ClusterIdWords.result(table)).orElse(""));
+                standing.word(), "", "");
         }
         Facts facts = row.facts().get();
         long first = row.first().orElseThrow();
@@ -148,6 +152,10 @@ public final class QuorumLines {
         }
         if (now.clusterId().isPresent() && before.filter(earlier -> !earlier.clusterId().equals(now.clusterId())).isPresent()) {
             news.add("cluster id recorded");
+        }
+        if (news.isEmpty() && voters.below() == Status.UNPROVEN
+            && before.filter(earlier -> earlier.voters().below() == Status.PROVEN).isPresent()) {
+            news.add("none; not proven from here");
         }
         return news;
     }

@@ -29,6 +29,7 @@ import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.quorum.rows.QuorumRows;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -76,6 +77,12 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
     public Optional<ClusterIdNow> formatted() {
         boolean examined = rows.stream().anyMatch(row -> row.facts().isPresent());
         return examined ? Optional.empty() : Optional.of(ClusterIdNow.of(this)).filter(now -> now.bootstrap().isPresent());
+    }
+
+    /** The voters that such nodes were given. Empty once a node has run, and if the files do not name them. */
+    public Optional<VoterAnswer> formattedVoters() {
+        return formatted().flatMap(now -> Watermarks.at(cluster.cluster(), 0).stream().findFirst())
+            .filter(answer -> answer.ids().isPresent());
     }
 
     /** Whether some change shows only in the text logs. */

@@ -33,6 +33,9 @@ import kraftaudit.replay.copy.VoterSet;
 
 /** The cells of the central table in words. */
 public final class QuorumWords {
+    /** Why nodes that were only formatted have no records. */
+    public static final String NOT_RUN_YET = "no node has run yet";
+
     private QuorumWords() {
     }
 
@@ -123,8 +126,8 @@ public final class QuorumWords {
 
     /** How far the voters of an answer are proven, or why they are unknown. */
     public static String terms(VoterAnswer answer) {
-        boolean durable = answer.isOnlyDurable() && !answer.assumed();
-        return terms(answer, durable ? "can no longer be lost, but not proven reached" : proof(answer));
+        boolean durable = answer.isOnlyDurable() && answer.standing() == Standing.COMMITTED;
+        return terms(answer, durable ? "proven final, though no file shows this high watermark" : proof(answer));
     }
 
     private static String terms(VoterAnswer answer, String proof) {

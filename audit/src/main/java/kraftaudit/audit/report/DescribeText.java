@@ -39,7 +39,7 @@ public final class DescribeText {
     private DescribeText() {
     }
 
-    /** Which parts to print. */
+    /** Which parts to print. Each alone has all of Kafka's layout; together they leave out what repeats or is never known. */
     public enum Part { BOTH, STATUS, REPLICATION }
 
     /**
@@ -73,15 +73,14 @@ public final class DescribeText {
                 lead(page, described, answer);
             }
             if (part != Part.REPLICATION) {
-                status(page, described, answer);
+                status(page, described, answer, part);
             }
             if (part == Part.BOTH) {
-                page.blank();
-            }
-            if (part != Part.STATUS) {
+                overview(page, answer);
+            } else if (part == Part.REPLICATION) {
                 replication(page, answer);
             }
-            basis(page, answer, described);
+            basis(page, answer, described, part);
         }
     }
 
@@ -120,7 +119,12 @@ public final class DescribeText {
         String later = bounds.durableVoters().filter(span -> answer.asked().isEmpty() && span.from() > answer.highWatermark())
             .map(span -> " The later change to " + QuorumWords.voters(span) + source(span) + ", can no longer be lost, but the "
                 + "files do not show when it took effect.").orElse("");
-        page.line(0, 2, when + ", the committed voters were " + voters.get() + "." + later).blank();
+        page.line(0, 2, when + ", the committed voters were " + voters.get() + "." + later + inProgress(answer)).blank();
+    }
+
+    private static String inProgress(Description answer) {
+        return answer.pendingDifference().filter(d -> !d.isEmpty()).map(d -> " A change was in progress: " + d.text() + ".")
+            .orElse("");
     }
 
     private static Optional<String> votersInWords(Described described, Description answer) {
@@ -139,7 +143,7 @@ public final class DescribeText {
 
     // ---- --status ----
 
-    private static void status(Page page, Described described, Description answer) {
+    private static void status(Page page, Described described, Description answer, Part part) {
         CaptureHistory cluster = described.cluster();
         field(page, "ClusterId", cluster.clusterIds().isEmpty() ? UNKNOWN : String.join(", ", cluster.clusterIds()));
         boolean between = answer.asked().isEmpty() && answer.logEndOffset().isEmpty();
@@ -152,10 +156,14 @@ public final class DescribeText {
         String condition = described.ofTime() ? " (at most)" : " (if it was reached)";
         field(page, "HighWatermark", text(answer.answered()) + (open ? condition : "")
             + (inferred ? " (at least; Kafka stores none, so the live one can be higher)" : ""));
-        field(page, "MaxFollowerLag", text(answer.maxFollowerLag()));
-        field(page, "MaxFollowerLagTimeMs", UNKNOWN);
-        nodes(page, "CurrentVoters", answer.current().voters().map(DescribeText::voters));
-        nodes(page, "CommittedVoters", between ? Optional.of(List.of()) : answer.committedVoters().map(DescribeText::voters));
+        boolean idsOnly = part == Part.BOTH;
+        if (!idsOnly) {
+            field(page, "MaxFollowerLag", text(answer.maxFollowerLag()));
+            field(page, "MaxFollowerLagTimeMs", UNKNOWN);
+        }
+        nodes(page, "CurrentVoters", answer.current().voters().map(set -> voters(set, idsOnly)));
+        nodes(page, "CommittedVoters", between ? Optional.of(List.of())
+            : answer.committedVoters().map(set -> voters(set, idsOnly)));
         if (answer.committed() instanceof Description.Empty empty) {
             CommittedVoters proven = CommittedVoters.of(cluster);
             page.line(NAME, NAME, between || described.ofTime() ? "(" + empty.why() + ")"
@@ -164,7 +172,8 @@ public final class DescribeText {
             page.line(NAME, NAME, "(by the settings: " + QuorumWords.voters(fixed.span()) + ")");
         }
         nodes(page, "CurrentObservers", answer.current().voters().map(known -> answer.observers().stream()
-            .map(o -> node(o.id(), o.directoryId().map(Object::toString), List.of())).toList()));
+            .map(o -> idsOnly ? Integer.toString(o.id()) : node(o.id(), o.directoryId().map(Object::toString), List.of()))
+            .toList()));
     }
 
     private static void field(Page page, String name, String value) {
@@ -193,8 +202,8 @@ public final class DescribeText {
         return value.isPresent() ? Long.toString(value.getAsLong()) : UNKNOWN;
     }
 
-    private static List<String> voters(VoterSet set) {
-        return set.voters().stream().map(DescribeText::voter).toList();
+    private static List<String> voters(VoterSet set, boolean idsOnly) {
+        return set.voters().stream().map(voter -> idsOnly ? Integer.toString(voter.id()) : voter(voter)).toList();
     }
 
     private static String voter(Voter voter) {
@@ -228,24 +237,57 @@ public final class DescribeText {
         page.compact(rows);
     }
 
+    /** Each node once, with what the short lists leave out. Only the end of the log has log ends. */
+    private static void overview(Page page, Description answer) {
+        boolean atEnd = answer.logEndOffset().isPresent();
+        boolean anyEndpoint = answer.nodes().stream().anyMatch(node -> !node.endpoints().isEmpty());
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(cells(List.of("NodeId", "DirectoryId", "Status"), atEnd ? List.of("LogEndOffset", "Lag") : List.of(),
+            anyEndpoint ? "Endpoints" : ""));
+        for (NodeState node : answer.nodes()) {
+            rows.add(cells(List.of(Integer.toString(node.id()), node.directoryId().map(Object::toString).orElse("-"),
+                node.role().word()), atEnd ? List.of(node.sentinel() ? "-1" : text(node.logEndOffset()), lag(node)) : List.of(),
+                English.list(node.endpoints())));
+        }
+        if (!answer.nodes().isEmpty()) {
+            page.blank().table(0, rows);
+        }
+    }
+
+    private static List<String> cells(List<String> identity, List<String> progress, String endpoints) {
+        return Stream.of(identity, progress, List.of(endpoints)).flatMap(List::stream).toList();
+    }
+
     // ---- what it rests on ----
 
-    private static void basis(Page page, Description answer, Described described) {
+    private static void basis(Page page, Description answer, Described described, Part part) {
         page.heading("What this rests on");
-        then(described, answer).ifPresentOrElse(known -> page.line(2, 6, QuorumWords.bounds(known)),
-            () -> highWatermark(page, answer));
-        committed(page, answer, votersInWords(described, answer));
+        Optional<AnswerThen> then = then(described, answer);
+        then.ifPresentOrElse(known -> bounds(page, known), () -> highWatermark(page, answer));
+        boolean isInLead = part == Part.BOTH && answer.committed() instanceof Description.Recorded;
+        if (!isInLead) {
+            committed(page, answer, votersInWords(described, answer));
+        }
         page.line(2, 6, "Current voters: " + answer.current().voters().map(set -> English.list(List.copyOf(set.ids())))
-            .orElse(UNKNOWN) + " (" + answer.current().source() + ")" + answer.pendingDifference().filter(d -> !d.isEmpty())
-            .map(d -> ". A change was in progress: " + d.text() + ".").orElse(""));
-        durable(page, answer);
+            .orElse(UNKNOWN) + " (" + answer.current().source() + ")." + inProgress(answer));
+        // The answer for an earlier moment does not rest on how far the log got afterwards.
+        boolean atEnd = answer.logEndOffset().isPresent();
+        if (atEnd) {
+            durable(page, answer);
+        }
         for (Transition change : answer.pending()) {
             page.line(2, 6, "Later change at offset " + Names.number(change.offset()) + ": "
                 + VoterChangesText.what(change.change()) + " (" + change.status().name().toLowerCase(Locale.ROOT) + ")");
         }
-        ProofText.assumptions(page, 2, shown(answer), described.strains());
-        described.stopped().ifPresent(found -> VoterChangesText.stopped(page, 2, found));
-        notes(page, answer);
+        ProofText.assumptions(page, 2, atEnd ? shown(answer) : shownFor(answer), described.strains());
+        described.stopped().filter(any -> atEnd || !answer.exposed())
+            .ifPresent(found -> VoterChangesText.stopped(page, 2, found));
+        notes(page, answer, part);
+    }
+
+    private static void bounds(Page page, AnswerThen then) {
+        page.line(2, 6, QuorumWords.bounds(then));
+        then.assumptions().forEach(one -> page.line(2, 6, "The proof for that time assumes that " + one.text() + "."));
     }
 
     private static void highWatermark(Page page, Description answer) {
@@ -303,7 +345,7 @@ public final class DescribeText {
             : ", set at offset " + Names.number(record.offset())).orElse("");
     }
 
-    private static void notes(Page page, Description answer) {
+    private static void notes(Page page, Description answer, Part part) {
         for (NodeState node : answer.nodes()) {
             if (!node.note().isEmpty()) {
                 page.line(2, 6, "Node " + node.id() + ": " + node.note() + ".");
@@ -315,7 +357,10 @@ public final class DescribeText {
         }
         page.line(2, 6, "The observers are the other copied nodes and the unfenced brokers. Kafka does not store which of them "
             + "were fetching.");
-        page.line(2, 6, answer.logEndOffset().isEmpty() ? "Kafka does not store the log ends and fetch times of earlier moments."
-            : "LogEndOffset and Lag compare each copy with the longest one. Kafka does not store fetch times.");
+        if (answer.logEndOffset().isPresent()) {
+            page.line(2, 6, "LogEndOffset and Lag compare each copy with the longest one. Kafka does not store fetch times.");
+        } else if (part != Part.BOTH) {
+            page.line(2, 6, "Kafka does not store the log ends and fetch times of earlier moments.");
+        }
     }
 }

@@ -22,6 +22,7 @@ import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.report.VoterChangesText;
 import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
@@ -87,8 +88,8 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
         return new Row(table.cluster().clusterId(), Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(),
             Optional.empty(), Optional.empty(), List.of(), now.level(), Optional.empty(), now.id(), result, name(now.level()),
             Optional.of(now.check(broken)), Optional.empty(), broken,
-            "no node has run yet; cluster id check: " + ClusterIdWords.summary(table), Optional.empty(), List.of(),
-            Optional.empty(), Optional.empty(), row.standing().word());
+            QuorumWords.NOT_RUN_YET + "; cluster id check: " + ClusterIdWords.summary(table), Optional.empty(), List.of(),
+            Optional.empty(), Optional.empty(), Standing.AS_FORMATTED.word());
     }
 
     private static Optional<String> name(Optional<Integer> level) {

@@ -135,9 +135,15 @@ public final class QuorumText {
             String whose = answer.filter(its -> rows.size() > 1 || !its.branch().isMain())
                 .map(its -> ", " + QuorumWords.whose(cluster, its.branch())).orElse("");
             page.line(0, 2, "Committed voters" + where + whose + ": "
-                + answer.map(QuorumWords::answer).orElse("unknown (no copy holds the records below it)"));
+                + answer.map(QuorumWords::answer).or(() -> asFormatted(table))
+                    .orElse("unknown (no copy holds the records below it)"));
             answer.ifPresent(its -> appended(its, highWatermark, whose));
         }
+    }
+
+    private static Optional<String> asFormatted(QuorumTable table) {
+        return table.formattedVoters()
+            .map(answer -> QuorumWords.voters(answer.span()) + " (" + Standing.AS_FORMATTED.word() + ")");
     }
 
     private List<QuorumLine> chosen(QuorumTable table) {

@@ -66,6 +66,8 @@ class DescribeCompareTest {
             "MaxFollowerLagTimeMs:", "CurrentVoters:"),
             lines.stream().limit(7).map(line -> line.split(" ")[0]).toList());
         assertEquals("LeaderId:               1", lines.get(1));
+        assertTrue(lines.get(6).contains("[{\"id\": 1, \"directoryId\": \"7IokXHHATH2wqFbBr7nESQ\", \"endpoints\":"),
+            lines.get(6));
 
         List<String> table = run("describe", "--replication", Samples.folder("mv-upgrade")).lines();
         assertEquals(List.of("NodeId", "DirectoryId", "LogEndOffset", "Lag", "LastFetchTimestamp", "LastCaughtUpTimestamp",

@@ -23,6 +23,7 @@ import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -149,6 +150,30 @@ class VoterChangesTest {
         assertEquals(List.of("REMOVE 1;2 LOST", "ADD 1;2;4 LOST"), changes(capture).subList(2, 4));
     }
 
+    @Test
+    void theTableSkipsNoHighWatermarkBeforeAnUndecidedChange() throws Exception {
+        String text = Ran.run("voters", unpacked("queued-change-real").resolve("input/node1").toString()).flat();
+        assertTrue(text.matches(".* 39 1, 2, 3 .* 40 to 47 1, 2, 3 none; not proven from here undecided \\S+ 48 to 50 .*"), text);
+    }
+
+    /** Controller 1 was removed at offset 152, and then came back with a new disk. Controller 4 observed all the time. */
+    @ParameterizedTest
+    @CsvSource({"100, [4]", "154, [1]"})
+    void aDiskDoesNotObserveBeforeItExists(String highWatermark, String observers) throws Exception {
+        String text = Ran.run("describe", "--at", highWatermark, unpacked("two-lost-changes").toString()).flat();
+        assertTrue(text.contains("CurrentObservers: " + observers), text);
+    }
+
+    /** Five committed changes follow the two that were lost. */
+    @Test
+    void pageOneKeepsTheLostChangesAndCountsWhatItLeavesOut() throws Exception {
+        Ran.run("audit", unpacked("two-lost-changes").toString(), "--output", folder.resolve("case").toString());
+        String report = Files.readString(folder.resolve("case/report.html"));
+        String table = report.substring(report.indexOf("class=\"spare\""), report.indexOf("</header>"));
+        assertTrue(table.matches("(?s).*5 of 11 rows. None of the others.*removing controller 3.*LOST.*adding controller 4.*LOST"
+            + ".*new address for controller 2.*"), table);
+    }
+
     /** The ACL at offset 17 was acknowledged. */
     @Test
     void aRecordIsNotLostIfAVoterCameBackEmpty() throws Exception {
@@ -214,8 +239,10 @@ class VoterChangesTest {
     @Test
     void aWrongIdFailsBeforeTheFirstStart() throws Exception {
         Path input = unpacked("formatted-id-differs").resolve("input");
-        assertEquals(List.of("FAIL M14"),
-            cells(Ran.run("voters", "--table", "--format=csv", input.toString()), "result", "broken_rules"));
+        assertEquals(List.of("FAIL M14 as formatted"),
+            cells(Ran.run("voters", "--table", "--format=csv", input.toString()), "result", "broken_rules", "outcome"));
+        String text = Ran.run("voters", "--at=0", input.toString()).flat();
+        assertTrue(text.contains("0: 1 (as formatted)") && text.contains("1 no node has run yet as formatted FAILS"), text);
         try (KraftAudit capture = KraftAudit.read(input)) {
             assertEquals(ClusterIdSpan.Result.FAIL, capture.clusterIdCheck(capture.clusters().get(0)).get(0).result());
         }
