@@ -62,9 +62,11 @@ public final class Analysis {
     private Walked walked;
     private Optional<AssumedRecovery> recovery = Optional.empty();
     private Set<String> lossAccepted = Set.of();
-    private Analysis whole = this;
-    private Interval times = Interval.ALWAYS;
-    private boolean precedesTrouble;
+    private Scope scope = new Scope(this, Interval.ALWAYS, false);
+
+    /** The part of a history that an analysis reports on. */
+    private record Scope(Analysis whole, Interval times, boolean precedesTrouble) {
+    }
 
     private Analysis(CaptureHistory cluster, Schemas schemas, Profile profile, IntConsumer progress, CapturedNodes nodes,
         Optional<Release> upgrade, List<Analysis> all, Map<Integer, ServerSettings> logged, TextLogs textLogs) {
@@ -136,7 +138,7 @@ public final class Analysis {
     /** The same history, ending in the state that a recovered quorum starts with. */
     @SuppressWarnings("exports")
     public Analysis after(AssumedRecovery assumed) {
-        Walked all = whole.walked();
+        Walked all = whole().walked();
         Analysis after = new Analysis(cluster, schemas, profile, progress, nodes, Optional.empty(), this.all, logged, textLogs);
         after.recovery = Optional.of(assumed);
         after.lossAccepted = lossAccepted;
@@ -181,7 +183,7 @@ public final class Analysis {
 
     /** A conclusion that is drawn once, from the {@link #whole} history, and then kept. */
     public <T> T derived(Class<T> type, Function<Analysis, T> conclusion) {
-        return whole.derivedForPeriod(type, conclusion);
+        return whole().derivedForPeriod(type, conclusion);
     }
 
     /** Like {@link #derived}, for a conclusion that differs from one period to another. */
@@ -309,10 +311,13 @@ public final class Analysis {
     /** @param during the times of the period, which select the faults that are in no incident */
     @SuppressWarnings("exports")
     public Analysis narrowed(Coverage coverage, Journal journal, List<Incident> incidents, Interval during) {
+        return narrowed(coverage, journal, incidents, new Scope(whole(), during, false));
+    }
+
+    private Analysis narrowed(Coverage coverage, Journal journal, List<Incident> incidents, Scope period) {
         Walked all = walked();
         Analysis part = new Analysis(cluster, schemas, profile, progress, nodes, upgrade, this.all, logged, textLogs);
-        part.whole = whole;
-        part.times = during;
+        part.scope = period;
         part.walked = new Walked(all.end(), all.last(), coverage, all.health(), journal, incidents, all.checkpoints(),
             all.unreplayable(), all.failure(), all.acls());
         return part;
@@ -320,25 +325,23 @@ public final class Analysis {
 
     /** The analysis that was {@link #narrowed} to this one, or else this one. Only it shows the present. */
     public Analysis whole() {
-        return whole;
+        return scope.whole();
     }
 
     /** The times to which it was {@link #narrowed}. */
     @SuppressWarnings("exports")
     public Interval times() {
-        return times;
+        return scope.times();
     }
 
     /** The same period, marked for {@link #precedesTrouble}. */
     public Analysis precedingTrouble() {
-        Analysis marked = narrowed(coverage(), journal(), incidents(), times);
-        marked.precedesTrouble = true;
-        return marked;
+        return narrowed(coverage(), journal(), incidents(), new Scope(whole(), times(), true));
     }
 
     /** Whether an audit of its period has left out later trouble that still needs action. */
     public boolean precedesTrouble() {
-        return precedesTrouble;
+        return scope.precedesTrouble();
     }
 
     /** Every checkpoint of every copy that records lead up to, against the state there. Those of one copy are in their order. */

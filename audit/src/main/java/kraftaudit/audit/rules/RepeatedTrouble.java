@@ -205,10 +205,13 @@ final class RepeatedTrouble {
 
     private static String once(Nodes nodes, Pattern pattern, Absence absence) {
         String length = absence.frozenFor().isPresent() ? " for " + TimeWords.lasted(absence.frozenFor().getAsLong()) : "";
-        List<Integer> struck = pattern.nodes().size() > 1 ? pattern.nodes() : List.of(absence.node());
-        return nodes.name(struck) + " " + (absence.isHeldBack() ? AbsenceWords.HELD_BACK : verb(pattern))
-            + length + (struck.size() > 1 ? ", the first" : "") + (absence.isMissedLate() ? " at or before " : " at ")
-            + TimeWords.second(absence.from()) + (pattern.nodes().isEmpty() ? " while leading the quorum." : ".");
+        boolean struckSeveral = pattern.nodes().size() > 1;
+        boolean struckLeader = pattern.nodes().isEmpty();
+        String who = nodes.name(struckSeveral ? pattern.nodes() : List.of(absence.node()));
+        String what = absence.isHeldBack() ? AbsenceWords.HELD_BACK : verb(pattern);
+        String when = (absence.isMissedLate() ? " at or before " : " at ") + TimeWords.second(absence.from());
+        return who + " " + what + length + (struckSeveral ? ", the first" : "") + when
+            + (struckLeader ? " while leading the quorum." : ".");
     }
 
     private static String verb(Pattern pattern) {
