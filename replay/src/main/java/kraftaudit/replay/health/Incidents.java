@@ -20,6 +20,7 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
 
@@ -48,6 +49,10 @@ public final class Incidents {
     private final Set<EpisodeGroup> flaps = new HashSet<>();
     /** Everything else, by what it will be. */
     private final Map<Incident.Type, List<EpisodeGroup>> others = new EnumMap<>(Incident.Type.class);
+    /** The groups that an episode of the quorum can join. */
+    private final TimeIndex<EpisodeGroup> troublesByTime = new TimeIndex<>();
+    private final TimeIndex<EpisodeGroup> restartsByTime = new TimeIndex<>();
+    private final TimeIndex<EpisodeGroup> silencesByTime = new TimeIndex<>();
 
     private Incidents(Origin end, IncidentFacts facts, Intent intent, Notices notices) {
         this.notices = notices;
@@ -112,6 +117,8 @@ public final class Incidents {
         }
         downs.removeIf(inShutdown::contains);
         restarts(downs);
+        troubles.forEach(group -> troublesByTime.add(group, group.from(), group.until()));
+        groups(Incident.Type.RESTART).forEach(group -> restartsByTime.add(group, group.from(), group.until()));
     }
 
     private boolean isStuck(Episode move) {
@@ -129,8 +136,10 @@ public final class Incidents {
         return others.computeIfAbsent(type, key -> new ArrayList<>());
     }
 
-    private void put(Incident.Type type, Episode episode) {
-        groups(type).add(new EpisodeGroup(end).add(episode));
+    private EpisodeGroup put(Incident.Type type, Episode episode) {
+        EpisodeGroup group = new EpisodeGroup(end).add(episode);
+        groups(type).add(group);
+        return group;
     }
 
     private void fullShutdown(List<EpisodeGroup> members) {
@@ -213,7 +222,20 @@ public final class Incidents {
             && episode.from().offset() <= shutdowns.get(last).down().until(end).offset()) {
             shutdowns.get(last).add(episode);
         } else {
-            causeOf(episode).ifPresentOrElse(group -> group.add(episode), () -> put(type, episode));
+            causeOf(episode).ifPresentOrElse(group -> join(group, episode), () -> putAlone(type, episode));
+        }
+    }
+
+    private void join(EpisodeGroup group, Episode episode) {
+        group.add(episode);
+        Stream.of(troublesByTime, restartsByTime, silencesByTime).filter(index -> index.has(group))
+            .forEach(index -> index.add(group, episode.began().time(), episode.until(end).timestamp()));
+    }
+
+    private void putAlone(Incident.Type type, Episode episode) {
+        EpisodeGroup group = put(type, episode);
+        if (type == Incident.Type.RESTART || type == Incident.Type.NO_QUORUM_LEADER) {
+            (type == Incident.Type.RESTART ? restartsByTime : silencesByTime).add(group, group.from(), group.until());
         }
     }
 
@@ -224,10 +246,10 @@ public final class Incidents {
         if (episode.type() == Episode.Type.NO_QUORUM_LEADER) {
             long missedBy = Math.min(until + Thresholds.AFTERMATH, notices.nextSilence(until));
             int onlyVoter = intent.onlyVoter(episode).orElse(-1);
-            return first(troubles, down -> down.isFailure() && down.began().time() >= until
+            return first(troublesByTime.near(until, missedBy), down -> down.isFailure() && down.began().time() >= until
                     && down.began().time() <= missedBy
                     && notices.absence(down).filter(fault -> fault.isFault() && fault.workedUntil() > until).isEmpty())
-                .or(() -> first(groups(Incident.Type.RESTART), down -> down.node() == onlyVoter
+                .or(() -> first(restartsByTime.near(from, until), down -> down.node() == onlyVoter
                     && down.began().time() <= from && down.until(end).timestamp() >= until));
         }
         if (!Notices.isOfController(episode)) {
@@ -235,20 +257,23 @@ public final class Incidents {
         }
         Predicate<Episode> ownBroker = down -> notices.isBrokerOf(down, episode);
         Predicate<Episode> ownFault = ownBroker.and(down -> notices.absence(down).filter(Absence::isFault).isPresent());
-        Optional<EpisodeGroup> same = first(troubles, ownFault).or(() -> first(groups(Incident.Type.RESTART), ownFault));
+        Interval times = notices.timesOfBroker(episode);
+        List<EpisodeGroup> near = troublesByTime.near(times.first(), times.last()).toList();
+        Optional<EpisodeGroup> same = first(near.stream(), ownFault)
+            .or(() -> first(restartsByTime.near(times.first(), times.last()), ownFault));
         if (episode.type() != Episode.Type.CONTROLLER_RESTART) {
-            return same.or(() -> first(troubles, ownBroker));
+            return same.or(() -> first(near.stream(), ownBroker));
         }
         long left = notices.absence(episode).flatMap(Absence::ending).map(ending -> ending.at().millis()).orElse(0L);
         Predicate<Episode> silence = pause -> pause.type() == Episode.Type.NO_QUORUM_LEADER && from >= pause.began().time()
             && left <= pause.until(end).timestamp()
             && from - pause.until(end).timestamp() <= Thresholds.AFTERMATH;
-        return same.or(() -> first(troubles, ownBroker.and(Episode::isFailure))).or(() -> first(troubles, silence))
-            .or(() -> first(groups(Incident.Type.NO_QUORUM_LEADER), silence));
+        return same.or(() -> first(near.stream(), ownBroker.and(Episode::isFailure))).or(() -> first(near.stream(), silence))
+            .or(() -> first(silencesByTime.near(times.first(), times.last()), silence));
     }
 
-    private static Optional<EpisodeGroup> first(List<EpisodeGroup> groups, Predicate<Episode> having) {
-        return groups.stream().filter(group -> group.any(having)).findFirst();
+    private static Optional<EpisodeGroup> first(Stream<EpisodeGroup> groups, Predicate<Episode> having) {
+        return groups.filter(group -> group.any(having)).findFirst();
     }
 
     private List<Incident> ranked() {

@@ -19,6 +19,7 @@ final class Intent {
     private final CaptureHistory history;
     private final List<Episode> upgrades;
     private final List<Event.LeaderChange> leaders;
+    private final Set<Integer> voters;
     private final List<Term> terms;
     private final Notices notices;
 
@@ -28,6 +29,8 @@ final class Intent {
         this.notices = notices;
         upgrades = Episode.only(Episode.Type.UPGRADE, quorum);
         leaders = history.main().map(main -> main.state().events().only(Event.LeaderChange.class).toList()).orElse(List.of());
+        voters = leaders.stream().flatMap(change -> change.voters().stream()).map(voter -> voter.id())
+            .collect(Collectors.toSet());
         this.terms = List.copyOf(terms);
     }
 
@@ -39,7 +42,7 @@ final class Intent {
 
     /** All that have ever voted. */
     Set<Integer> voters() {
-        return leaders.stream().flatMap(change -> change.voters().stream()).map(voter -> voter.id()).collect(Collectors.toSet());
+        return voters;
     }
 
     /** The node that ended a time without a leader, if it is the only voter. */
@@ -61,15 +64,16 @@ final class Intent {
             && raised.began().time() - group.until() <= Thresholds.SERIES);
     }
 
-    /** Whether one of several controllers restarted without a sign of intent. That brokers stop at about that time is none. */
-    private boolean restartsAlone(Episode restart, EpisodeGroup group) {
-        if (restart.type() != Episode.Type.CONTROLLER_RESTART || voters().size() < 2 || leadsToUpgrade(group)) {
-            return false;
-        }
-        boolean othersToo = group.any(other -> other.type() == restart.type() && other.node() != restart.node());
-        List<Episode> brokers = Episode.only(Episode.Type.BROKER_DOWN, group.episodes());
-        return !othersToo && !isOrderly(restart) && !brokers.isEmpty()
-            && brokers.stream().noneMatch(down -> down.node() == restart.node());
+    /** Whether only one of several controllers restarts. That other brokers stop at about that time shows no intent. */
+    private boolean hasLoneController(EpisodeGroup group) {
+        Set<Integer> controllers = nodes(Episode.Type.CONTROLLER_RESTART, group);
+        Set<Integer> brokers = nodes(Episode.Type.BROKER_DOWN, group);
+        return controllers.size() == 1 && voters.size() > 1 && !brokers.isEmpty() && !brokers.containsAll(controllers)
+            && !leadsToUpgrade(group);
+    }
+
+    private static Set<Integer> nodes(Episode.Type type, EpisodeGroup group) {
+        return Episode.only(type, group.episodes()).stream().map(Episode::node).collect(Collectors.toSet());
     }
 
     /** Finds the stops in a group that were not planned. Each comes with the episodes that it caused. */
@@ -78,9 +82,10 @@ final class Intent {
         boolean controllersRoll = isOneAfterAnother(Episode.only(Episode.Type.CONTROLLER_RESTART, group.episodes()));
         List<Absence> abrupt = notices.absences(group.episodes()).stream()
             .filter(absence -> absence.isAbrupt() && (absence.ending().isPresent() || !controllersRoll)).toList();
+        boolean hasLoneController = hasLoneController(group);
         List<Episode> stops = group.episodes().stream()
-            .filter(episode -> notices.absence(episode).filter(abrupt::contains).isPresent() || restartsAlone(episode, group))
-            .toList();
+            .filter(episode -> notices.absence(episode).filter(abrupt::contains).isPresent()
+                || hasLoneController && episode.type() == Episode.Type.CONTROLLER_RESTART && !isOrderly(episode)).toList();
         Function<Episode, Optional<Episode>> stopOf = episode -> stops.stream()
             .filter(stop -> follows(episode, stop) || notices.isBrokerOf(stop, episode)).findFirst();
         return stops.stream().map(stop -> group.only(episode -> stopOf.apply(episode).orElse(null) == stop))

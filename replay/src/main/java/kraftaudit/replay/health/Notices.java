@@ -9,19 +9,25 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.Notice;
 
 /** Hands the episodes of nodes to the history of nodes, which explains them. */
 final class Notices {
+    /** Without a quorum, the records of one fault can be this far apart. */
+    private static final long SAME_FAULT_MS = 10 * 60_000;
+
     private final Absences absences;
     private final Pauses pauses;
     /** The times when each broker was down, by their first offset. */
     private final Map<Integer, TreeMap<Long, Episode>> downs = new HashMap<>();
+    private final TimeIndex<Episode> downsByTime = new TimeIndex<>();
     /** The phases in which brokers had none of the log directories of the phase before. */
     private final List<Health.BrokerPhase> newDisks = new ArrayList<>();
     private final Map<Episode, Optional<Absence>> explained = new IdentityHashMap<>();
@@ -42,6 +48,7 @@ final class Notices {
         noteReturns(Episode.only(Episode.Type.CONTROLLER_RESTART, quorum));
         for (Episode down : Episode.only(Episode.Type.BROKER_DOWN, health.episodes())) {
             downs.computeIfAbsent(down.node(), broker -> new TreeMap<>()).put(down.from().offset(), down);
+            downsByTime.add(down, down.began().time(), down.ended().map(Cause::time).orElse(Long.MAX_VALUE));
         }
         Map<Integer, List<String>> directories = new HashMap<>();
         for (Health.BrokerPhase phase : health.brokers()) {
@@ -107,8 +114,10 @@ final class Notices {
     /** A node that is both broker and controller is noticed twice. Its broker tells more. */
     List<Absence> absences(List<Episode> episodes) {
         List<Episode> ofNodes = episodes.stream().filter(episode -> episode.partition().isEmpty()).toList();
+        Set<Episode> given = Collections.newSetFromMap(new IdentityHashMap<>());
+        given.addAll(ofNodes);
         List<Absence> noticed = ofNodes.stream()
-            .filter(episode -> !isOfController(episode) || ofNodes.stream().noneMatch(down -> isBrokerOf(down, episode)))
+            .filter(episode -> !isOfController(episode) || brokersOf(episode).noneMatch(given::contains))
             .flatMap(episode -> absence(episode).stream()).toList();
         List<Absence> all = new ArrayList<>(noticed);
         for (Absence still : standstills) {
@@ -131,6 +140,23 @@ final class Notices {
         return episode.type() == Episode.Type.NO_QUORUM_LEADER && !episode.lasts()
             && still.covers(episode.began().time()) && episode.began().time() - still.from() <= Thresholds.ELECTION
             && still.notice().back().orElseThrow() >= episode.ended().orElseThrow().time() - Thresholds.ELECTION;
+    }
+
+    /** The episodes for which {@link #isBrokerOf} holds. */
+    Stream<Episode> brokersOf(Episode ofController) {
+        Interval times = timesOfBroker(ofController);
+        return downsByTime.near(times.first(), times.last()).filter(down -> isBrokerOf(down, ofController));
+    }
+
+    /** When a broker has to be down to be that of a controller's episode. The end of a copy dates nothing. */
+    Interval timesOfBroker(Episode ofController) {
+        if (ofController.type() != Episode.Type.CONTROLLER_RESTART) {
+            return Interval.ALWAYS;
+        }
+        long time = ofController.began().time();
+        return absence(ofController).filter(Absence::isFault)
+            .map(fault -> new Interval(Math.min(fault.workedUntil(), time) - SAME_FAULT_MS, time + SAME_FAULT_MS))
+            .orElse(new Interval(time - Thresholds.AFTERMATH, time + Thresholds.AFTERMATH));
     }
 
     /** Whether a broker was down for the same event that an episode shows of the controller in its process. */

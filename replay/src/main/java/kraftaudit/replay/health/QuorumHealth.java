@@ -128,9 +128,12 @@ public final class QuorumHealth {
     /** The epochs that began when a leader handed over for its restart. */
     private Set<Integer> handovers() {
         List<Term> terms = Term.of(history, main);
-        List<Episode> restarts = Episode.only(Episode.Type.CONTROLLER_RESTART, episodes);
+        TimeIndex<Episode> restarts = new TimeIndex<>();
+        Episode.only(Episode.Type.CONTROLLER_RESTART, episodes)
+            .forEach(restart -> restarts.add(restart, restart.began().time(), restart.began().time()));
         return IntStream.range(1, terms.size())
-            .filter(i -> restarts.stream().anyMatch(restart -> Intent.isHandoverFor(restart, terms.get(i - 1))))
+            .filter(i -> restarts.near(terms.get(i - 1).last(), terms.get(i - 1).last() + Thresholds.GRACE)
+                .anyMatch(restart -> Intent.isHandoverFor(restart, terms.get(i - 1))))
             .mapToObj(i -> terms.get(i).epoch()).collect(Collectors.toSet());
     }
 
