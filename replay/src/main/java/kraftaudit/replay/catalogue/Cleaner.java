@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 /**
  * Makes an exception message fit to be shown. Exceptions quote bad settings and requests, so only what is known to be harmless
  * stays: ordinary words, short numbers, names of classes and settings, paths, addresses and partitions. Values in quotes, in
- * braces and after an equals sign are replaced, and so is the word after one that announces a credential.
+ * braces and after an equals sign are replaced, and so is the word after one that announces a credential. The opening of a known
+ * message stays whole.
  */
 public final class Cleaner {
     /** Stands for what was left out. */
@@ -26,8 +27,23 @@ public final class Cleaner {
     private static final Pattern KNOWN = Pattern.compile(String.join("|",
         "[0-9]{1,3}-[0-9]{1,3}", "(?:voters=|controller\\.quorum\\.voters=)?(?:Set\\(|Optional(?:Int|Long)?\\[)[0-9]{1,10}",
         "Optional(?:Int|Long)?\\.empty", "CONNECTING|CONNECTED|CLOSED", "topic-partition\\.uniqueId-delete", "lost\\+found",
-        "name=(?:metadata|kraft|transaction|group)\\.version", "(?:bad|unsupported)_certificate",
+        "replica\\(s", "name=(?:metadata|kraft|transaction|group)\\.version", "(?:bad|unsupported)_certificate",
         "certificate_(?:unknown|expired|required|revoked)|handshake_failure|unknown_ca|protocol_version"));
+    private static final String THREAD_COUNT = "Dynamic thread count update validation failed for [a-z.]{1,60}=[0-9]{1,9}, "
+        + "value should (?:not be greater than double|be at least half) the current value [0-9]{1,9}";
+    private static final String HOST = "[a-z0-9][a-z0-9.-]{0,100}";
+    /** How some messages of Kafka and the JVM begin. They hold only numbers and the names of hosts, listeners or code. */
+    private static final Pattern KNOWN_OPENING = Pattern.compile("(?:" + String.join("|", THREAD_COUNT,
+        "Invalid value org\\.apache\\.kafka\\.common\\.config\\.ConfigException: " + THREAD_COUNT + " for configuration",
+        "Configured node\\.id `[0-9]{1,10}` doesn't match stored node\\.id `[0-9]{1,10}'",
+        "Unable to start acceptor for ListenerName\\([A-Z][A-Z0-9_-]{0,40}\\)",
+        "Tried to apply FeatureLevelRecord FeatureLevelRecord\\(name='[a-z.]{1,40}', featureLevel=[0-9]{1,5}\\),",
+        "Unknown leader endpoints \\(Endpoints\\(endpoints=\\{\\}\\)\\) after request or response with leader "
+            + "\\([0-9]{1,10}\\)(?: and the voters VoterSet\\(voters=\\{\\}\\))?",
+        "CoordinatorWriteEvent\\(name=[a-z-]{1,60}\\)", "Not(?:After|Before): \\w{3} \\w{3} [0-9]{2} [0-9:]{8}",
+        "Unable to resolve host " + HOST + " in hosts file",
+        "(?:" + HOST + ": ){1,2}(?:Name does not resolve|Name or service not known|Temporary failure in name resolution)",
+        "Cannot invoke \"[\\w.$]{1,120}\\([\\w.$, ]{0,60}\\)\" because \"[\\w.]{1,40}\" is null") + ")(?= |$)");
     private static final Pattern IS_NAME = Pattern.compile(QUALIFIED_NAME);
     private static final Pattern JAAS_SECTION = Pattern.compile("(?:[a-z]{1,30}\\.)?Kafka(?:Server|Client)");
     private static final Set<String> KAFKAS_WORDS = Set.of("broker", "controller", "listeners", "lost+found");
@@ -50,11 +66,14 @@ public final class Cleaner {
     public static String clean(String message) {
         String text = message.substring(0, Math.min(message.length(), 4 * LONGEST));
         boolean sensitive = OF_CREDENTIALS.matcher(message).find();
+        Matcher opening = KNOWN_OPENING.matcher(text);
+        StringBuilder cleaned = new StringBuilder(!sensitive && opening.lookingAt() && opening.end() <= LONGEST ? opening.group()
+            : "");
+        text = text.substring(cleaned.length());
         text = INVALID_VALUE.matcher(text).replaceFirst("$1" + HIDDEN + "$2");
         text = BRACES.matcher(text).replaceFirst(HIDDEN);
         text = QUOTED.matcher(text).replaceAll(quoted -> isName(quoted.group(2), sensitive)
             ? Matcher.quoteReplacement(quoted.group(2)) : HIDDEN);
-        StringBuilder cleaned = new StringBuilder();
         boolean announced = false;
         String previous = "";
         for (String word : ASSIGNED.matcher(text).replaceAll("=").strip().split("\\s+")) {
@@ -69,7 +88,7 @@ public final class Cleaner {
             }
             previous = shown;
         }
-        return cleaned.toString();
+        return cleaned.toString().strip();
     }
 
     private static boolean isName(String quoted, boolean sensitive) {

@@ -16,7 +16,9 @@ class CleanerTest {
         "For input string: \"SECRET\"", "Invalid login module control flag 'SECRET' in JAAS config", "the password is SECRET",
         "Unexpected response {\"access_token\": \"SECRET\"}", "Illegal character in https://user:SECRET@example.org/token",
         "bad token: SECRET", "client.secret = SECRET was refused", "Unterminated 'SECRET",
-        "Failed to parse SCRAM-SHA-256=[name=admin,password=SECRET]", "Invalid SCRAM credential: salt=SECRET,iterations=4096"})
+        "Failed to parse SCRAM-SHA-256=[name=admin,password=SECRET]", "Invalid SCRAM credential: salt=SECRET,iterations=4096",
+        "Unable to start acceptor for ListenerName(SSL) with 'SECRET'", "Unable to resolve host user:SECRET@db in hosts file",
+        "Invalid value 'NotAfter: Tue Dec 29 21:24:24 SECRET' for configuration x"})
     void valuesAreHidden(String message) {
         for (String secret : new String[] {"swordfish", "CANARY-7f3a", "admin.secret", "123456", "c2VjcmV0/c2VjcmV0=="}) {
             String cleaned = Cleaner.clean(message.replace("SECRET", secret));
@@ -32,7 +34,17 @@ class CleanerTest {
         "Connection to kafka-2:9093 (id: 2 rack: null) failed.", "Unable to apply PartitionChangeRecord at offset 4711",
         "No MetadataVersion with feature level 31. Valid feature levels are from 7 to 30.",
         "requirement failed: controller.listener.names must contain at least one value",
-        "The size of the current ISR is insufficient for partition orders-3"})
+        "The size of the current ISR is insufficient for partition orders-3", "live replica(s) broker.id are : Set(5)",
+        "Dynamic thread count update validation failed for num.io.threads=8, value should not be greater than double the "
+            + "current value 2",
+        "Configured node.id `4` doesn't match stored node.id `3' in meta.properties.", "NotAfter: Tue Dec 29 21:24:24 UTC 2026",
+        "Unable to start acceptor for ListenerName(PLAINTEXT)", "0a1b2c3d4e5f: 0a1b2c3d4e5f: Name does not resolve",
+        "Tried to apply FeatureLevelRecord FeatureLevelRecord(name='metadata.version', featureLevel=20), but this controller",
+        "Unknown leader endpoints (Endpoints(endpoints={})) after request or response with leader (3) and the voters "
+            + "VoterSet(voters={})",
+        "CoordinatorWriteEvent(name=on-topics-deleted) timed out after 5000ms",
+        "Unable to resolve host kafka-2.old.test in hosts file /etc/hosts",
+        "Cannot invoke \"String.indexOf(String)\" because \"connectString\" is null"})
     void proseStays(String message) {
         assertEquals(message, Cleaner.clean(message));
     }
