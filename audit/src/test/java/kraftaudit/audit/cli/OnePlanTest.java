@@ -1,5 +1,6 @@
 package kraftaudit.audit.cli;
 
+import static kraftaudit.audit.cli.CausesTest.assertHas;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +11,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +24,7 @@ import kraftaudit.audit.Captures;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Finding;
+import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Simulated;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Urgency;
@@ -31,7 +34,9 @@ import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
@@ -43,6 +48,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What has to be true of the diagnoses and the plan of every capture. */
 class OnePlanTest {
     private static final Pattern UNTIL = Pattern.compile("until step (\\d+)");
+    private static final Set<String> OF_VOTERS_AT_THE_END = Set.of("E13", "H08");
+    private static final Set<String> OF_FAULTS = Set.of("H01", "H03", "H07", "H09");
+    private static final Set<String> CAN_GO_ON = Set.of("KILLED", "FROZEN", "CUT_OFF", "SLOW_NETWORK");
 
     static Stream<Arguments> captures() throws IOException {
         return Sweep.of(Stream.concat(Samples.names().stream(), Captures.names().stream()))
@@ -51,28 +59,19 @@ class OnePlanTest {
 
     @ParameterizedTest
     @MethodSource("captures")
-    void theOutputsAgreeAndTheStepsDoNotContradictEachOther(String name, boolean stopped) throws IOException {
+    void theOutputsAgreeAndTheStepsDoNotContradictEachOther(String name, boolean stopped) throws Exception {
         JsonNode report = new ObjectMapper().readTree(run(name, stopped, "audit", "--format", "json").out());
-        List<Integer> ranks = new ArrayList<>();
-        for (JsonNode diagnosis : report.path("diagnoses")) {
-            Urgency urgency = Urgency.valueOf(diagnosis.path("urgency").asText());
-            boolean voterMayBeDown = urgency == Urgency.UNCERTAIN && diagnosis.at("/rules/0").asText().equals("H08");
-            boolean leadsAsDoubt = urgency == Urgency.UNCERTAIN
-                && ranks.stream().allMatch(rank -> rank < 2 * Urgency.OVER.ordinal())
-                && diagnosis.path("summary").asText().matches(".*(messages|may have lost|down|running).*");
-            ranks.add(voterMayBeDown || leadsAsDoubt ? 2 * Urgency.OVER.ordinal() - 1 : 2 * urgency.ordinal());
-        }
-        assertEquals(ranks.stream().sorted().toList(), ranks, () -> "by urgency, but what may be lost or down before what is "
-            + "over: " + report.path("diagnoses").findValuesAsText("summary"));
         assertStepsCanBeFollowed(report.path("plan"));
 
         String audit = run(name, stopped, "audit").flat();
-        if (!ranks.isEmpty()) {
-            List<String> summaries = report.path("diagnoses").findValuesAsText("summary");
-            // The headline has the doubt about a crash in its own words, and the next diagnosis follows it.
-            boolean isInHeadline = audit.startsWith("If the cluster has crashed") && summaries.size() > 1
-                && summaries.get(0).contains("can destroy acknowledged messages");
-            assertTrue(audit.contains(summaries.get(isInHeadline ? 1 : 0)), () -> summaries + " in: " + audit);
+        if (!report.path("diagnoses").isEmpty()) {
+            Pipe.Settings settings = stopped ? Pipe.Settings.defaults().withStoppedNodes() : Pipe.Settings.defaults();
+            try (KraftAudit capture = KraftAudit.read(List.of(Captures.folder(name)), settings)) {
+                Triage triage = capture.triage();
+                assertEquals(summaries(triage.diagnoses()), report.path("diagnoses").findValuesAsText("summary"));
+                assertInOrder(triage.diagnoses());
+                assertLeads(triage, audit);
+            }
         }
         if (!report.path("plan").isEmpty()) {
             String partitions = run(name, stopped, "partitions").flat();
@@ -83,6 +82,43 @@ class OnePlanTest {
         }
     }
 
+    /** By urgency, but a doubt about messages, a node or a fault that may go on comes before what is over, and no other does. */
+    private static void assertInOrder(List<Diagnosis> diagnoses) {
+        Comparator<Diagnosis> order = Comparator.comparing((Diagnosis one) -> !one.urgency().isPressing() && !mayBeWrongNow(one))
+            .thenComparing(Diagnosis::urgency);
+        assertEquals(summaries(diagnoses.stream().sorted(order).toList()), summaries(diagnoses));
+    }
+
+    private static boolean mayBeWrongNow(Diagnosis doubt) {
+        if (doubt.urgency() != Urgency.UNCERTAIN) {
+            return false;
+        }
+        boolean ofMessages = !doubt.partitions().isEmpty() && doubt.incident().stream().allMatch(Incident::mayLoseData);
+        boolean ofNode = doubt.rules().stream().limit(1).anyMatch(OF_VOTERS_AT_THE_END::contains)
+            || doubt.incident().stream().flatMap(incident -> incident.absences().stream()).anyMatch(Absence::lasts);
+        boolean ofFault = CAN_GO_ON.contains(doubt.causeKind()) && doubt.rules().stream().limit(1).anyMatch(OF_FAULTS::contains);
+        return ofMessages || ofNode || ofFault;
+    }
+
+    /** The question whether the cluster has crashed is asked beside the first diagnosis that holds either way. */
+    private static void assertLeads(Triage triage, String audit) {
+        String question = triage.question().map(asked -> "If the cluster has crashed, do not start it yet: that can destroy "
+            + "acknowledged messages in " + Names.count(asked.partitions().size(), "partition") + ". If it is running: ")
+            .orElse("");
+        if (triage.certain().isEmpty()) {
+            assertHas(audit, "if the cluster is running. If it has crashed, do not start it yet");
+            return;
+        }
+        Diagnosis first = triage.certain().get(0);
+        String headline = Pattern.quote(question + first.urgency().label()) + " (Cluster \\S+: )?"
+            + Pattern.quote(first.summary());
+        assertTrue(Pattern.compile(headline).matcher(audit).lookingAt(), () -> headline + " in: " + audit);
+    }
+
+    private static List<String> summaries(List<Diagnosis> diagnoses) {
+        return diagnoses.stream().map(Diagnosis::summary).toList();
+    }
+
     @Test
     void soItIsInSimulatedHistories() {
         Simulated.each(Simulated.FIRST_SEED, Math.max(1, Simulated.HISTORIES / 10), (truth, capture) -> {
@@ -90,8 +126,8 @@ class OnePlanTest {
             Triage triage = Answers.of(report).triage();
             JsonNode json = assertDoesNotThrow(() -> new ObjectMapper().readTree(Json.write(Documents.audit(report))));
             assertStepsCanBeFollowed(json.path("plan"));
-            assertEquals(triage.diagnoses().stream().map(Diagnosis::summary).toList(),
-                json.path("diagnoses").findValuesAsText("summary"), truth::toString);
+            assertEquals(summaries(triage.diagnoses()), json.path("diagnoses").findValuesAsText("summary"), truth::toString);
+            assertInOrder(triage.diagnoses());
             assertEquals(triage.diagnoses().size() + 1, TriageTables.diagnosesCsv(triage, true).split("\r\n").length);
             assertEveryIncidentHasItsRule(report);
         });
