@@ -40,10 +40,19 @@ public final class LogClock {
      * @throws IOException if a file can no longer be read
      */
     public OptionalLong firstAfter(long time) throws IOException {
+        return firstAfter(time, 0);
+    }
+
+    /**
+     * The same among the batches from an offset on. The answer for an earlier time saves reading the log again.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public OptionalLong firstAfter(long time, long offset) throws IOException {
         for (LogPieces.Piece piece : pieces) {
             Run run = piece.run();
-            if (run.lastTimestamp() > time || run.backMs() > 0) {
-                Batches batches = Batches.open(piece.scan(), piece.from(), piece.to());
+            if (piece.to() > offset && (run.lastTimestamp() > time || run.backMs() > 0)) {
+                Batches batches = Batches.open(piece.scan(), Math.max(offset, piece.from()), piece.to());
                 while (batches.nextBatch()) {
                     if (batches.maxTimestamp() > time && isTime(batches.maxTimestamp())) {
                         return OptionalLong.of(Math.max(batches.baseOffset(), piece.from()));

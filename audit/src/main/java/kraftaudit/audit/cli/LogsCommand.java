@@ -152,7 +152,7 @@ final class LogsCommand extends CaptureCommand {
         if (logs.nodes().isEmpty() && logs.files().stream().allMatch(file -> file.lines() == 0 || file.hasMuchUnread())) {
             return ExitCode.INPUT;
         }
-        boolean fails = chosen.trouble().stream().anyMatch(trouble -> failOn.failsOn(trouble.kind().severity()));
+        boolean fails = chosen.trouble().stream().anyMatch(trouble -> failOn.failsOn(trouble.severity()));
         return fails ? ExitCode.FINDINGS : ExitCode.NOTHING;
     }
 

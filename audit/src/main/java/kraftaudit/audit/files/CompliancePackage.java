@@ -113,8 +113,12 @@ public final class CompliancePackage {
         Evidence evidence = new Evidence(capture.files());
         Manifest.Output evidenceList = write(folder, prefix, Evidence.TABLE,
             (tabulated, out) -> evidence.table(period.csvRaw(), out), period);
-        outputs(period, report, clusters(folder, period, report), facts.caseFile(), streamed, evidenceList.sha256())
-            .forEach((name, text) -> outputs.put(name, text.getBytes(StandardCharsets.UTF_8)));
+        try {
+            outputs(period, report, clusters(folder, period, report), facts.caseFile(), streamed, evidenceList.sha256())
+                .forEach((name, text) -> outputs.put(name, text.getBytes(StandardCharsets.UTF_8)));
+        } catch (IOException failed) {
+            throw OutputRefused.system(folder.unfinished(), failed);
+        }
         if (outputs.containsKey(Script.NAME)) {
             outputs.put(FixProgram.jar().name(), FixProgram.bytes());
         }
@@ -203,7 +207,7 @@ public final class CompliancePackage {
 
     /** The files that are the same, byte for byte, in every run on the same input and with the same date. */
     private static Map<String, String> outputs(PeriodTables period, AuditReport report, List<ClusterCase> clusters,
-        CaseFile caseFile, Set<String> otherFiles, String evidenceHash) {
+        CaseFile caseFile, Set<String> otherFiles, String evidenceHash) throws IOException {
         CaptureInput capture = period.narrowed();
         boolean csvRaw = period.csvRaw();
         List<Timeline> timelines = new ArrayList<>();

@@ -1,15 +1,21 @@
 package kraftaudit.audit.history;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.reader.batch.Sorted;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -29,6 +35,7 @@ import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.Value;
 
 /** The history of each node of a cluster, and the terms of its leaders. */
@@ -44,6 +51,7 @@ public final class Histories {
     private final Remedies remedies;
     private final Map<Integer, NodeHistory> nodes = new ConcurrentHashMap<>();
     private final Chronicle chronicle;
+    private final Set<Absence> behindSilences = new HashSet<>();
 
     private Histories(Analysis analysis) {
         this.analysis = analysis;
@@ -54,6 +62,7 @@ public final class Histories {
         chronicle = new Chronicle(recorded, noticed.subList(recorded.size(), noticed.size()), absences,
             analysis.textLogs().nodes().stream().flatMapToInt(log -> log.nodeId().stream()).distinct().mapToObj(this::node)
             .toList());
+        analysis.unplanned().forEach(incident -> behindSilences.addAll(faultsBehind(incident)));
     }
 
     private static OptionalLong credentialStored(Analysis analysis) {
@@ -117,6 +126,41 @@ public final class Histories {
             .anyMatch(fault -> lost.stream().anyMatch(fault::canHaveEnded));
     }
 
+    /** The faults of the leader, or of a majority, behind an incident that is only a past time without a leader. */
+    public List<Absence> faultsBehind(Incident incident) {
+        List<Episode> silences = incident.of(Episode.Type.NO_QUORUM_LEADER);
+        if (incident.lasts() || !incident.absences().isEmpty() || silences.size() != 1 || incident.episodes().size() != 1
+            || chronicle.faults().isEmpty()) {
+            return List.of();
+        }
+        Origin last = silences.get(0).from();
+        List<Term> terms = absences.terms();
+        int index = Sorted.first(terms.size(), i -> terms.get(i).epoch() >= last.epoch());
+        if (index == terms.size() || terms.get(index).epoch() != last.epoch()) {
+            return List.of();
+        }
+        Term lost = terms.get(index);
+        List<Integer> voters = votersAt(last);
+        List<Absence> faults = chronicle.faults().stream().filter(fault -> !fault.lasts() && fault.canHaveEnded(lost))
+            .filter(fault -> fault.node() == lost.leader() || voters.contains(fault.node())).toList();
+        List<Integer> struck = faults.stream().map(Absence::node).distinct().toList();
+        boolean tookMajority = !voters.isEmpty() && voters.size() - struck.size() <= voters.size() / 2;
+        return struck.contains(lost.leader()) || tookMajority ? faults : List.of();
+    }
+
+    /** Whether a fault is among the {@link #faultsBehind} an incident. */
+    public boolean stoppedQuorum(Absence fault) {
+        return behindSilences.contains(fault);
+    }
+
+    /** Those of a static quorum are only in the record with which its leader began. */
+    private List<Integer> votersAt(Origin record) {
+        LogState state = analysis.cluster().main().orElseThrow().state();
+        return state.voters().at(record.offset()).value().map(voters -> List.copyOf(voters.ids()))
+            .orElseGet(() -> state.events().only(Event.LeaderChange.class).filter(change -> change.at().epoch() == record.epoch())
+                .limit(1).flatMap(change -> change.voters().stream()).map(VoterKey::id).toList());
+    }
+
     /** The elections that a voter caused while it could not catch up. Without pre-vote, each of its campaigns ends a term. */
     public List<Incident> stormsOf(Absence fault) {
         return analysis.unplanned().stream().filter(incident -> incident.type() == Incident.Type.ELECTION_STORM)
@@ -163,7 +207,7 @@ public final class Histories {
     /** What keeps an incident going, or else what it was about. */
     public Blame blame(Incident incident) {
         List<Integer> away = incident.absences().stream().filter(Absence::lasts).map(Absence::node).distinct().toList();
-        Blame blame = Blame.of(incident.absences());
+        Blame blame = Blame.of(incident.absences().isEmpty() ? faultsBehind(incident) : incident.absences());
         if (!away.isEmpty()) {
             blame = blame(away).with(blame);
         }

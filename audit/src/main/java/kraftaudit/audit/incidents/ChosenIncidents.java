@@ -10,6 +10,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Coverage;
@@ -22,9 +23,10 @@ import kraftaudit.replay.state.Change;
  * @param incidents  worst first, then the routine
  * @param unrecorded the faults that are in no incident
  * @param changes    what people changed in the period
+ * @param brokers    the ids of all the cluster's brokers
  */
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
-    List<Unrecorded> unrecorded, List<Change> changes, Replicas replicas) {
+    List<Unrecorded> unrecorded, List<Change> changes, Replicas replicas, List<Integer> brokers) {
 
     /** All of them, or those of the period to which the analysis was narrowed. */
     public static ChosenIncidents of(Analysis period) {
@@ -35,7 +37,8 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(),
             period.incidents().stream().filter(filter::wants).map(Histories.of(period)::completed).toList(),
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),
-            period.journal().changes().stream().filter(filter::wants).toList(), period.replicas());
+            period.journal().changes().stream().filter(filter::wants).toList(), period.replicas(),
+            Nodes.of(period).brokers());
     }
 
     /** The highest severity that the audit gives these faults. Each of them is at least a note. */

@@ -3,6 +3,7 @@ package kraftaudit.audit.incidents;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
@@ -17,6 +18,7 @@ import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.words.AbsenceWords;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Chronicle;
@@ -32,8 +34,8 @@ import kraftaudit.replay.nodes.WrongAddress;
 @SuppressWarnings("exports")
 public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, boolean lasts, String clause) {
     /**
-     * The times when a node was away, the errors with a known cause that it logged while it served or tried to start, and the
-     * nodes that are down for no known fault. Only those that overlap the period of the analysis.
+     * The times when a node was away, the errors that it logged if their cause is known or they need action, and the nodes that
+     * are down for no known fault. Only those that overlap the period of the analysis.
      */
     public static List<Unrecorded> of(Analysis analysis) {
         Nodes nodes = Nodes.of(analysis);
@@ -61,9 +63,11 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
         CauseKind kind = trouble.blame().kind();
         boolean isError = trouble.endings().isEmpty() && trouble.missing().isEmpty() && !trouble.mayBeForged()
             && (trouble.lasts() || trouble.ended().isPresent());
-        return isError && kind.isShown() && trouble.node().nodeId().isPresent() && chronicle.faults().stream()
-            .noneMatch(fault -> trouble.tells(fault) || trouble.blame().nodes().contains(fault.node())
-                && (fault.lasts() && trouble.lasts() || fault.family() == kind && fault.covers(trouble.began().millis())));
+        boolean needsAction = trouble.kind() == LogTrouble.Kind.DOWN || trouble.isDestructive();
+        Predicate<Absence> isSame = fault -> trouble.tells(fault) || trouble.blame().nodes().contains(fault.node())
+            && (fault.lasts() && trouble.lasts() || fault.family() == kind && fault.covers(trouble.began().millis()));
+        return (needsAction && !trouble.mayBeForged() || isError && kind.isShown()) && trouble.node().nodeId().isPresent()
+            && chronicle.faults().stream().noneMatch(isSame);
     }
 
     /** The faults {@link #of} the nodes, and one for a quorum that is lost at the end. */

@@ -72,7 +72,7 @@ public record LogsDocument(int schemaVersion, List<TroubleEntry> trouble, List<N
 
     private static TroubleEntry entry(LogTrouble trouble) {
         Optional<KnownMessage> known = trouble.cause().flatMap(LogEvent::known);
-        return new TroubleEntry(trouble.node().clusterId(), trouble.node().nodeId(), trouble.kind(), trouble.kind().severity(),
+        return new TroubleEntry(trouble.node().clusterId(), trouble.node().nodeId(), trouble.kind(), trouble.severity(),
             Stories.of(trouble).sentences(), trouble.cause().map(LogEvent::kind),
             known.map(KnownMessage::means), known.map(KnownMessage::advice).filter(any -> !trouble.mayBeForged()),
             trouble.mayBeForged(), trouble.blame().kind().name(), trouble.blame().nodes(), trouble.lasts());

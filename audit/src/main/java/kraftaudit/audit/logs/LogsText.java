@@ -104,7 +104,7 @@ public final class LogsText {
         if (!others.isEmpty()) {
             page.heading("Also");
             others.stream().limit(MOST_TROUBLE).forEach(other -> page.line(2, 4, Stories.of(other).sentences()
-                + (other.mayBeForged() && other.kind().severity() != Severity.NOTE ? " A client could have forged this." : "")));
+                + (other.mayBeForged() && other.severity() != Severity.NOTE ? " A client could have forged this." : "")));
         }
         if (others.size() > MOST_TROUBLE) {
             page.line(2, 4, "And " + (others.size() - MOST_TROUBLE) + " more below.");

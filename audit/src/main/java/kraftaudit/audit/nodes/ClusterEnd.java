@@ -39,7 +39,9 @@ public record ClusterEnd(List<NodeEnd> nodes, Optional<Term> term, boolean mayHa
         Histories histories = Histories.of(analysis);
         int lastEpoch = analysis.last().epoch();
         Optional<Term> term = analysis.absences().terms().stream().filter(one -> one.epoch() == lastEpoch).findFirst();
-        Map<Integer, QuorumState> states = QuorumSigns.states(analysis);
+        // Without a segment, nothing shows that the leader in quorum-state went on after the last checkpoint.
+        boolean hasSegments = analysis.cluster().copies().stream().anyMatch(copy -> !copy.scan().segments().isEmpty());
+        Map<Integer, QuorumState> states = hasSegments ? QuorumSigns.states(analysis) : Map.of();
         Optional<Integer> leader = term.map(Term::leader).or(() -> states.values().stream()
             .filter(state -> state.leaderEpoch() == lastEpoch).flatMap(state -> state.leaderId().stream().boxed()).findFirst());
         Map<Integer, Broker.Phase> phases = new HashMap<>();

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
@@ -30,6 +31,7 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.state.Change;
@@ -72,14 +74,38 @@ final class IncidentAssessments {
         if (!same.isEmpty()) {
             return whole.joining(same).as(Assessment.Role.DETAIL);
         }
-        List<RootCause> leaders = ofFailedLeader();
-        if (!leaders.isEmpty()) {
-            return whole.joining(leaders).as(Assessment.Role.CONSEQUENCE);
+        Optional<Absence> leader = failedLeader();
+        if (leader.isPresent()) {
+            return whole.joining(List.of(rootOf(leader.get()))).as(Assessment.Role.CONSEQUENCE);
         }
-        if (onlyRepeatsAnError()) {
+        List<Absence> behind = Histories.of(analysis).faultsBehind(incident);
+        if (!behind.isEmpty()) {
+            return causedBy(behind, whole);
+        }
+        if (onlyRepeatsAnError() || onlyStoppedQuorum()) {
             return whole.as(Assessment.Role.DETAIL);
         }
         return onlyWaitsForStarts() ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
+    }
+
+    /** A time without a leader names the faults behind it. It stands under them if they are part of a series. */
+    private Assessment causedBy(List<Absence> faults, Assessment silence) {
+        List<RootCause> roots = faults.stream().map(this::rootOf).distinct().toList();
+        Assessment joined = silence.joining(roots).blaming(Blame.of(faults));
+        if (roots.stream().flatMap(root -> RepeatedTrouble.of(analysis, root).stream())
+            .anyMatch(series -> series.role() == Assessment.Role.CAUSE)) {
+            return joined.as(Assessment.Role.CONSEQUENCE);
+        }
+        String summary = IncidentWords.sentence(English.and(AbsenceWords.clauses(faults, this::name)) + ", and "
+            + IncidentWords.summary(incident) + ", starting at " + TimeWords.second(incident.began()));
+        return joined.saying(summary).as(Assessment.Role.CAUSE).inShort(List.of())
+            .noting(AbsenceWords.evidence(faults.get(0), this::name).stream().toList());
+    }
+
+    /** Whether its faults cost no partition, and are named by the time without a leader that they caused. */
+    private boolean onlyStoppedQuorum() {
+        return !incident.absences().isEmpty() && incident.absences().stream().allMatch(Histories.of(analysis)::stoppedQuorum)
+            && !incident.lasts() && incident.episodes().stream().noneMatch(Episode::isOutage);
     }
 
     /** Whether some faults explain a storm of elections. */
@@ -105,16 +131,20 @@ final class IncidentAssessments {
         return !away.isEmpty() && away.stream().allMatch(absence -> absence.cause() == CauseKind.STOPPED);
     }
 
-    /** What tells the fault of a leader, if the brokers of this incident were only missed because of that. */
-    private List<RootCause> ofFailedLeader() {
+    /** The fault of a leader, if the brokers of this incident were only missed because of that. */
+    private Optional<Absence> failedLeader() {
         List<Absence> own = incident.absences();
         if (own.isEmpty() || !own.stream().allMatch(Absence::isCausedByLeader)) {
-            return List.of();
+            return Optional.empty();
         }
         return Histories.of(analysis).chronicle().faults().stream()
-            .filter(fault -> fault.node() == own.get(0).culprit() && fault.covers(own.get(0).from())).limit(1)
-            .map(fault -> analysis.unplanned().stream().filter(other -> other.absences().contains(fault)).map(RootCause::of)
-                .findFirst().orElseGet(() -> new RootCause.OfFault(fault))).toList();
+            .filter(fault -> fault.node() == own.get(0).culprit() && fault.covers(own.get(0).from())).findFirst();
+    }
+
+    /** What tells a fault. */
+    private RootCause rootOf(Absence fault) {
+        return analysis.unplanned().stream().filter(other -> other.absences().contains(fault)).map(RootCause::of).findFirst()
+            .orElseGet(() -> new RootCause.OfFault(fault));
     }
 
     /** A combined node whose copy is old is missed twice, at different times. */

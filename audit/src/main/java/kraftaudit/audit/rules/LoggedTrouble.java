@@ -126,9 +126,13 @@ final class LoggedTrouble {
             broken(verdict, Severity.NOTE, trouble, List.of());
             return;
         }
+        if (sameEvent.isOfFormerLog(trouble)) {
+            broken(verdict, Severity.NOTE, trouble, List.of());
+            return;
+        }
         List<RootCause> ofPeer = outdated ? List.of() : sameEvent.ofAbsentPeer(trouble);
         if (!ofPeer.isEmpty()) {
-            broken(verdict, trouble.kind().severity(), trouble, List.of(stated(trouble, Urgency.DOWN, ofPeer).as(Role.DETAIL)));
+            broken(verdict, trouble.severity(), trouble, List.of(stated(trouble, Urgency.DOWN, ofPeer).as(Role.DETAIL)));
             return;
         }
         Optional<Urgency> urgency = urgency(trouble, outdated);
@@ -139,7 +143,7 @@ final class LoggedTrouble {
                 .toList());
             return;
         }
-        broken(verdict, outdated ? Severity.NOTE : trouble.kind().severity(), trouble,
+        broken(verdict, outdated ? Severity.NOTE : trouble.severity(), trouble,
             urgency.map(known -> assess(trouble, known, shared, outdated)).stream().toList());
     }
 
@@ -302,11 +306,16 @@ final class LoggedTrouble {
         long time = trouble.standstills().stream().mapToLong(Standstill::from).min().orElse(trouble.began().utc().orElse(-1));
         Assessment assessment = Assessment.of(urgency, rootCause, story.summary()).about(ids).at(time)
             .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList()).because(why)
-            .inShort(List.of(cause.known().map(KnownMessage::means).filter(why::contains)
-                .map(means -> FirstSentences.of(FirstSentences.ON_FIRST_SCREEN, List.of(means)).get(0))
+            .inShort(List.of(unknownFault(cause).or(() -> cause.known().map(KnownMessage::means).filter(why::contains)
+                .map(means -> FirstSentences.of(FirstSentences.ON_FIRST_SCREEN, List.of(means)).get(0)))
                 .map(means -> means.replaceFirst("\\.?$", "") + " (" + cause.line() + ").").orElse(citation)));
         return trouble.node().clusterId().isPresent() ? assessment
             : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");
+    }
+
+    /** The message of an exception that is too long for the headline says more than what any fatal fault means. */
+    private static Optional<String> unknownFault(LogEvent cause) {
+        return Stories.tooLongForHeadline(cause).map(root -> "The exception says: " + root.message());
     }
 
     private Assessment unconfirmed(LogTrouble trouble, Assessment assessment, String reason) {

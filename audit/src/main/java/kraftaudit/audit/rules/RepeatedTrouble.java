@@ -178,7 +178,8 @@ final class RepeatedTrouble {
         }
         assessment = assessment.because(AbsenceWords.evidence(absences.get(0), nodes::name).stream().toList());
         if (urgency == Urgency.OVER) {
-            return assessment;
+            boolean isNamedByOutage = times == 1 && absences.stream().allMatch(Histories.of(analysis)::stoppedQuorum);
+            return isNamedByOutage ? assessment.as(Assessment.Role.DETAIL) : assessment;
         }
         if (pattern.reach() == Reachability.RESTORED) {
             return assessment.saying(assessment.summary() + " The files end too soon to show that this has stopped.");

@@ -22,8 +22,10 @@ import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
+import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -39,6 +41,7 @@ final class SameEvent {
     /** Kafka names the first mistake that it meets, and the same mistake can be found under any of these rules. */
     private static final List<String> ON_SETTINGS = List.of("N02", "N09", "N13");
     private static final List<String> ON_DIRECTORIES = List.of("N01", "N04");
+    private static final List<String> ON_METADATA_LOG = List.of("R03", "R05");
     /** An error that is still repeated this long after an incident is trouble of its own. */
     private static final long AFTERMATH_MS = 10_000;
 
@@ -107,6 +110,20 @@ final class SameEvent {
             .filter(ON_DIRECTORIES::contains);
         boolean copied = trouble.node().nodeId().stream().anyMatch(id -> analysis.replicas().node(id).isPresent());
         return trouble.kind() == LogTrouble.Kind.DOWN && rule.isPresent() && copied && problems(trouble).isEmpty();
+    }
+
+    /** Whether a node failed on its metadata log, and has since been formatted again. No process has used the new one. */
+    boolean isOfFormerLog(LogTrouble trouble) {
+        boolean isOfLog = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule)
+            .filter(ON_METADATA_LOG::contains).isPresent();
+        List<CopyHistory> own = analysis.cluster().series().current().stream()
+            .filter(copy -> trouble.node().nodeId().isPresent() && copy.id().nodeId().equals(trouble.node().nodeId())).toList();
+        return trouble.kind() == LogTrouble.Kind.DOWN && isOfLog && !own.isEmpty() && own.stream().allMatch(SameEvent::isUnused);
+    }
+
+    /** Kafka writes quorum-state at its first start, so a copy that only lacks its segments has that file. */
+    private static boolean isUnused(CopyHistory copy) {
+        return copy.scan().segments().isEmpty() && copy.scan().directory().all(FileKind.QUORUM_STATE).isEmpty();
     }
 
     /** Whether repeated errors are what one expects during an incident or an outage that other rules report. */

@@ -212,12 +212,12 @@ final class WorkChecks {
             add(costsReplicas && analysis.last().offset() < 0 ? Effect.AT_RISK : Effect.NOTE, readers, what, fix);
             return;
         }
-        // It stays a note, because somebody may have asked for a single replica.
         String topics = (unreplicated.size() == 1 ? "topic " : "topics ") + Names.some(unreplicated.stream());
         Action set = Action.of(Type.CHANGE_SETTING, ids(readers), "Set " + English.and(misplaced) + " as on the brokers.");
-        found.add(Problem.ofNodes(RULE, Effect.NOTE, ids(readers), topics + Names.verb(unreplicated.size(), "has", "have")
-            + " only one replica; " + what, set).pressing(set, Action.of(Type.ADMINISTER,
-                "Unless that was intended, add replicas to " + topics + " with kafka-reassign-partitions.sh.")));
+        Action reassign = Action.of(Type.ADMINISTER,
+            "Unless that was intended, add replicas to " + topics + " with kafka-reassign-partitions.sh.");
+        found.add(Problem.ofNodes(RULE, Effect.AT_RISK, ids(readers), topics + Names.verb(unreplicated.size(), "has", "have")
+            + " only one replica; " + what, set).assessed(one -> one.needs(reassign)));
     }
 
     private List<String> unreplicatedTopics() {

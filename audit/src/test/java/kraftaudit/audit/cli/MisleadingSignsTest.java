@@ -42,6 +42,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MisleadingSignsTest {
 
     private static final String ALONE = "static 1; lead 1 + kraft 1 + voters 1; mv 21; ";
+    private static final String STARTED = """
+        [2026-01-01 00:00:00,000] INFO [ControllerServer id=1] Starting controller (kafka.server.ControllerServer)
+        [2026-01-01 00:00:02,000] INFO [KafkaRaftServer nodeId=1] Kafka Server started (kafka.server.KafkaRaftServer)
+        """;
+    private static final String TWO_LEADERS = """
+        [2026-01-01 00:00:03,000] ERROR Encountered fatal fault: Unexpected error in raft IO thread \
+        (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)
+        java.lang.IllegalStateException: Received request or response with leader OptionalInt[2] and epoch 1 which is \
+        inconsistent with current leader OptionalInt[1] and epoch 1
+        \tat org.apache.kafka.raft.KafkaRaftClient.maybeTransition(KafkaRaftClient.java:2701)
+        """;
 
     @TempDir
     private static Path inputs;
@@ -55,8 +66,12 @@ class MisleadingSignsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        new-disk | audit | Controller 1 was killed | froze
+        new-disk | audit | Controller 1 was killed, and the quorum had no working leader for 13 s | froze
+        new-disk | audit | Unknown leader endpoints (Endpoints | check server.log
+        new-disk | incidents | Controller 1 halted | (hidden)
+        old-timestamps | incidents | retention deleted new messages of events-0 | No incident
         wrong-file-start-leads | logs | has since started successfully | ode 0
+        wrong-file-start-leads | logs | The last exception in the stack trace | Caused by
         strays-after-new-cluster-id | logs | another cluster id, and renamed 3 partition folders | No fatal error
         crash-loop-counted-once | logs | failed to start 3 times | Caused by
         graceful-shutdown-denied | logs | was asked to stop | without a shutdown
@@ -80,6 +95,58 @@ class MisleadingSignsTest {
 
         assertHas(said, right);
         assertFalse(said.contains(wrong), said);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"audit, defaults-on-brokers", "audit, old-timestamps", "logs, old-timestamps", "incidents, old-timestamps",
+        "incidents, new-disk"})
+    void troubleThatNeedsActionIsMoreThanANote(String command, String input) {
+        assertEquals(ExitCode.FINDINGS, Ran.run(command, "--fail-on=irregular", inputs.resolve(input).toString()).code());
+    }
+
+    @Test
+    void aFaultWithoutARecordFillsTheColumnsOfAnIncident() throws Exception {
+        List<CSVRecord> rows = Ran.run("incidents", "--format=csv", inputs.resolve("new-disk").toString()).csv();
+
+        assertEquals(List.of(List.of("231", "281", "UNPROVEN", "", "1"), List.of("586", "", "UNPROVEN", "", "1")),
+            rows.stream().filter(row -> row.get("kind").equals("UNRECORDED")).map(row -> Stream.of("from_offset", "until_offset",
+                "status", "brokers", "unrecorded_nodes").map(row::get).toList()).toList());
+    }
+
+    @Test
+    void aVoterThatIsAddedMayBeBehind() throws IOException {
+        Files.writeString(folder.resolve("server.log"), STARTED + "[2026-01-01 00:00:03,000] INFO [RaftManager id=1] The latest "
+            + "computed high watermark 28 is smaller than the current value 29, which should only happen when voter set "
+            + "membership changes. (org.apache.kafka.raft.LeaderState)\n");
+
+        assertHas(Ran.run("logs", folder.toString()).flat(), "No fatal error", "which is normal only when the voters change");
+    }
+
+    @Test
+    void twoLeadersInOneEpochAreTwoQuorums() throws IOException {
+        Files.writeString(folder.resolve("server.log"), STARTED + TWO_LEADERS);
+        String said = Ran.run("audit", folder.toString()).flat();
+
+        assertHas(said, "there is a second quorum", "audit the log directory and server.properties of every controller");
+        assertFalse(said.contains("format") || said.contains("voter"), said);
+    }
+
+    /** Without quorum-state, no process has used the directory. With it, the segments may only be missing from the copy. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, true"})
+    void anErrorAboutAMetadataLogEndsWithThatLog(boolean wasUsed, boolean stands) throws IOException {
+        Samples.copy(Samples.folder("dynamic-4.1"), folder.resolve("copies"));
+        Path node = folder.resolve("copies/node1");
+        try (Stream<Path> files = Files.list(node.resolve("__cluster_metadata-0"))) {
+            for (Path file : files.filter(file -> !file.toString().endsWith("0000000000.checkpoint"))
+                .filter(file -> !wasUsed || !file.endsWith("quorum-state")).toList()) {
+                Files.delete(file);
+            }
+        }
+        Files.writeString(node.resolve("server.log"), (STARTED + TWO_LEADERS).replace("2026-01-01 00:00", "2026-11-29 22:18"));
+        String said = Ran.run("audit", "--log-zone=UTC", folder.resolve("copies").toString()).flat();
+
+        assertEquals(stands, said.contains("second quorum"), said);
     }
 
     @Test
@@ -124,7 +191,7 @@ class MisleadingSignsTest {
         String said = Ran.run("audit", "--log-zone=UTC", folder.toString()).flat();
 
         assertHas(said, "is missing from the files that you copied");
-        assertFalse(said.contains("does not grow"), said);
+        assertFalse(said.contains("does not grow") || said.contains("leading"), said);
     }
 
     @Test

@@ -67,6 +67,10 @@ final class OpenProcess {
         return has(Life.START) || has(Life.CONTROLLER_STARTS) || has(Life.BROKER_STARTS);
     }
 
+    boolean beginsAt(LogLine other) {
+        return line.equals(other);
+    }
+
     /** Whether a failed start is that of a later process. An excerpt can have only the errors, and no line of any start. */
     boolean hadFailedBefore(LogEvent event) {
         return isFailedStart(event) && !startSeen() && event.first().millis() - last.millis() > Processes.GIVING_UP_TAKES

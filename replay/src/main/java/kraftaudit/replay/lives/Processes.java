@@ -62,7 +62,8 @@ final class Processes {
     /** The first line of a process is missing if its logger is turned off. Then a part of the server starts a second time. */
     private boolean begins(LogEvent event) {
         boolean partStarts = event.is(Life.CONTROLLER_STARTS) || event.is(Life.BROKER_STARTS);
-        return event.is(Life.START) || partStarts && (current.has(event.kind()) || !current.startSeen())
+        boolean followsOtherLines = !current.startSeen() && !current.beginsAt(event.line());
+        return event.is(Life.START) || partStarts && (current.has(event.kind()) || followsOtherLines)
             || current.hadFailedBefore(event);
     }
 

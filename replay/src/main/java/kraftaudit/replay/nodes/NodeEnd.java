@@ -39,7 +39,7 @@ public record NodeEnd(int id, State state, long since, CauseKind cause, Optional
         /** It ended with a fatal error. */
         HALTED,
         DOWN,
-        /** A controller that does not lead, and whose files are not here. */
+        /** A controller that does not lead, and whose files are not here; or a node of which only checkpoints are. */
         NOT_SHOWN
     }
 

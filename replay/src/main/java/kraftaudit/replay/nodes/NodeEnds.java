@@ -40,7 +40,9 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
     public NodeEnd of(NodeHistory node, Chronicle chronicle, Optional<NodeSigns> signs, Broker.Phase broker, long since) {
         Optional<KafkaProcess> newest = newest(node.id(), signs);
         long outOfService = broker.isDown() ? since : -1;
-        boolean isShown = signs.isPresent() || broker != Broker.Phase.UNREGISTERED || newest.isPresent();
+        boolean hasOnlyCheckpoints = cutShort.contains(node.id()) && endTime >= 0 && leader.isEmpty()
+            && !has(signs, Sign.SEEN_RUNNING);
+        boolean isShown = !hasOnlyCheckpoints && (signs.isPresent() || broker != Broker.Phase.UNREGISTERED || newest.isPresent());
         Condition condition = newest.flatMap(process -> byProcess(node, process, signs, outOfService))
             .or(() -> broker == Broker.Phase.STARTING ? byRegistration(signs, outOfService) : Optional.empty())
             .orElseGet(() -> byOtherSigns(node, isShown, outOfService));

@@ -160,6 +160,16 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             .reduce(events.get(0).first(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
+    /** That of its kind, unless it goes on destroying messages. */
+    public Severity severity() {
+        return isDestructive() ? Severity.IRREGULAR : kind.severity();
+    }
+
+    /** Whether a process that survived it is still deleting acknowledged messages. */
+    public boolean isDestructive() {
+        return kind == Kind.SURVIVED && lasts() && events.stream().anyMatch(Trait.DESTRUCTIVE::isIn);
+    }
+
     /** Whether it still stands when the node's log ends. */
     public boolean lasts() {
         if (kind != Kind.SURVIVED) {

@@ -287,14 +287,20 @@ public final class Stories {
             return Tale.of(what + " after this error: " + cause(before.get()),
                 "it then exited with a second error: " + cause(stated));
         }
-        Optional<RootException> wordy = stated.exception().filter(root -> root.message().length() > LONGEST_IN_HEADLINE);
-        if (wordy.isPresent() && ending.before().isEmpty() && stated.is("FATAL_FAULT") && stated.reason().isEmpty()) {
+        Optional<RootException> wordy = tooLongForHeadline(stated);
+        if (wordy.isPresent() && ending.before().isEmpty()) {
             return Tale.of(what + withError + ": " + wordy.get().type(), "it logged a " + why(ending));
         }
         if (ending.before().isPresent()) {
             return Tale.of(what + withError + ": " + cause(ending.before().get()), "Kafka stopped because " + cause(stated));
         }
         return Tale.of(what + (LogWords.isToldByException(stated) ? " with " : withError + ": ") + cause(stated));
+    }
+
+    /** The exception of a fatal fault, if the catalogue does not know it and a headline has no room for its message. */
+    public static Optional<RootException> tooLongForHeadline(LogEvent event) {
+        boolean isUnknownFault = event.is("FATAL_FAULT") && event.reason().isEmpty();
+        return event.exception().filter(root -> isUnknownFault && root.message().length() > LONGEST_IN_HEADLINE);
     }
 
     private static long count(List<LogEvent> events) {
