@@ -138,7 +138,8 @@ final class Addresses {
         boolean otherPortOfItsHost = configured(id).isPresent() && hasHost(own.get()) && sameHost
             && (listings.isDynamic() || registered(id).isEmpty());
         boolean wasItsOwn = sameHost ? listings.firstRegistered(id, old).isPresent() : registered(id).equals(Optional.of(old));
-        return otherPortOfItsHost || wasItsOwn || machines.twinOf(id).flatMap(Machine::address).equals(Optional.of(old))
+        boolean isOfTwin = machines.twinsOf(id).stream().anyMatch(twin -> twin.address().equals(Optional.of(old)));
+        return otherPortOfItsHost || wasItsOwn || isOfTwin
             || (listings.isDynamic() || registered(id).isEmpty()) && failsWhileRunning(id);
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.settings.ClusterSettings;
@@ -52,11 +53,7 @@ final class ConcernWords {
         String who = members.name(ids);
         return switch (concern.type()) {
             case UNSAVED -> unsaved(ids);
-            case TWIN -> new Told(Urgency.ACT_NOW, CauseKind.DISK_RESTORED, "two machines have acted as " + who,
-                "The copies " + machine(first).label() + " and " + members.machines().twinOf(first).orElseThrow().label()
-                    + " have the same node id. A disk or its settings were cloned.",
-                "With the same directory id, the leader counts either one for a commit, so an election can lose committed "
-                    + "records.");
+            case TWIN -> twins(ids);
             case FOREIGN -> foreign(ids);
             case NEVER_FORMED -> new Told(Urgency.DOWN, CauseKind.SETTING, "no leader can be elected, because "
                 + (ids.stream().anyMatch(id -> machine(id).initialVoters().isPresent())
@@ -200,6 +197,15 @@ final class ConcernWords {
             "Clients may have been told that the changes in them succeeded.");
     }
 
+    private Told twins(List<Integer> ids) {
+        List<String> copies = Stream.concat(Stream.of(machine(ids.get(0))), members.machines().twinsOf(ids.get(0)).stream())
+            .map(Machine::label).toList();
+        return new Told(Urgency.ACT_NOW, CauseKind.DISK_RESTORED, (copies.size() == 2 ? "two" : "several")
+            + " machines have acted as " + members.name(ids),
+            "The copies " + English.and(copies) + " have the same node id. A disk or its settings were cloned.",
+            "With the same directory id, the leader counts either one for a commit, so an election can lose committed records.");
+    }
+
     private Told foreign(List<Integer> ids) {
         if (ids.stream().allMatch(members.machines()::followedTwin)) {
             return new Told(Urgency.ACT_NOW, CauseKind.DISK_RESTORED, verb(ids, "has", "have")
@@ -291,6 +297,7 @@ final class ConcernWords {
             case NOT_A_CONTROLLER -> "a node that is only a broker cannot vote";
             case FORGETFUL_MAJORITY -> "a majority without the committed records could elect a leader on the way";
             case TWO_MAJORITIES -> "two majorities could each elect a leader on the way";
+            case MISSED_CHANGE -> "a node could miss a voter change on the way";
             case LOSES_LEADER -> "too few voters work, so the quorum would lose its majority on the way";
             case DROPS_RECORDS -> "a node would drop records that may have been committed";
             case TWO_PROCESSES -> "two processes would act as one voter";

@@ -27,6 +27,10 @@ record Machine(NodeCopy copy, Analysis history) {
         return log().filter(log -> !log.held().isEmpty() || !log.checkpoints().isEmpty()).isPresent();
     }
 
+    long logEnd() {
+        return log().map(log -> log.held().endOffset()).orElse(0L);
+    }
+
     /** Whether it shows no record only because its segments could not be read, or were not copied. */
     boolean isUnread() {
         return !hasRecords() && log().filter(log -> !log.scan().readWholeLog()).isPresent();

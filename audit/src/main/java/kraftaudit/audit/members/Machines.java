@@ -15,6 +15,7 @@ import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.members.Ids;
 
@@ -26,7 +27,7 @@ final class Machines {
     private final Analysis analysis;
     private final Listings listings;
     private final SortedMap<Integer, Machine> byId = new TreeMap<>();
-    private final Map<Integer, Machine> twins = new HashMap<>();
+    private final List<Machine> twins = new ArrayList<>();
     private final Map<Integer, Integer> originals = new HashMap<>();
     private final Optional<TwinBranch> twinBranch;
 
@@ -45,9 +46,23 @@ final class Machines {
             }
         }
         findEditedClones();
-        twinBranch = TwinBranch.of(logs(byId), logs(twins).values(), listings.voters(), analysis.cluster().conflict());
-        rivals.foreign().forEach(history -> history.nodes().stream().filter(copy -> copy.id() >= 0)
-            .forEach(copy -> (byId.containsKey(copy.id()) ? twins : byId).put(copy.id(), new Machine(copy, history))));
+        List<HeldOffsets> logsOfTwins = twins.stream().flatMap(twin -> twin.log().stream()).map(CopyHistory::held).toList();
+        twinBranch = TwinBranch.of(logs(), logsOfTwins, listings.voters(), analysis.cluster().conflict());
+        rivals.foreign().stream().flatMap(Rivals::machines).filter(machine -> machine.copy().id() >= 0).forEach(this::placeForeign);
+    }
+
+    /** A disk with a taken node id is a clone if its settings name a free one, and otherwise a twin. */
+    private void placeForeign(Machine machine) {
+        int id = machine.copy().id();
+        Optional<Integer> meant = machine.otherId().filter(other -> !byId.containsKey(other));
+        if (!byId.containsKey(id)) {
+            byId.put(id, machine);
+        } else if (meant.isPresent()) {
+            byId.put(meant.get(), machine);
+            originals.put(meant.get(), id);
+        } else {
+            twins.add(machine);
+        }
     }
 
     /** @param sameId all copies whose disks have the node id of the newest */
@@ -67,9 +82,15 @@ final class Machines {
         claimants.sort(Comparator.comparingLong(this::contradictions)
             .thenComparingLong((Machine machine) -> isLive(machine) ? Long.MIN_VALUE : -machine.copy().lastTime())
             .thenComparingInt(machine -> seniority(id, machine)));
-        if (claimants.size() > 1 && listings.isController(id) && ranTogether(id, claimants.get(0), claimants.get(1))) {
+        List<Machine> others = new ArrayList<>();
+        for (Machine other : claimants.stream().skip(1).toList()) {
+            if (listings.isController(id) && ranTogether(id, claimants.get(0), other) && others.stream().allMatch(other::isApartFrom)) {
+                others.add(other);
+            }
+        }
+        if (!others.isEmpty()) {
             byId.put(id, claimants.get(0));
-            twins.put(id, claimants.get(1));
+            twins.addAll(others);
         } else {
             claimants.stream().max(Comparator.comparing((Machine machine) -> isLive(machine) && isCurrent(machine)
                 && !listings.hasOtherDisk(id, machine)).thenComparing(machine -> machine.copy() == newest.copy()))
@@ -85,9 +106,9 @@ final class Machines {
             .filter(other -> machine.log().filter(own -> own.held().divergence(other.held()).isPresent()).isPresent()).count();
     }
 
-    private static Map<Integer, HeldOffsets> logs(Map<Integer, Machine> machines) {
+    private Map<Integer, HeldOffsets> logs() {
         Map<Integer, HeldOffsets> logs = new TreeMap<>();
-        machines.forEach((id, machine) -> machine.log().ifPresent(log -> logs.put(id, log.held())));
+        byId.forEach((id, machine) -> machine.log().ifPresent(log -> logs.put(id, log.held())));
         return logs;
     }
 
@@ -103,7 +124,7 @@ final class Machines {
     /** The copies whose disks have the id of a node that they are not. */
     List<Machine> impostors() {
         Stream<Machine> clones = byId.keySet().stream().filter(id -> byId.get(id).copy().id() != id).map(byId::get);
-        return Stream.concat(twins.values().stream(), clones).toList();
+        return Stream.concat(twins.stream(), clones).toList();
     }
 
     /** Whether its log goes on until the end. */
@@ -169,9 +190,9 @@ final class Machines {
         return List.copyOf(byId.keySet());
     }
 
-    /** A second machine that runs with a node's id. */
-    Optional<Machine> twinOf(int id) {
-        return Optional.ofNullable(twins.get(id));
+    /** Further machines that run with a node's id. */
+    List<Machine> twinsOf(int id) {
+        return twins.stream().filter(twin -> twin.copy().id() == id).toList();
     }
 
     /** The node whose disk was cloned for this one. */

@@ -210,7 +210,7 @@ final class MemberFacts {
         if (machine.filter(own -> own.isBlank() || own.copy().id() != id).isPresent()) {
             return Process.DOWN;
         }
-        if (machines.twinOf(id).isPresent()) {
+        if (!machines.twinsOf(id).isEmpty()) {
             // Their text logs read as those of one node.
             return machines.isLive(machine.orElseThrow()) ? Process.RUNNING : Process.SILENT;
         }
@@ -277,12 +277,15 @@ final class MemberFacts {
             && addresses.isOutdated(id, recorded));
         boolean keepsPort = old.map(Endpoint::port).equals(addresses.of(id).map(Endpoint::port));
         Map<Trait, Boolean> traits = new EnumMap<>(Trait.class);
-        traits.put(Trait.TWIN, machines.twinOf(id).isPresent());
+        traits.put(Trait.TWIN, !machines.twinsOf(id).isEmpty());
         traits.put(Trait.CLONE, isController && machines.originalOf(id).isPresent());
         traits.put(Trait.OTHER_ID, machine.flatMap(Machine::otherId).isPresent() && machines.originalOf(id).isEmpty());
         traits.put(Trait.HAS_REPLICAS, machine.filter(own -> own.copy().hasFolders()).isPresent()
             && machines.originalOf(id).isEmpty() && Nodes.of(analysis).brokers().contains(id));
         traits.put(Trait.EPOCH_AHEAD, isController && !isVoter && machine.filter(this::isAheadInVain).isPresent());
+        traits.put(Trait.LONG_TAIL, disk != Disk.FOREIGN
+            && machine.filter(own -> own.logEnd() > analysis.last().offset() + 1).isPresent());
+        traits.put(Trait.PRESUMED_RUNNING, analysis.replicas().liveness(id) != Liveness.RUNNING);
         traits.put(Trait.AUTO_JOIN, autoJoin);
         traits.put(Trait.REJOINED, autoJoin && listings.cameStraightBack(id));
         traits.put(Trait.RETIRED, isController && !isVoter && listings.hasVoted(id, machine.flatMap(Machine::directoryId)));

@@ -65,7 +65,7 @@ record Rivals(Analysis kept, List<Analysis> foreign) {
             .allMatch(one::hasOtherAddressThan));
     }
 
-    private static Stream<Machine> machines(Analysis history) {
+    static Stream<Machine> machines(Analysis history) {
         return history.nodes().stream().map(copy -> new Machine(copy, history));
     }
 
@@ -79,6 +79,6 @@ record Rivals(Analysis kept, List<Analysis> foreign) {
     }
 
     private static List<Integer> ids(Analysis history) {
-        return history.nodes().stream().map(copy -> new Machine(copy, history).otherId().orElse(copy.id())).toList();
+        return machines(history).map(machine -> machine.otherId().orElse(machine.copy().id())).toList();
     }
 }

@@ -15,7 +15,6 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.KafkaCommand;
 import kraftaudit.audit.advice.Purpose;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.settings.Releases;
@@ -24,7 +23,6 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Member;
 import kraftaudit.replay.members.Member.Disk;
@@ -41,6 +39,8 @@ import kraftaudit.replay.members.Route;
 /** Turns the moves of a route into the actions of a plan, with their words and commands. */
 final class RouteSteps {
     private static final String OUTAGE = " The quorum has no leader meanwhile.";
+    private static final Set<Kind> URGENT = Set.of(Kind.SAVE, Kind.STOP_TWIN, Kind.STOP, Kind.VERIFY, Kind.VERIFY_DISK,
+        Kind.VERIFY_PROCESS);
 
     private final Members members;
     private final Route route;
@@ -66,16 +66,11 @@ final class RouteSteps {
 
     /** What averts a danger comes first in a plan, what prepares an election before its starts, and the rest after them. */
     private void add(Move move) {
-        boolean isUrgent = Set.of(Kind.SAVE, Kind.STOP_TWIN, Kind.STOP, Kind.VERIFY, Kind.VERIFY_DISK).contains(move.kind());
         if (move.kind() == Kind.AWAIT && slot != Type.ADMINISTER) {
             slot = Type.ADMINISTER;
             hasElected = true;
-            confirmRunning(move);
-        } else if (!isUrgent && slot == Type.CHECK) {
+        } else if (!URGENT.contains(move.kind()) && slot == Type.CHECK) {
             slot = Type.RECOVER_QUORUM;
-        }
-        if (route.moves().stream().filter(RouteSteps::changesVoters).findFirst().orElse(null) == move) {
-            outgrowTails(move);
         }
         if (move.kind() == Kind.START && slot != Type.ADMINISTER) {
             // It merges with the starts of other diagnoses, and so comes after a repair.
@@ -89,34 +84,6 @@ final class RouteSteps {
         }
     }
 
-    private static boolean changesVoters(Move move) {
-        return move.kind() == Kind.ADD || move.kind() == Kind.REMOVE;
-    }
-
-    /** Kafka does not read a voters record at an offset that the same process has truncated. */
-    private void outgrowTails(Move change) {
-        Analysis analysis = members.analysis();
-        long end = analysis.cluster().series().current().stream().mapToLong(copy -> copy.held().endOffset()).max().orElse(0);
-        if (end > 0 && (hasElected || end > analysis.last().offset() + 1)) {
-            Move wait = new Move(Kind.AWAIT, change.before().working(), List.of(), false, change.before());
-            actions.add(describing(wait, Type.WAIT, "Wait until the leader's LogEndOffset is above " + end + ". A node that has "
-                + "truncated its log can miss a voter change before that.").about(new Purpose.Membership(slot)));
-        }
-    }
-
-    /** Without a leader no log grows, so the files of a voter that was killed look like those of one that runs. */
-    private void confirmRunning(Move election) {
-        List<Integer> started = route.moves().stream().takeWhile(earlier -> earlier != election)
-            .filter(earlier -> earlier.kind() == Kind.START || earlier.kind() == Kind.RESTART)
-            .flatMap(earlier -> earlier.nodes().stream()).toList();
-        List<Integer> presumed = Ids.minus(election.nodes(), started).stream()
-            .filter(id -> members.analysis().replicas().liveness(id) != Liveness.RUNNING).toList();
-        if (!presumed.isEmpty()) {
-            actions.add(Action.of(Type.CHECK, presumed, "Check that Kafka is running on " + name(election, presumed)
-                + ". If not, stop here and ask again with --stopped=IDS.").about(new Purpose.Membership(Type.CHECK)));
-        }
-    }
-
     private List<Action> worded(Move move) {
         String who = name(move, move.nodes());
         Member member = move.member();
@@ -125,10 +92,14 @@ final class RouteSteps {
                 + (move.before().voters().size() == 1 ? "only voter is" : "voters are") + " still "
                 + English.and(move.before().voters()) + ", and that " + caughtUp(move)
                 + ". If not, stop here and ask again with new copies."));
+            case VERIFY_PROCESS -> List.of(Action.of(Type.CHECK, move.nodes(), "Check that Kafka is running on " + who
+                + ". If not, stop here and ask again with --stopped=IDS."));
             case AWAIT -> List.of(await(move));
+            case OUTGROW -> List.of(outgrow(move));
             case AWAIT_JOIN -> List.of(describing(move, Type.WAIT, "Wait until auto-join has made " + who + " a voter."));
             case VERIFY_DISK -> List.of(verifyDisk(move));
-            case STOP_TWIN -> move.nodes().stream().map(this::stopTwin).toList();
+            case STOP_TWIN -> move.nodes().stream()
+                .flatMap(id -> members.machines().twinsOf(id).stream().map(twin -> stopTwin(id, twin))).toList();
             case STOP -> List.of(stop(move));
             case SAVE -> each(move, one -> Action.of(Type.SAVE, "Copy the metadata log of %s, and keep the copy.".formatted(who))
                 .run(new FileCommands(members, one).save()));
@@ -205,6 +176,13 @@ final class RouteSteps {
         return describing(move, Type.WAIT, "Wait until " + leader + caughtUp(move) + "." + registration(move) + outcome);
     }
 
+    private Action outgrow(Move move) {
+        long end = move.nodes().stream().flatMap(id -> members.machines().of(id).stream()).mapToLong(Machine::logEnd).max()
+            .orElseThrow();
+        return describing(move, Type.WAIT, "Wait until the leader's LogEndOffset is above " + end + ". A node that has truncated "
+            + "its log can miss a voter change before that.").on(move.before().working());
+    }
+
     /** A controller sends its registration only once. If the leader stops just then, the tools never find that controller. */
     private String registration(Move move) {
         Member member = move.member();
@@ -241,8 +219,7 @@ final class RouteSteps {
         return check.tool("plan", "--voters " + new Purpose.Recovery(rest).ids());
     }
 
-    private Action stopTwin(int id) {
-        Machine twin = members.machines().twinOf(id).orElseThrow();
+    private Action stopTwin(int id, Machine twin) {
         return Action.of(Type.SHUT_DOWN, "Stop the other node " + id + twin.address().filter(Addresses::hasHost)
             .map(own -> ", at " + KafkaTools.hostAndPort(own)).orElse("") + " (copied as " + twin.label()
             + "). Keep its disk, but never start Kafka from it again, and leave it out of later audits. From here on, node "

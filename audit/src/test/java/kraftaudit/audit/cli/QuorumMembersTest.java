@@ -264,7 +264,8 @@ class QuorumMembersTest {
 
     @Test
     void anElectionAsksWhetherItsVotersStillRun() throws Exception {
-        assertTrue(run("audit", "killed-while-campaigning").flat().contains("1. Check that Kafka is running on controller 1."));
+        String said = run("audit", "killed-while-campaigning").flat();
+        assertTrue(said.contains("1. Check that Kafka is running on controllers 1 and 2."), said);
         assertEquals("advertised2 START12", changes(run("audit", "killed-while-campaigning --stopped=1,2 --format=json").json()));
     }
 
@@ -285,6 +286,39 @@ class QuorumMembersTest {
         String said = run("audit", "clone-of-a-lost-static-voter --details").flat();
         assertTrue(said.contains("4 has a clone of the disk of node 3"), said);
         assertFalse(said.contains("node.id=3"), said);
+    }
+
+    @Test
+    void everyFurtherMachineOfANodeIsStopped(@TempDir Path copies) throws Exception {
+        Samples.copy(capture("twin-of-the-leader"), copies);
+        Samples.copy(copies.resolve("node19"), copies.resolve("node20"));
+        append(copies.resolve("node20/server.properties"), "advertised.listeners=CONTROLLER://127.0.0.1:28120");
+
+        String said = Ran.run("plan", copies.toString()).flat();
+        assertEquals(2, Pattern.compile("Stop the other node 1").matcher(said).results().count(), said);
+    }
+
+    @Test
+    void aSecondMachineWithAHistoryOfItsOwnIsATwin(@TempDir Path copies) throws Exception {
+        Samples.copy(capture("all-standalone"), copies);
+        append(copies.resolve("node3/data/meta.properties"), "node.id=1");
+        append(copies.resolve("node3/server.properties"), "node.id=1");
+
+        String said = Ran.run("plan", copies.toString()).flat();
+        assertTrue(said.matches(".*Stop the other node 1, at \\S+ \\(copied as node3/data\\).*"), said);
+    }
+
+    @Test
+    void aDiskOfAnotherHistoryBelongsToTheNodeOfItsSettingsIfItsOwnIdIsTaken(@TempDir Path copies) throws Exception {
+        Samples.copy(capture("all-standalone"), copies);
+        append(copies.resolve("node3/data/meta.properties"), "node.id=1");
+
+        assertEquals("SHUT_DOWN23 format2 START2 add2 format3 START3 add3",
+            changes(Ran.run("plan", copies.toString(), "--format=json").json()));
+    }
+
+    private static void append(Path file, String line) throws IOException {
+        Files.writeString(file, "\n" + line + "\n", StandardOpenOption.APPEND);
     }
 
     @Test

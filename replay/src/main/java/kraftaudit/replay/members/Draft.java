@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import kraftaudit.replay.members.Member.Disk;
 import kraftaudit.replay.members.Member.Log;
 import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Move.Kind;
 import kraftaudit.replay.members.Quorum.Phase;
@@ -92,6 +93,24 @@ final class Draft {
     List<Integer> emptyLast(List<Integer> nodes) {
         return nodes.stream().map(quorum::member)
             .sorted(Comparator.comparing(member -> member.log() == Log.EMPTY || member.needsNewDisk())).map(Member::id).toList();
+    }
+
+    /** Has to come before a voter change. */
+    void outgrowTails() {
+        take(Kind.OUTGROW, quorum.withLongTails());
+    }
+
+    /** Of the nodes that are about to make themselves voters, some must not. A broker has to go on running. */
+    void keepFromJoining(Predicate<Member> unwanted) {
+        List<Integer> joiners = quorum.ids(unwanted.and(member -> member.process() != Process.DOWN && quorum.wouldJoin(member)));
+        take(Kind.STOP, among(joiners, member -> member.role() == Role.CONTROLLER));
+        among(joiners, member -> member.role() == Role.COMBINED).forEach(this::endAutoJoin);
+    }
+
+    /** Restarts a node with settings in which auto-join is off. */
+    void endAutoJoin(int node) {
+        take(Kind.CONFIGURE, List.of(node), Ids.minus(Ids.union(target.voters(), quorum.voters()), List.of(node)));
+        run(List.of(node));
     }
 
     /** Makes a controller follow the leader with a sound disk and sound settings. */

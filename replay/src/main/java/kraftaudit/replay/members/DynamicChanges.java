@@ -76,7 +76,11 @@ final class DynamicChanges {
         if (draft.now().isVoter(member) && !replacesItself) {
             remove(id);
         }
+        if (member.has(Trait.AUTO_JOIN)) {
+            draft.outgrowTails();
+        }
         draft.bringIn(id, bootstrap());
+        draft.outgrowTails();
         draft.take(draft.now().member(id).has(Trait.AUTO_JOIN) ? Kind.AWAIT_JOIN : Kind.ADD, id);
     }
 
@@ -84,13 +88,13 @@ final class DynamicChanges {
         Member voter = draft.now().member(id);
         boolean hasToRun = voter.role() == Role.COMBINED && voter.isRunning() || Invariants.interrupts(draft.now(), List.of(id));
         if (voter.has(Trait.AUTO_JOIN) && hasToRun) {
-            draft.take(Kind.CONFIGURE, List.of(id), Ids.minus(Ids.union(target.voters(), draft.now().voters()), List.of(id)));
-            draft.run(List.of(id));
+            draft.endAutoJoin(id);
             draft.take(Kind.AWAIT, id);
         } else if (voter.has(Trait.AUTO_JOIN) && voter.process() != Process.DOWN) {
             draft.take(Kind.STOP, id);
             draft.take(Kind.AWAIT, draft.now().voters(DynamicChanges::follows));
         }
+        draft.outgrowTails();
         draft.take(Kind.REMOVE, id);
         // A leader that has removed itself resigns, and any voter that worked can have been the leader.
         if (draft.now().member(id).isRunning() && voter.counts()) {

@@ -21,6 +21,9 @@ final class Election {
         if (electors.isEmpty()) {
             return false;
         }
+        draft.take(Kind.VERIFY_PROCESS, draft.among(electors, voter -> voter.isRunning() && voter.has(Trait.PRESUMED_RUNNING)));
+        // Auto-join would change the voters as soon as there is a leader.
+        draft.keepFromJoining(member -> true);
         List<Integer> reachable = draft.among(electors, voter -> !voter.hasMoved());
         if (reachable.size() >= Quorum.majorityOf(quorum.voters())) {
             electors = reachable;

@@ -30,6 +30,9 @@ final class Invariants {
             || !listsApart(before).containsAll(listsApart(after)))) {
             return Optional.of(Obstacle.TWO_MAJORITIES);
         }
+        if (move.changesVoters() && !before.withLongTails().isEmpty()) {
+            return Optional.of(Obstacle.MISSED_CHANGE);
+        }
         if (losesLeader(move, after)) {
             return Optional.of(Obstacle.LOSES_LEADER);
         }

@@ -69,6 +69,10 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         CLONE,
         /** It does not vote, and failed elections have taken it to an epoch in which it follows no leader. */
         EPOCH_AHEAD,
+        /** Its log may go on beyond the leader's. Kafka does not read a voters record at an offset that it has truncated. */
+        LONG_TAIL,
+        /** It only seems to run. Without a leader no log grows, so the files of a killed node look the same. */
+        PRESUMED_RUNNING,
         /** While it runs, it adds itself to the voters. */
         AUTO_JOIN,
         /** Somebody removed it from the voters. */
@@ -129,7 +133,7 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
 
     /** Whether its fetches and votes count for those who list it as a voter. */
     boolean counts() {
-        return isRunning() && isController() && disk == Disk.OWN && !has(Trait.NO_ROLE);
+        return isRunning() && isController() && disk == Disk.OWN && !has(Trait.NO_ROLE) && !has(Trait.EPOCH_AHEAD);
     }
 
     boolean needsNewDisk() {

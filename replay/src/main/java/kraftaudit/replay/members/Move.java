@@ -28,8 +28,12 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         VERIFY,
         /** Check that nodes which were not copied still have their disks and their settings. */
         VERIFY_DISK,
+        /** Check that these nodes are running. */
+        VERIFY_PROCESS,
         /** Wait for a leader, and until these nodes have caught up. */
         AWAIT,
+        /** Wait until the leader's log is longer than the copies of these nodes. */
+        OUTGROW,
         STOP_TWIN,
         STOP,
         /** Copy the metadata log. */
@@ -66,6 +70,16 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         return before.member(nodes.get(0));
     }
 
+    /** Whether Kafka writes a voters record during this step, or can do so by itself right after it. */
+    boolean changesVoters() {
+        return switch (kind) {
+            case ADD, AWAIT_JOIN, REMOVE, MAKE_DYNAMIC -> true;
+            case START, RESTART -> nodes.stream().map(before::member).anyMatch(before::wouldJoin);
+            case AWAIT -> before.phase() != Phase.LED && !before.ids(node -> node.isRunning() && before.wouldJoin(node)).isEmpty();
+            default -> false;
+        };
+    }
+
     /** The quorum once the step has succeeded. */
     public Quorum after() {
         Quorum changed = before.changing(nodes, this::applied);
@@ -95,10 +109,12 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         return switch (kind) {
             case VERIFY, AWAIT -> withKnownDisk(member).with(Process.RUNNING).with(Log.CAUGHT_UP);
             case VERIFY_DISK -> withKnownDisk(member);
+            case VERIFY_PROCESS -> member.without(Trait.PRESUMED_RUNNING);
+            case OUTGROW -> member.without(Trait.LONG_TAIL);
             case STOP_TWIN -> member.without(Trait.TWIN);
             case STOP -> member.with(Process.DOWN);
             case SAVE -> member.with(Log.BEHIND);
-            case SET_ASIDE -> member.with(Disk.BLANK).with(Log.EMPTY).without(Trait.CLONE, Trait.EPOCH_AHEAD)
+            case SET_ASIDE -> member.with(Disk.BLANK).with(Log.EMPTY).without(Trait.CLONE, Trait.EPOCH_AHEAD, Trait.LONG_TAIL)
                 .withLists(List.of(), member.configured());
             case CONFIGURE -> configured(member);
             case RESTORE_ADDRESS -> atOldAddress(member);

@@ -90,6 +90,12 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
         return voters.contains(member.id());
     }
 
+    /** Whether a node makes itself a voter once it runs and finds a leader. */
+    boolean wouldJoin(Member member) {
+        boolean lacksSeat = member.disk() == Disk.REPLACED || member.disk() == Disk.OWN && !isVoter(member);
+        return isDynamic && lacksSeat && member.has(Trait.AUTO_JOIN);
+    }
+
     /** The voters that are shown to work, and that an election could count on. */
     public List<Integer> working() {
         return voters(voter -> voter.counts() && !isOut(voter));
@@ -172,6 +178,16 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
 
     public Quorum with(Phase other) {
         return new Quorum(isDynamic, abilities, other, voters, committed, leader, members);
+    }
+
+    /** Before an election, any log can be longer than that of the winner. */
+    Quorum beforeElection() {
+        return with(Phase.LEADERLESS).changing(ids(member -> member.disk() != Disk.NOT_COPIED && member.log() != Log.EMPTY),
+            member -> member.with(Trait.LONG_TAIL));
+    }
+
+    List<Integer> withLongTails() {
+        return ids(member -> member.has(Trait.LONG_TAIL));
     }
 
     Quorum withVoters(List<Integer> others) {

@@ -23,6 +23,8 @@ public record Route(Target target, List<Move> moves, Optional<Obstacle> obstacle
         /** A majority could form that lacks a committed record. */
         FORGETFUL_MAJORITY,
         TWO_MAJORITIES,
+        /** A node could miss a voter change, and go on counting votes by the old voters. */
+        MISSED_CHANGE,
         LOSES_LEADER,
         DROPS_RECORDS,
         TWO_PROCESSES,

@@ -57,8 +57,9 @@ public final class RoutePlanner {
         } else if (mayBeLed && presumed.size() >= Quorum.majorityOf(quorum.voters())) {
             avertDangers(draft);
             draft.take(Kind.VERIFY, toVerify(draft, presumed));
+            draft.keepFromJoining(member -> !target.wants(member));
         } else {
-            draft = new Draft(quorum.with(Phase.LEADERLESS), target);
+            draft = new Draft(quorum.beforeElection(), target);
             avertDangers(draft);
             if (!Election.hold(draft)) {
                 draft.take(Kind.RECOVER, quorum.voters(), target.voters());
@@ -68,6 +69,7 @@ public final class RoutePlanner {
         if (!quorum.isDynamic() && target.becomesDynamic()) {
             // Kafka needs the directory id of every voter for this, so one that is gone has to leave first.
             resize.accept(draft, draft.now().voters(voter -> voter.counts() || target.wants(voter)));
+            draft.outgrowTails();
             draft.take(Kind.MAKE_DYNAMIC, draft.now().voters());
         }
         if (draft.now().isDynamic()) {

@@ -44,6 +44,14 @@ final class Judge {
     private int unreachable;
     private int caughtUp;
     private int brokers;
+    /** The nodes that can truncate offsets which the leader has not written yet. */
+    private int tails;
+    /** Static voters that call others at the wrong address: by their files, and in their running process. */
+    private int wrongSettings;
+    private int misdirected;
+    /** The nodes that follow no leader until they get an empty log. */
+    private int ahead;
+    private int wanted;
     /** The nodes that were not copied, and have lost their logs. */
     private final int secretlyEmpty;
 
@@ -68,6 +76,9 @@ final class Judge {
         unreachable = those(Member::hasMoved);
         caughtUp = those(member -> member.log() == Log.CAUGHT_UP);
         brokers = those(member -> member.role() == Role.BROKER);
+        wrongSettings = those(member -> member.has(Trait.WRONG_ADDRESSES));
+        misdirected = wrongSettings;
+        ahead = those(member -> member.has(Trait.EPOCH_AHEAD));
         for (Member member : quorum.members()) {
             inForce[member.id()] = mask(member.inForce());
             configured[member.id()] = mask(member.configured());
@@ -76,6 +87,8 @@ final class Judge {
         holders.addAll(majorities(mask(quorum.committed()), -1));
         forget(those(member -> member.log() == Log.EMPTY) | unlisted | secretlyEmpty);
         led = quorum.phase() == Phase.LED && !electorates(0).isEmpty();
+        tails = those(member -> member.has(Trait.LONG_TAIL)
+            || quorum.phase() != Phase.LED && member.log() != Log.EMPTY && member.disk() != Disk.NOT_COPIED);
         if (led) {
             learn(caughtUp);
             commit();
@@ -103,6 +116,7 @@ final class Judge {
     }
 
     private void follow(Route route) {
+        wanted = mask(route.target().voters());
         for (Move move : route.moves()) {
             Set<Integer> known = dangers();
             apply(move, mask(move.nodes()));
@@ -111,11 +125,10 @@ final class Judge {
                 + move.kind() + move.nodes());
         }
         if (route.obstacle().isEmpty() && !route.recovers()) {
-            int wanted = mask(route.target().voters());
             require(led && lists().equals(Set.of(wanted)) && (counting() & wanted) == wanted, "the target is not reached");
             require(dynamic || !route.target().becomesDynamic(), "the quorum is still static");
-            require(twins == 0 && (foreign & running) == 0 && (unreachable & wanted) == 0 && dangers().isEmpty(),
-                "it is not sound");
+            require(twins == 0 && (foreign & running) == 0 && ((unreachable | misdirected) & wanted) == 0
+                && dangers().isEmpty(), "it is not sound");
             require((clones & wanted) == 0 || Integer.bitCount(wanted) == 1, "a clone votes");
         }
     }
@@ -130,6 +143,11 @@ final class Judge {
         switch (move.kind()) {
             case VERIFY, AWAIT -> await(nodes);
             case VERIFY_DISK -> check((nodes & secretlyEmpty) == 0);
+            case VERIFY_PROCESS -> check((nodes & ~running) == 0);
+            case OUTGROW -> {
+                require(led, "no log grows without a leader");
+                tails &= ~nodes;
+            }
             case LEAVE_OUT -> require((nodes & running) == 0, "a node that is left out still runs");
             case STOP_TWIN -> twins &= ~nodes;
             case STOP -> stop(move, nodes);
@@ -161,6 +179,7 @@ final class Judge {
                 voters = lists().iterator().next();
                 require(led && first.can(Ability.BECOMES_DYNAMIC) && lists().size() == 1 && (voters & ~counting()) == 0,
                     "Kafka refuses the upgrade");
+                require(tails == 0, "a node can miss the first voters record");
                 dynamic = true;
             }
             case RECOVER -> {
@@ -174,15 +193,25 @@ final class Judge {
     private void await(int nodes) {
         check((nodes & ~running) == 0 && !electorates(led || Integer.bitCount(voters) == 1 ? 0 : unreachable).isEmpty());
         require(led || dangers().isEmpty() || !dynamic, "a leader without a committed record can be elected");
+        require((nodes & ahead) == 0, "a node never follows");
+        if (!led) {
+            joinByThemselves(running);
+        }
         led = true;
         learn(nodes);
+    }
+
+    private void joinByThemselves(int nodes) {
+        int joining = dynamic ? nodes & autoJoin & (unlisted | ~voters) : 0;
+        require((joining & ~wanted) == 0, "an unwanted node joins by itself");
+        require(joining == 0 || tails == 0, "a node can miss a change by auto-join");
     }
 
     private void stop(Move move, int nodes) {
         boolean counted = lists().stream().anyMatch(list -> (list & counting() & nodes) != 0);
         running &= ~nodes;
         caughtUp &= ~nodes;
-        if (led && counted && electorates(unreachable).isEmpty()) {
+        if (led && counted && electorates(unreachable | misdirected).isEmpty()) {
             require(move.interrupts(), "an outage is not announced at " + move.kind() + move.nodes());
             led = false;
         }
@@ -195,11 +224,14 @@ final class Judge {
         blank |= nodes;
         foreign &= ~nodes;
         clones &= ~nodes;
+        tails &= ~nodes;
+        ahead &= ~nodes;
         move.nodes().forEach(id -> inForce[id] = 0);
     }
 
     private void configure(int id, int list) {
         configured[id] = list;
+        wrongSettings &= ~(1 << id);
         if ((list & 1 << id) == 0) {
             autoJoin &= ~(1 << id);
             brokers |= dynamic ? 0 : 1 << id;
@@ -222,6 +254,8 @@ final class Judge {
             require(configured[id] == node || (mayLead & ~configured[id]) == 0, "a node's list lacks a possible leader");
             inForce[id] = configured[id];
         }
+        joinByThemselves(node);
+        misdirected &= ~node | wrongSettings;
         running |= node;
         unreachable &= led && first.can(Ability.UPDATES_ADDRESSES) || voters == node ? ~node : -1;
     }
@@ -236,6 +270,7 @@ final class Judge {
     /** The tool returns once a majority of the new voters has the record, and with it all earlier ones. */
     private void change(int next, int node) {
         require(dynamic && led, "Kafka takes no voter change");
+        require(tails == 0, "a node can miss a voter change");
         voters = next;
         unlisted &= ~node;
         unreachable &= ~node;
@@ -269,7 +304,7 @@ final class Judge {
     }
 
     private int counting() {
-        return running & ~foreign & ~unlisted & ~brokers;
+        return running & ~foreign & ~unlisted & ~brokers & ~ahead;
     }
 
     private Set<Integer> lists() {

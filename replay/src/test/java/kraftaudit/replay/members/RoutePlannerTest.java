@@ -43,7 +43,7 @@ class RoutePlannerTest {
             for (List<Sort> voters : States.choices(Sort.ofVoters(dynamic), size)) {
                 for (int further = 0; further <= 2; further++) {
                     int controllers = size + further;
-                    States.choices(Sort.ofOthers(), further).stream().filter(any -> WHOLE || controllers <= 2
+                    States.choices(Sort.ofOthers(dynamic), further).stream().filter(any -> WHOLE || controllers <= 2
                         || random.nextInt(40) == 0)
                         .forEach(others -> judge(dynamic, voters, others, controllers <= (WHOLE ? 3 : 2)));
                 }
@@ -56,7 +56,8 @@ class RoutePlannerTest {
     void seededStatesOfFourAndFiveVoters() {
         for (int i = 0; i < (WHOLE ? 3_000 : 200); i++) {
             boolean dynamic = random.nextBoolean();
-            judge(dynamic, some(Sort.ofVoters(dynamic), i % 4 == 0 ? 4 : 5), some(Sort.ofOthers(), random.nextInt(3)), false);
+            judge(dynamic, some(Sort.ofVoters(dynamic), i % 4 == 0 ? 4 : 5), some(Sort.ofOthers(dynamic), random.nextInt(3)),
+                false);
         }
         assertSafeAndRarelyBlocked();
     }
@@ -139,6 +140,9 @@ class RoutePlannerTest {
         true  | FOREIGN FOLLOWING FOLLOWING   |             | RESTART 1                            | TWO_MAJORITIES
         true  | NEW_DISK FOLLOWING FOLLOWING  |             | VERIFY 23, ADD 1                     | KAFKA_REFUSES
         true  | AUTO_JOIN FOLLOWING FOLLOWING |             | VERIFY 123, REMOVE 1                 | KAFKA_REFUSES
+        true  | FOLLOWING FOLLOWING SILENT    | FOLLOWING   | VERIFY 124, ADD 4                    | MISSED_CHANGE
+        true  | FOLLOWING FOLLOWING SILENT    | AUTO_JOIN   | VERIFY 12, STOP 4, START 4           | MISSED_CHANGE
+        false | MISDIRECTED FOLLOWING FOLLOWING |           | VERIFY 123, STOP 2                   | LOSES_LEADER
         false | DOWN                          | BLANK BLANK | FORMAT 23, START 23                  | FORGETFUL_MAJORITY
         false | FOLLOWING                     | BLANK BLANK | FORMAT 23, START 2, AWAIT 2, START 3 | TWO_MAJORITIES
         false | EDITED FOLLOWING FOLLOWING    | BLANK       | START 1                              | KAFKA_REFUSES

@@ -28,9 +28,11 @@ final class States {
         BLANK(Process.DOWN, Disk.BLANK, Log.EMPTY),
         FOREIGN(Process.RUNNING, Disk.FOREIGN, Log.EMPTY),
         CLONE(Process.RUNNING, Disk.OWN, Log.CAUGHT_UP, Trait.CLONE),
-        // Only voters, from here on.
+        /** Only in a static quorum, and only beside the voters. */
+        EPOCH_AHEAD(Process.RUNNING, Disk.OWN, Log.BEHIND, Trait.EPOCH_AHEAD),
+        // Only voters, from here on, but for AUTO_JOIN.
         EMPTY_AND_DOWN(Process.DOWN, Disk.OWN, Log.EMPTY),
-        SILENT(Process.SILENT, Disk.OWN, Log.BEHIND),
+        SILENT(Process.SILENT, Disk.OWN, Log.BEHIND, Trait.LONG_TAIL),
         UNSAVED(Process.DOWN, Disk.OWN, Log.UNSAVED),
         NOT_COPIED(Process.UNKNOWN, Disk.NOT_COPIED, Log.BEHIND),
         GONE(Process.SILENT, Disk.NOT_COPIED, Log.BEHIND),
@@ -39,6 +41,7 @@ final class States {
         // Only static.
         ROLLED(Process.RUNNING, Disk.OWN, Log.CAUGHT_UP),
         EDITED(Process.DOWN, Disk.OWN, Log.BEHIND),
+        MISDIRECTED(Process.RUNNING, Disk.OWN, Log.CAUGHT_UP, Trait.WRONG_ADDRESSES),
         // Only dynamic.
         NEW_DISK(Process.RUNNING, Disk.REPLACED, Log.CAUGHT_UP),
         MOVED(Process.RUNNING, Disk.OWN, Log.CAUGHT_UP, Trait.NEW_PORT),
@@ -51,12 +54,16 @@ final class States {
             model = new Member(0, Role.CONTROLLER, process, disk, log, List.of(), List.of(), Set.of(traits));
         }
 
-        static List<Sort> ofOthers() {
-            return List.copyOf(EnumSet.range(FOLLOWING, CLONE));
+        static List<Sort> ofOthers(boolean dynamic) {
+            Set<Sort> sorts = EnumSet.range(FOLLOWING, CLONE);
+            sorts.add(dynamic ? AUTO_JOIN : EPOCH_AHEAD);
+            return List.copyOf(sorts);
         }
 
         static List<Sort> ofVoters(boolean dynamic) {
-            return List.copyOf(EnumSet.complementOf(dynamic ? EnumSet.of(ROLLED, EDITED) : EnumSet.range(NEW_DISK, AUTO_JOIN)));
+            EnumSet<Sort> unfit = dynamic ? EnumSet.range(ROLLED, MISDIRECTED) : EnumSet.range(NEW_DISK, AUTO_JOIN);
+            unfit.add(EPOCH_AHEAD);
+            return List.copyOf(EnumSet.complementOf(unfit));
         }
     }
 
