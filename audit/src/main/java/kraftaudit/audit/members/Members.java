@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.repair.Traces;
+import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.members.Concern;
@@ -21,6 +23,7 @@ public final class Members {
     private final Addresses addresses;
     private final Optional<Quorum> quorum;
     private final List<Concern> concerns;
+    private final List<CopyHistory> impostors;
 
     private Members(Analysis analysis) {
         this.analysis = analysis;
@@ -32,6 +35,7 @@ public final class Members {
         quorum = new MemberFacts(analysis, listings, machines, lines, addresses).quorum();
         // In the first moments of a cluster, an empty log has forgotten nothing.
         boolean isJustForming = analysis.last().offset() >= 0 && analysis.cluster().provenEnd() == 0;
+        impostors = machines.impostors().stream().flatMap(machine -> machine.log().stream()).toList();
         concerns = isForeign() || isBeingRecovered() || isJustForming ? List.of() : quorum.map(Concern::of).orElse(List.of());
     }
 
@@ -69,7 +73,13 @@ public final class Members {
 
     /** Whether a copy is of a twin or a clone, and not of the node whose id is on its disk. */
     public boolean isImpostor(CopyHistory copy) {
-        return machines.impostors().stream().flatMap(machine -> machine.log().stream()).anyMatch(log -> log == copy);
+        return impostors.stream().anyMatch(log -> log == copy);
+    }
+
+    /** Whether a node's release can have auto-join, and its settings do not show if that is on. */
+    boolean mayHideAutoJoin(int id) {
+        return Releases.of(analysis, id).possibly(Behaviour.JOINS_BY_ITSELF) && machines.settings(id)
+            .filter(own -> own.has(MemberFacts.AUTO_JOIN) || own.leavesAtDefault(MemberFacts.AUTO_JOIN)).isEmpty();
     }
 
     /** A recovery sets the voters itself. */

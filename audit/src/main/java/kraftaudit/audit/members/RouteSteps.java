@@ -15,9 +15,9 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.KafkaCommand;
 import kraftaudit.audit.advice.Purpose;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Quote;
-import kraftaudit.audit.release.Behaviour;
-import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Endpoint;
@@ -72,7 +72,16 @@ final class RouteSteps {
         } else if (!URGENT.contains(move.kind()) && slot == Type.CHECK) {
             slot = Type.RECOVER_QUORUM;
         }
-        if (move.kind() == Kind.START && slot != Type.ADMINISTER) {
+        List<Integer> unchecked = move.nodes().stream().filter(id -> move.kind() == Kind.START && escapesGate(move, id)).toList();
+        if (!unchecked.isEmpty()) {
+            List<Integer> others = Ids.minus(move.nodes(), unchecked);
+            actions.add(Action.of(Type.CHECK, unchecked, "On " + name(move, unchecked) + ": If Kafka is frozen or cut off, bring it "
+                + "back. If it is down, do not start it yet. Ask again with --stopped=IDS for all nodes that are down, to learn "
+                + "whether a start keeps every message.").about(new Purpose.Membership(slot)));
+            if (!others.isEmpty()) {
+                add(new Move(Kind.START, others, List.of(), false, move.before()));
+            }
+        } else if (move.kind() == Kind.START && slot != Type.ADMINISTER) {
             // It merges with the starts of other diagnoses, and so comes after a repair.
             actions.add(Action.start(move.nodes()).about(new Purpose.Membership(Type.START)));
         } else {
@@ -82,6 +91,17 @@ final class RouteSteps {
         if (move.kind() == Kind.VERIFY) {
             slot = Type.ADMINISTER;
         }
+    }
+
+    /** The crash gate only examines the start of a broker that it knows to be down. One that the route has stopped is safe. */
+    private boolean escapesGate(Move start, int id) {
+        Analysis analysis = members.analysis();
+        boolean mayHoldMessages = Nodes.of(analysis).brokers().contains(id)
+            && analysis.end().filter(end -> end.count(kraftaudit.replay.state.Kind.TOPIC) > 0).isPresent();
+        boolean wasStopped = route.moves().stream().takeWhile(earlier -> earlier != start)
+            .anyMatch(earlier -> earlier.kind() == Kind.STOP && earlier.nodes().contains(id)
+                && earlier.before().member(id).isRunning());
+        return mayHoldMessages && !wasStopped && !analysis.replicas().liveness(id).mayBeDown();
     }
 
     private List<Action> worded(Move move) {
@@ -106,8 +126,8 @@ final class RouteSteps {
             case SET_ASIDE -> List.of(setAside(move));
             case CONFIGURE -> each(move, one -> configure(move, one));
             case RESTORE_ADDRESS -> List.of(restoreAddress(move));
-            case REWRITE_STATE -> each(move, one -> Action.of(Type.REPAIR_FILES, "On " + who + ": Put the new voters into "
-                + "quorum-state, or Kafka refuses to start.").run(new FileCommands(members, one).rewriteState()));
+            case REWRITE_STATE -> each(move, one -> Action.of(Type.REPAIR_FILES, "On " + who + ", while it is stopped: Put the new "
+                + "voters into quorum-state, or Kafka refuses to start.").run(new FileCommands(members, one).rewriteState()));
             case FORMAT, FORMAT_FIRST -> List.of(format(move));
             case START -> List.of(Action.of(hasElected ? Type.START_LAST : Type.START, move.nodes(), "Start " + who
                 + (member.process() == Process.DOWN ? "." : ", or bring it back if it is frozen or cut off.")));
@@ -302,9 +322,7 @@ final class RouteSteps {
         String who = name(move, move.nodes());
         Optional<String> disk = members.listings().seat(id).map(Voter::directoryId)
             .or(() -> members.machines().of(id).flatMap(Machine::directoryId)).map(DirectoryId::toString);
-        boolean mayJoinAgain = !move.member().isAway()
-            && Releases.of(members.analysis(), id).possibly(Behaviour.JOINS_BY_ITSELF) && members.machines().settings(id)
-            .filter(own -> own.has(MemberFacts.AUTO_JOIN) || own.leavesAtDefault(MemberFacts.AUTO_JOIN)).isEmpty();
+        boolean mayJoinAgain = !move.member().isAway() && members.mayHideAutoJoin(id);
         String first = !mayJoinAgain ? "" : "If " + who + " has " + MemberFacts.AUTO_JOIN
             + "=true, it would add itself again, so stop here and ask again with its server.properties. ";
         return Action.of(Type.ADMINISTER, first + "Remove " + (route.target().voters().contains(id) ? "the old entry of " : "")

@@ -37,7 +37,10 @@ record SettingLines(List<String> lines, List<String> remarks) {
         List<String> lines = new ArrayList<>();
         List<String> remarks = new ArrayList<>();
         if (member.has(Trait.NEW_MACHINE)) {
-            remarks.add("Begin with the settings of another controller and an empty log directory, and leave auto-join off.");
+            boolean hasAutoJoin = isDynamic && move.before().voters().stream()
+                .anyMatch(id -> Releases.of(members.analysis(), id).possibly(Behaviour.JOINS_BY_ITSELF));
+            remarks.add("Begin with the settings of another controller and an empty log directory"
+                + (hasAutoJoin ? ", and leave auto-join off." : "."));
             lines.addAll(List.of("process.roles=" + (member.role() == Role.COMBINED ? "broker,controller" : "controller"),
                 "node.id=" + member.id(), line(Addresses.NAMES, listener)));
         } else if (member.has(Trait.OTHER_ID)) {
@@ -59,7 +62,7 @@ record SettingLines(List<String> lines, List<String> remarks) {
             lines.add(replaced(own, Addresses.ADVERTISED, listener, Optional.of(text(address))));
             remarks.addAll(keepOthers(own, member));
         }
-        if (leaves && member.has(Trait.AUTO_JOIN)) {
+        if (leaves && (member.has(Trait.AUTO_JOIN) || isDynamic && members.mayHideAutoJoin(member.id()))) {
             lines.add(MemberFacts.AUTO_JOIN + "=false");
         }
         String key = isDynamic ? Addresses.SERVERS : Addresses.VOTERS;

@@ -31,10 +31,15 @@ public record ClusterEnd(List<NodeEnd> nodes, Optional<Term> term, boolean mayHa
 
     /** Worked out once for each analysis. */
     public static ClusterEnd of(Analysis analysis) {
-        return analysis.derived(ClusterEnd.class, ClusterEnd::examine);
+        return analysis.derived(ClusterEnd.class, any -> examine(analysis, false));
     }
 
-    private static ClusterEnd examine(Analysis analysis) {
+    /** For a quorum that other evidence shows to have no leader. */
+    static ClusterEnd withoutLeader(Analysis analysis) {
+        return of(analysis).mayHaveLeader ? examine(analysis, true) : of(analysis);
+    }
+
+    private static ClusterEnd examine(Analysis analysis, boolean isKnownLeaderless) {
         Nodes nodes = Nodes.of(analysis);
         Histories histories = Histories.of(analysis);
         int lastEpoch = analysis.last().epoch();
@@ -50,18 +55,19 @@ public record ClusterEnd(List<NodeEnd> nodes, Optional<Term> term, boolean mayHa
             phases.put(phase.broker(), phase.phase());
             since.put(phase.broker(), phase.from().checkpoint() ? -1 : phase.from().timestamp());
         }
-        Function<Boolean, ClusterEnd> given = isLeaderless -> {
+        Function<Boolean, ClusterEnd> given = lacksLeader -> {
             NodeEnds ends = new NodeEnds(nodes.quorum(), leader, analysis.last().offset() < 0 ? -1 : analysis.last().timestamp(),
-                analysis.textLogs(), isLeaderless, QuorumSigns.withOtherDisk(analysis), otherSide(analysis.cluster()),
+                analysis.textLogs(), lacksLeader, QuorumSigns.withOtherDisk(analysis), otherSide(analysis.cluster()),
                 QuorumSigns.beyondOwnLog(analysis), cutShort(analysis.cluster()));
             return new ClusterEnd(nodes.all().stream().map(id -> ends.of(histories.node(id), histories.chronicle(),
                 analysis.replicas().states().signs(id), phases.getOrDefault(id, Broker.Phase.UNREGISTERED),
-                since.getOrDefault(id, -1L))).toList(), term, !isLeaderless);
+                since.getOrDefault(id, -1L))).toList(), term, !lacksLeader);
         };
         ClusterEnd led = given.apply(false);
         boolean hasTooFew = !led.voters().isEmpty() && led.spareVoters() < 0;
         QuorumEnd end = QuorumEnd.of(analysis);
-        return hasTooFew || end.isLeaderless() || end == QuorumEnd.IDLE_LEADERS ? given.apply(true) : led;
+        boolean isLeaderless = isKnownLeaderless || hasTooFew || end.isLeaderless() || end == QuorumEnd.IDLE_LEADERS;
+        return isLeaderless ? given.apply(true) : led;
     }
 
     private static Set<Integer> cutShort(CaptureHistory history) {

@@ -68,7 +68,7 @@ public final class NodeTable {
     }
 
     public NodeTable(Analysis analysis, Membership membership) {
-        end = ClusterEnd.of(analysis);
+        end = membership.isLeaderless() ? ClusterEnd.withoutLeader(analysis) : ClusterEnd.of(analysis);
         nodes = Nodes.of(analysis);
         reservations = new Reservations(analysis);
         isLeaderless = !end.mayHaveLeader();
@@ -85,8 +85,7 @@ public final class NodeTable {
             .forEach(node -> alike.computeIfAbsent(List.of(node.state(), node.cause(), node.vote(), node.broker(),
                 node.startup().map(Startup::phase), reservations(node), membership.note(node.id())),
                 any -> new ArrayList<>()).add(node));
-        Optional<Row> quorum = quorum().map(words -> new Row("Quorum", isSeenRunning || isLeaderless || membership.isLeaderless()
-            ? words
+        Optional<Row> quorum = quorum().map(words -> new Row("Quorum", isSeenRunning || isLeaderless ? words
             : words + "; nothing shows whether it is still running"));
         return Stream.concat(quorum.stream(), alike.values().stream().map(this::row)).toList();
     }
@@ -147,7 +146,7 @@ public final class NodeTable {
         if (voters.stream().anyMatch(voter -> voter.vote() == NodeEnd.Vote.OTHER_SIDE)) {
             return Optional.of("split");
         }
-        if (isLeaderless || membership.isLeaderless()) {
+        if (isLeaderless) {
             boolean perhaps = hasIdleLeaders || voters.stream().anyMatch(voter -> voter.state() == NodeEnd.State.PERHAPS_DOWN);
             return Optional.of((perhaps ? "perhaps " : "") + "without a leader; an election needs "
                 + needed(voters.size())

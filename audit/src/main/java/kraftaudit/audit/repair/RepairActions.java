@@ -217,9 +217,9 @@ public final class RepairActions {
         }
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
-            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then collect that broker's "
-                + "files again, including server.properties, and repeat the audit. The audit will then plan a restart without "
-                + "the lost disk's data."));
+            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then use `kraft-audit collect` "
+                + "on that broker, with its server.properties, because a copy by hand does not show that a disk is empty. The "
+                + "audit will then plan a restart without the lost disk's data."));
         }
     }
 }

@@ -121,7 +121,8 @@ class QuorumMembersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"replacement-finished --running", "clone-repaired --running", "static-shrunk --stopped=1"})
+    @ValueSource(strings = {"replacement-finished --running", "clone-repaired --running", "static-shrunk --stopped=1",
+        "static-roll-finished"})
     void aFinishedChangeIsCalm(String name) throws Exception {
         JsonNode answer = run("audit", name + " --format=json").json();
 
@@ -286,6 +287,23 @@ class QuorumMembersTest {
         String said = run("audit", "clone-of-a-lost-static-voter --details").flat();
         assertTrue(said.contains("4 has a clone of the disk of node 3"), said);
         assertFalse(said.contains("node.id=3"), said);
+    }
+
+    @Test
+    void aBrokerThatMayHaveCrashedIsNotStartedUnexamined() throws Exception {
+        Ran ran = run("audit", "three-of-five-killed --format=json");
+
+        assertEquals("", changes(ran.json()));
+        assertTrue(ran.out().contains("do not start it yet"), ran.out());
+        assertTrue(changes(run("audit", "three-of-five-killed --stopped=3,4,5 --format=json").json()).matches("HOLD\\d*"));
+    }
+
+    @Test
+    void withoutALeaderNoNodeLeadsOrFollows() throws Exception {
+        String said = run("audit", "three-of-five-killed").flat();
+
+        assertTrue(said.contains("Nodes 1 and 2 without a leader"), said);
+        assertFalse(said.contains("leading"), said);
     }
 
     @Test

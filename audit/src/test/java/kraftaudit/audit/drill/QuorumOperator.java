@@ -166,6 +166,9 @@ final class QuorumOperator {
                 onMachine(action, node, commands);
             }
         }
+        if (text.contains("Go on when its replicas are back in sync")) {
+            view.catchUp(nodes, QuorumView.PATIENCE_SECONDS);
+        }
     }
 
     private boolean awaits(List<Integer> nodes, String text) {
