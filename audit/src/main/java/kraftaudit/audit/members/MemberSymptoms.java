@@ -71,7 +71,11 @@ public final class MemberSymptoms {
             return peer.filter(quorum.voters(voter -> voter.isAway() && voter.disk() == Disk.NOT_COPIED)::contains).isPresent();
         }
         boolean isOwn = log.nodeId().stream().allMatch(concerned::contains) && !concerned.isEmpty();
-        boolean isOfBootstrapServer = follows && !concerned.isEmpty() && event.is("NODE_UNREACHABLE") && peer.isEmpty();
+        // A node only calls its bootstrap servers until it has found the leader.
+        boolean hasStopped = event.last().utc().stream()
+            .anyMatch(last -> last + Addresses.SETTLES_MS < members.analysis().last().timestamp());
+        boolean isOfBootstrapServer = follows && (hasStopped || !concerned.isEmpty()) && event.is("NODE_UNREACHABLE")
+            && peer.isEmpty();
         return peer.filter(concerned::contains).isPresent() || isOfBootstrapServer || isOwn
             && (isAboutPeer || LOGGED.contains(event.kind()));
     }

@@ -133,7 +133,8 @@ final class RouteSteps {
                 + (member.process() == Process.DOWN ? "." : ", or bring it back if it is frozen or cut off.")));
             case RESTART -> each(move, one -> restart(move, one));
             case ADD -> List.of(Action.of(Type.ADMINISTER, move.nodes(),
-                "On " + who + ": Add it to the voters. If Kafka aborts that because the node is not ready, try again."
+                "On " + who + ": Add it to the voters. If Kafka aborts that or times out, try again. If it then says that the "
+                + "node is already a voter, the first try has worked."
                 + (tools.securesControllers() ? " The file also needs a client's TLS or SASL settings, so use a copy." : ""))
                 .run(tools.addController(via(move))));
             case REMOVE -> List.of(remove(move));
@@ -218,7 +219,8 @@ final class RouteSteps {
             && !node.has(Trait.WRONG_ADDRESSES) && !node.inForce().isEmpty()).isEmpty();
         // The tools look for the leader where it has registered, and it needs its own entry in the static list to register.
         boolean isLeaderHidden = move.before().leader().flatMap(move.before()::find)
-            .filter(leader -> leader.has(Trait.WRONG_ADDRESSES) && members.addresses().hasRegisteredAnother(leader.id()))
+            .filter(leader -> leader.isHidden() && leader.isRunning()
+                || leader.has(Trait.WRONG_ADDRESSES) && members.addresses().hasRegisteredAnother(leader.id()))
             .isPresent();
         if (tools.reachesControllers() ? isLeaderHidden : !hasBroker) {
             return Action.of(type, move.nodes(), text + " Kafka's tools cannot ask this quorum now, so look at the controllers' "

@@ -122,7 +122,8 @@ class QuorumMembersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"replacement-finished --running", "clone-repaired --running", "static-shrunk --stopped=1",
-        "static-roll-finished"})
+        "static-roll-finished", "static-grown-on-3.6.2 --running", "static-rolled-in-rounds --stopped=1,2",
+        "bootstrap-server-retired"})
     void aFinishedChangeIsCalm(String name) throws Exception {
         JsonNode answer = run("audit", name + " --format=json").json();
 
@@ -304,6 +305,11 @@ class QuorumMembersTest {
 
         assertTrue(said.contains("Nodes 1 and 2 without a leader"), said);
         assertFalse(said.contains("leading"), said);
+    }
+
+    @Test
+    void aLeaderThatTheToolsCannotFindRestartsBeforeTheyAreNeeded() throws Exception {
+        assertEquals("RESTART1 add2 add4", changes(run("audit", "leader-never-registered --format=json").json()));
     }
 
     @Test

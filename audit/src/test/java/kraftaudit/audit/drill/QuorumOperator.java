@@ -213,9 +213,20 @@ final class QuorumOperator {
                 product(product.group(1), product.group(2).replace("--output ", "--output " + machines.work() + "/"));
             } else if (!command.startsWith("kraft-audit collect")) {
                 String filled = command.replace("/path/outside/log-dirs", "$OLD");
-                machines.run(node, command.matches(".* (describe .*|add-controller)") ? filled + " || { sleep 5; " + filled
-                    + "; }" : filled);
+                if (command.endsWith(" add-controller")) {
+                    add(node, filled);
+                } else {
+                    machines.run(node, command.contains(" describe ") ? filled + " || { sleep 5; " + filled + "; }" : filled);
+                }
             }
+        }
+    }
+
+    /** A second try may fail because the node is already a voter. */
+    private void add(int node, String command) throws Exception {
+        String said = machines.run(node, command + " || { sleep 5; " + command + "; } || echo REFUSED");
+        if (said.contains("REFUSED") && !view.voters(machines.present()).contains(node)) {
+            throw new IllegalStateException("failed twice on node " + node + ": " + command);
         }
     }
 

@@ -29,6 +29,7 @@ final class DynamicChanges {
         Quorum first = draft.now();
         List<Integer> returning = first.voters(voter -> target.wants(voter) && !follows(voter) && keepsItsSeat(voter));
         draft.emptyLast(returning).forEach(id -> draft.bringIn(id, bootstrap()));
+        first.leader().filter(this::isHiddenLeader).ifPresent(id -> draft.follow(id, bootstrap()));
         draft.among(leaving, voter -> !follows(voter) || voter.hasMoved() && draft.now().survivesStopOf(List.of()))
             .forEach(this::retire);
         draft.among(target.voters(), member -> first.isVoter(member) && !follows(member)).forEach(this::admit);
@@ -49,6 +50,10 @@ final class DynamicChanges {
             draft.take(Kind.CONFIGURE, draft.now().ids(member -> (target.wants(member) || staysAsObserver(member))
                 && (member.has(Trait.OTHER_KIND) || !member.configured().containsAll(target.voters()))), target.voters());
         }
+    }
+
+    private boolean isHiddenLeader(int leader) {
+        return draft.now().voters(voter -> voter.isHidden() && follows(voter) && keepsItsSeat(voter)).contains(leader);
     }
 
     private static boolean follows(Member member) {

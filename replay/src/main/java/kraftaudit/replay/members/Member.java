@@ -131,6 +131,11 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         return has(Trait.NEW_PORT) || has(Trait.NEW_HOST);
     }
 
+    /** Whether it has failed to register. While such a controller leads, Kafka's tools do not find the quorum. */
+    public boolean isHidden() {
+        return has(Trait.NEEDS_RESTART) && !has(Trait.REGISTERED);
+    }
+
     /** Whether its fetches and votes count for those who list it as a voter. */
     boolean counts() {
         return isRunning() && isController() && disk == Disk.OWN && !has(Trait.NO_ROLE) && !has(Trait.EPOCH_AHEAD);
