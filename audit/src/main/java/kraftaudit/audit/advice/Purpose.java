@@ -12,6 +12,8 @@ public sealed interface Purpose {
         OWN,
         /** The type says everything, as it does for a start. */
         PLAIN,
+        /** Like {@link #OWN}, for a hold that only waits for the planner of the quorum's members. */
+        REFERRAL,
         MISNAMED_FOLDERS,
         DOUBLE_FOLDERS,
         FUTURE_FOLDERS,

@@ -140,7 +140,8 @@ final class Planner {
         Map<Object, List<Action>> alike = new LinkedHashMap<>();
         for (Action action : actions) {
             Object own = action.tasks().isEmpty() ? alike.size() : action.tasks();
-            Object purpose = action.purpose() == Purpose.Simple.OWN ? own : action.purpose();
+            boolean standsAlone = action.purpose() == Purpose.Simple.OWN || action.purpose() == Purpose.Simple.REFERRAL;
+            Object purpose = standsAlone ? own : action.purpose();
             alike.computeIfAbsent(List.of(action.type(), purpose), any -> new ArrayList<>()).add(action);
         }
         return alike.values().stream().map(Planner::merge).toList();

@@ -40,7 +40,9 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
         RestartModel model = Nodes.model(analysis);
         List<Integer> emptyDisks = analysis.replicas().nodes().stream().filter(BrokerCopy::isUnformatted).map(BrokerCopy::id)
             .toList();
-        return of(nodes, model.cluster(), analysis.recovery().isPresent(), emptyDisks, asked,
+        RoutePlaces route = new RoutePlaces(asked);
+        List<Action> open = asked.stream().filter(action -> !route.answers(action)).toList();
+        return of(nodes, model.cluster(), analysis.recovery().isPresent(), emptyDisks, open,
             (repair, others) -> RepairActions.of(analysis, model, repair, nodes::name, others));
     }
 

@@ -18,6 +18,13 @@ final class RoutePlaces {
         route = actions.stream().filter(Action::isOfRoute).toList();
     }
 
+    /** Whether a hold only refers to the planner, and the route takes care of its nodes. */
+    boolean answers(Action hold) {
+        List<Integer> awaited = route.stream().filter(action -> action.type() == Type.WAIT)
+            .flatMap(action -> action.nodes().stream()).toList();
+        return hold.purpose() == Purpose.Simple.REFERRAL && !hold.nodes().isEmpty() && awaited.containsAll(hold.nodes());
+    }
+
     private static Purpose.Membership place(Action action) {
         return (Purpose.Membership) action.purpose();
     }

@@ -22,7 +22,8 @@ import kraftaudit.audit.words.IncidentWords;
 public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep> steps) {
     @SuppressWarnings("exports")
     public static VoterPlan of(AuditReport report, ClusterReport cluster, VoterRequest request) {
-        Optional<String> obstacle = request.obstacle().map(IncidentWords::sentence).or(() -> comesFirst(report));
+        Optional<String> obstacle = request.obstacle().map(IncidentWords::sentence)
+            .or(() -> comesFirst(report, new RoutePlaces(request.actions())));
         if (obstacle.isPresent()) {
             return refusal(cluster, request, obstacle.get());
         }
@@ -34,9 +35,10 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
     }
 
     /** Another diagnosis that forbids a start, or that needs the files of a node repaired. */
-    private static Optional<String> comesFirst(AuditReport report) {
+    private static Optional<String> comesFirst(AuditReport report, RoutePlaces route) {
         return new Grouping(report).ranked().stream().filter(group -> !group.isOfMembers())
             .filter(group -> group.lead().urgency() == Urgency.ACT_NOW || group.actions().stream()
+                .filter(action -> !route.answers(action))
                 .anyMatch(action -> action.type().holdsBack() || action.type() == Action.Type.KEEP_DOWN))
             .findFirst().map(group -> "Something else comes first: " + group.lead().summary());
     }

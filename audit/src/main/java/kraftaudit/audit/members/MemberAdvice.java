@@ -37,7 +37,7 @@ import kraftaudit.replay.nodes.CauseKind;
 public final class MemberAdvice {
     /** For a finding about the voters. The plan only has this step if the model has too little to go on, so it starts nothing. */
     public static final Action REFERRAL = Action.of(Action.Type.HOLD, "Change nothing yet. `kraft-audit plan` gives the safe "
-        + "steps if it gets the log directory and server.properties of every controller.");
+        + "steps if it gets the log directory and server.properties of every controller.").about(Purpose.Simple.REFERRAL);
 
     /** For a controller without a metadata log, which a format would let vote with an empty one. */
     public static final Action EMPTY_CONTROLLER = REFERRAL.saying("If the disk is not mounted, mount it. If it is new, do not "

@@ -313,6 +313,21 @@ class QuorumMembersTest {
     }
 
     @Test
+    void aVoterWithAnOutdatedListRestartsBeforeOthersComeBack() throws Exception {
+        String changes = changes(run("audit", "static-voter-left-behind --stopped=2,3 --format=json").json());
+        assertTrue(changes.startsWith("voters1 RESTART1 ") && changes.contains("START2") && changes.contains("START3"), changes);
+    }
+
+    @Test
+    void aReferralToThePlannerDoesNotBlockItsPlan() throws Exception {
+        String ofAudit = changes(run("audit", "new-disk-without-leader --format=json").json());
+        String ofRequest = changes(run("plan", "stopped-without-a-list --stopped=3 --voters 1,2,3 --format=json").json());
+
+        assertTrue(ofAudit.startsWith("START2 remove1 ") && ofAudit.contains("add1"), ofAudit);
+        assertTrue(ofRequest.startsWith("voters3 START3 "), ofRequest);
+    }
+
+    @Test
     void everyFurtherMachineOfANodeIsStopped(@TempDir Path copies) throws Exception {
         Samples.copy(capture("twin-of-the-leader"), copies);
         Samples.copy(copies.resolve("node19"), copies.resolve("node20"));

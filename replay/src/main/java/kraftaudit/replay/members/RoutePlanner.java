@@ -27,6 +27,9 @@ public final class RoutePlanner {
         if (route.obstacle().isPresent() && !quorum.isDynamic()) {
             route = plan(quorum, target, StaticChanges::oneByOne);
         }
+        if (route.obstacle().isPresent() && !quorum.isDynamic()) {
+            route = plan(quorum, target, StaticChanges::outdatedFirst);
+        }
         if (route.obstacle().isEmpty()) {
             return route;
         }

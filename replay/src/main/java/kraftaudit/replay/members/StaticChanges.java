@@ -44,6 +44,13 @@ final class StaticChanges {
         }
     }
 
+    /** A voter with an outdated list could win the votes of those that come back, so it restarts first, even at an outage. */
+    static void outdatedFirst(Draft draft, List<Integer> wanted) {
+        List<Integer> list = draft.now().voters();
+        draft.now().voters(voter -> voter.counts() && !voter.inForce().equals(list)).forEach(id -> draft.follow(id, list));
+        oneByOne(draft, wanted);
+    }
+
     private static void roll(Draft draft, List<Integer> list, List<Integer> wanted) {
         // Voters that look for each other in the wrong place keep their leader, but may not elect the next one.
         spreadAddresses(draft, draft.now().voters(voter -> voter.has(Trait.WRONG_ADDRESSES)));
