@@ -132,8 +132,8 @@ public final class Histories {
 
     /** Whether a storm is none without the orderly stops of its leaders. Before 3.7, only the text logs show those. */
     public boolean isMadeByStops(Incident storm) {
-        long stops = absences.terms().stream()
-            .filter(term -> term.last() >= storm.began() && term.last() <= storm.until().timestamp() && term.successor().isPresent())
+        long stops = absences.terms().stream().filter(term -> term.successor().isPresent())
+            .filter(term -> term.last() >= storm.began() && term.last() <= storm.until().timestamp())
             .filter(this::endedWithStop).count();
         return stops > 0 && storm.episodes().get(0).amount() - stops < QuorumHealth.STORM;
     }

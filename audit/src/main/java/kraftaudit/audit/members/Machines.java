@@ -48,7 +48,8 @@ final class Machines {
         findEditedClones();
         List<HeldOffsets> logsOfTwins = twins.stream().flatMap(twin -> twin.log().stream()).map(CopyHistory::held).toList();
         twinBranch = TwinBranch.of(logs(), logsOfTwins, listings.voters(), analysis.cluster().conflict());
-        rivals.foreign().stream().flatMap(Rivals::machines).filter(machine -> machine.copy().id() >= 0).forEach(this::placeForeign);
+        rivals.foreign().stream().flatMap(Rivals::machines).filter(machine -> machine.copy().id() >= 0)
+            .forEach(this::placeForeign);
     }
 
     /** A disk with a taken node id is a clone if its settings name a free one, and otherwise a twin. */
@@ -84,7 +85,8 @@ final class Machines {
             .thenComparingInt(machine -> seniority(id, machine)));
         List<Machine> others = new ArrayList<>();
         for (Machine other : claimants.stream().skip(1).toList()) {
-            if (listings.isController(id) && ranTogether(id, claimants.get(0), other) && others.stream().allMatch(other::isApartFrom)) {
+            boolean isTwin = listings.isController(id) && ranTogether(id, claimants.get(0), other);
+            if (isTwin && others.stream().allMatch(other::isApartFrom)) {
                 others.add(other);
             }
         }

@@ -72,24 +72,37 @@ final class RouteSteps {
         } else if (!URGENT.contains(move.kind()) && slot == Type.CHECK) {
             slot = Type.RECOVER_QUORUM;
         }
-        List<Integer> unchecked = move.nodes().stream().filter(id -> move.kind() == Kind.START && escapesGate(move, id)).toList();
-        if (!unchecked.isEmpty()) {
-            List<Integer> others = Ids.minus(move.nodes(), unchecked);
-            actions.add(Action.of(Type.CHECK, unchecked, "On " + name(move, unchecked) + ": If Kafka is frozen or cut off, bring it "
-                + "back. If it is down, do not start it yet. Ask again with --stopped=IDS for all nodes that are down, to learn "
-                + "whether a start keeps every message.").about(new Purpose.Membership(slot)));
-            if (!others.isEmpty()) {
-                add(new Move(Kind.START, others, List.of(), false, move.before()));
-            }
-        } else if (move.kind() == Kind.START && slot != Type.ADMINISTER) {
-            // It merges with the starts of other diagnoses, and so comes after a repair.
-            actions.add(Action.start(move.nodes()).about(new Purpose.Membership(Type.START)));
+        if (move.kind() == Kind.START) {
+            addStart(move);
         } else {
-            worded(move).forEach(action -> actions.add(action.purpose() instanceof Purpose.Recovery ? action
-                : action.about(new Purpose.Membership(slot))));
+            addWorded(move);
         }
         if (move.kind() == Kind.VERIFY) {
             slot = Type.ADMINISTER;
+        }
+    }
+
+    private void addWorded(Move move) {
+        worded(move).forEach(action -> actions.add(action.purpose() instanceof Purpose.Recovery ? action
+            : action.about(new Purpose.Membership(slot))));
+    }
+
+    private void addStart(Move start) {
+        List<Integer> unchecked = start.nodes().stream().filter(id -> escapesGate(start, id)).toList();
+        List<Integer> others = Ids.minus(start.nodes(), unchecked);
+        if (!unchecked.isEmpty()) {
+            actions.add(Action.of(Type.CHECK, unchecked, "On " + name(start, unchecked) + ": If Kafka is frozen or cut off, "
+                + "bring it back. If it is down, do not start it yet. Ask again with --stopped=IDS for all nodes that are down, "
+                + "to learn whether a start keeps every message.").about(new Purpose.Membership(slot)));
+        }
+        if (others.isEmpty()) {
+            return;
+        }
+        if (slot == Type.ADMINISTER) {
+            addWorded(new Move(Kind.START, others, List.of(), false, start.before()));
+        } else {
+            // It merges with the starts of other diagnoses, and so comes after a repair.
+            actions.add(Action.start(others).about(new Purpose.Membership(Type.START)));
         }
     }
 
@@ -126,8 +139,9 @@ final class RouteSteps {
             case SET_ASIDE -> List.of(setAside(move));
             case CONFIGURE -> each(move, one -> configure(move, one));
             case RESTORE_ADDRESS -> List.of(restoreAddress(move));
-            case REWRITE_STATE -> each(move, one -> Action.of(Type.REPAIR_FILES, "On " + who + ", while it is stopped: Put the new "
-                + "voters into quorum-state, or Kafka refuses to start.").run(new FileCommands(members, one).rewriteState()));
+            case REWRITE_STATE -> each(move, one -> Action.of(Type.REPAIR_FILES, "On " + who + ", while it is stopped: Put "
+                + "the new voters into quorum-state, or Kafka refuses to start.")
+                .run(new FileCommands(members, one).rewriteState()));
             case FORMAT, FORMAT_FIRST -> List.of(format(move));
             case START -> List.of(Action.of(hasElected ? Type.START_LAST : Type.START, move.nodes(), "Start " + who
                 + (member.process() == Process.DOWN ? "." : ", or bring it back if it is frozen or cut off.")));

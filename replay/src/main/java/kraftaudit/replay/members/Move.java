@@ -75,7 +75,8 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         return switch (kind) {
             case ADD, AWAIT_JOIN, REMOVE, MAKE_DYNAMIC -> true;
             case START, RESTART -> nodes.stream().map(before::member).anyMatch(before::wouldJoin);
-            case AWAIT -> before.phase() != Phase.LED && !before.ids(node -> node.isRunning() && before.wouldJoin(node)).isEmpty();
+            case AWAIT -> before.phase() != Phase.LED
+                && !before.ids(node -> node.isRunning() && before.wouldJoin(node)).isEmpty();
             default -> false;
         };
     }
