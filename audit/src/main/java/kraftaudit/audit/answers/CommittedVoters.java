@@ -104,7 +104,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
                 .flatMap(VoterAnswer::ids).filter(ids -> !ids.equals(List.copyOf(span.voters().orElseThrow().ids())))
                 .map(ids -> "; earlier " + English.list(ids)).orElse("");
             return brief ? "the change" + When.text(" at ", record.get().timestamp()) + " can no longer be lost"
-                : "committed: the change can no longer be lost, though no file shows the high watermark passing it" + earlier;
+                : "can no longer be lost; no file shows when it took effect" + earlier;
         }
         if (brief) {
             return "proven" + (checkpoint ? " by a checkpoint" : When.text(", last set at ", record.get().timestamp()));

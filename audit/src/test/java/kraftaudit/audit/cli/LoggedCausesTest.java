@@ -90,7 +90,7 @@ class LoggedCausesTest {
         JsonNode audit = audit(input("voters-dropped"));
         assertEquals(List.of("DOWN SETTING [1]"), typedDiagnoses(audit));
         assertHas(first(audit, "summary"), "controller.quorum.voters");
-        assertEquals(List.of("CHANGE_SETTING [1]", "RESTART [1]", "START [2]", "WAIT [1]"), steps(audit));
+        assertEquals(List.of("CHECK [1]", "CHANGE_SETTING [1]", "RESTART [1]", "START [2]", "WAIT [1]"), steps(audit));
     }
 
     @Test
