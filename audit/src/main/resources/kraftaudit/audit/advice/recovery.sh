@@ -55,6 +55,12 @@ stop_node() {
     sleep 1
     waited=$((waited + 1))
   done
+  # A process that ends loses its command line first, and its lock only once its memory is freed.
+  waited=0
+  while [ -z "$DRY_RUN" ] && [ -n "$processes" ] && [ $waited -lt 30 ] && ! (node_must_be_down) 2>/dev/null; do
+    sleep 1
+    waited=$((waited + 1))
+  done
   node_must_be_down
   [ -n "$DRY_RUN" ] || echo "node $node is stopped"
 }

@@ -222,6 +222,16 @@ final class PlanStepsTest {
         refuses(node, place, "is incomplete");
     }
 
+    /** A process that was killed has no command line any more while it still has its lock. */
+    @Test
+    void aStopWaitsUntilTheLockIsFree() throws Exception {
+        recover("reconfiguration", "1");
+        Path lock = Files.writeString(folder.resolve("the nodes/node1/.lock"), "");
+
+        works(node(1, "node1"), "sh -c 'sleep 20; :' kafka.Kafka \"$CONFIG\" >/dev/null 2>&1 &\nsleep 3 7<'" + lock + "' &\n"
+            + command("Make sure that none comes back by itself"));
+    }
+
     @Test
     void noOrderOfStepsLosesAFile() throws Exception {
         recover("reformatted-1-one-copy-left", "1");
