@@ -9,6 +9,7 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Triage;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quorum.rows.CheckedLog;
 import kraftaudit.audit.start.NextStart;
@@ -66,8 +67,9 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         LastChange last = LastChange.of(history);
         CommittedVoters voters = CommittedVoters.of(history, recovery);
         Nodes nodes = Nodes.of(report.analysis());
-        RecoverFrom from = RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList(),
-            nodes::brief);
+        Members members = Members.of(report.analysis());
+        RecoverFrom from = members.isForeign() ? RecoverFrom.insteadOfMistaken(members.keptHistory())
+            : RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList(), nodes::brief);
         Readiness kip1262 = Readiness.of(CheckedLog.undated(report));
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(report.analysis()), nodes::brief);
         Undecided undecided = records.with(undecidedRules,

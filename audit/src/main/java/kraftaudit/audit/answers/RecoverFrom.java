@@ -1,6 +1,7 @@
 package kraftaudit.audit.answers;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,12 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
             .map(pair -> new RecoverFrom(Optional.of(pair.holder().id().name()), "it has the old history; do NOT recover from "
                 + "the new one, which began when the quorum was formatted again"))
             .orElseGet(() -> ofOne(history, recovery, names));
+    }
+
+    /** The answer for a history that a wrong format has begun beside the cluster's own. */
+    static RecoverFrom insteadOfMistaken(CaptureHistory own) {
+        return new RecoverFrom(own.copies().stream().max(Comparator.comparing(Copies::tip)).map(copy -> copy.id().name()),
+            "it has the cluster's own history; do NOT recover from the one that began beside it");
     }
 
     /** The answer for a cluster. */

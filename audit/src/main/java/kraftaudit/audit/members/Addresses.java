@@ -123,8 +123,8 @@ final class Addresses {
 
     /**
      * Another address can be an alias or a forwarded port. It is wrong if it was the node's own, or else if calls to it fail. A
-     * static voter that registers would have left that trace. Nobody calls a follower, so where there is no registration, another
-     * port of the very host that it binds counts as wrong too.
+     * static voter that registers would have left that trace. Nobody calls a follower, so another port of the very host that it
+     * binds counts as wrong too, unless the node has settled behind it.
      */
     boolean isOutdated(int id, Endpoint old) {
         Optional<Endpoint> own = configured(id).or(() -> registered(id));
@@ -135,12 +135,17 @@ final class Addresses {
         if (sameHost && own.get().port() == old.port()) {
             return false;
         }
-        boolean otherPortOfItsHost = configured(id).isPresent() && hasHost(own.get()) && sameHost
-            && (listings.isDynamic() || registered(id).isEmpty());
+        boolean otherPortOfItsHost = configured(id).isPresent() && hasHost(own.get()) && sameHost && !isSettledBehind(id, old);
         boolean wasItsOwn = sameHost ? listings.firstRegistered(id, old).isPresent() : registered(id).equals(Optional.of(old));
         boolean isOfTwin = machines.twinsOf(id).stream().anyMatch(twin -> twin.address().equals(Optional.of(old)));
         return otherPortOfItsHost || wasItsOwn || isOfTwin
             || (listings.isDynamic() || registered(id).isEmpty()) && failsWhileRunning(id);
+    }
+
+    /** Whether all static lists have one address for a node, and it has not moved since it registered. */
+    private boolean isSettledBehind(int id, Endpoint address) {
+        return !listings.isDynamic() && registered(id).isPresent() && !hasRegisteredAnother(id)
+            && listed(id).allMatch(address::equals);
     }
 
     /** Whether the process that registered last had another address than the node's settings have now. */

@@ -16,7 +16,6 @@ import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.ServerSettings;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Member;
@@ -158,7 +157,9 @@ final class ConcernWords {
 
     /** In the singular and the plural. */
     private List<String> state(Member member) {
-        if (member.disk() == Disk.FOREIGN) {
+        if (members.machines().followedStranger(member.id())) {
+            return List.of("has records of another quorum", "have records of another quorum");
+        } else if (member.disk() == Disk.FOREIGN) {
             return List.of("was formatted for another quorum", "were formatted for another quorum");
         } else if (!quorum.isVoter(member)) {
             return List.of("only observes", "only observe");
@@ -211,15 +212,12 @@ final class ConcernWords {
             return new Told(Urgency.ACT_NOW, CauseKind.DISK_RESTORED, verb(ids, "has", "have")
                 + " records from the other machine");
         }
-        List<Integer> founders = Ids.common(ids, quorum.ids(Member::isController));
-        String how = "Empty controllers elected a leader among themselves, or would, by their " + Addresses.VOTERS + ".";
-        Optional<VoterSet> initial = founders.stream().flatMap(id -> machine(id).initialVoters().stream()).findFirst();
-        if (initial.isPresent()) {
-            how = IncidentWords.sentence(verb(founders, "was", "were") + " formatted with " + (initial.get().ids().size() == 1
-                ? "--standalone" : "other --initial-controllers") + ", which begins a new quorum");
-        }
+        String how = howItBegan(ids);
         List<Integer> keepers = quorum.ids(member -> member.disk() != Disk.NOT_COPIED && member.log() != Log.EMPTY);
-        String kept = "The cluster's own history is on " + members.name(keepers) + ", and Kafka cannot tell the histories apart.";
+        String kept = keepers.isEmpty()
+            ? "Only " + verb(Ids.those(ids, members.machines()::followedStranger), "has", "have") + " a part of the cluster's "
+                + "own history left, with records of the other quorum after it."
+            : "The cluster's own history is on " + members.name(keepers) + ", and Kafka cannot tell the histories apart.";
         boolean areDown = quorum.ids(member -> member.process() == Process.DOWN).containsAll(ids);
         int histories = members.rivals().foreign().size() + 1;
         if (histories == 1) {
@@ -230,6 +228,20 @@ final class ConcernWords {
             : "stop " + members.name(ids) + " now")
             + ": there are " + histories
             + " different metadata logs with this cluster id", how, kept);
+    }
+
+    /** @param ids the nodes with a foreign history */
+    private String howItBegan(List<Integer> ids) {
+        List<Integer> founders = Ids.those(ids, id -> machine(id).initialVoters().isPresent()
+            && !members.machines().followedStranger(id));
+        if (founders.isEmpty()) {
+            return "Empty controllers elected a leader among themselves, or would, by their " + Addresses.VOTERS + ".";
+        }
+        boolean isAlone = machine(founders.get(0)).initialVoters().orElseThrow().ids().size() == 1;
+        List<Integer> followers = Ids.those(Ids.minus(ids, founders), id -> machine(id).hasRecords());
+        return IncidentWords.sentence(verb(founders, "was", "were") + " formatted with "
+            + (isAlone ? "--standalone" : "other --initial-controllers") + ", which begins a new quorum"
+            + (followers.isEmpty() ? "" : ", and " + verb(followers, "has", "have") + " followed it"));
     }
 
     private String otherList(List<Integer> ids) {
@@ -300,6 +312,7 @@ final class ConcernWords {
             case MISSED_CHANGE -> "a node could miss a voter change on the way";
             case LOSES_LEADER -> "too few voters work, so the quorum would lose its majority on the way";
             case DROPS_RECORDS -> "a node would drop records that may have been committed";
+            case SKIPS_GATE -> "a broker that may have crashed would be started unexamined";
             case TWO_PROCESSES -> "two processes would act as one voter";
             case KAFKA_REFUSES -> "Kafka would refuse one of the steps";
             case NEEDLESS_RECOVERY -> "it would take a recovery, although a majority still has its logs";

@@ -12,9 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Endpoint;
+import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.members.Ids;
@@ -121,6 +123,30 @@ final class Machines {
 
     boolean followedTwin(int id) {
         return twinBranch.filter(branch -> branch.followers().contains(id)).isPresent();
+    }
+
+    /**
+     * Whether a node has the cluster's history at first, and then the records of a leader that does not belong to it. Kafka
+     * compares only epochs and offsets, so it has cut off what did not fit, and would win elections with the rest.
+     */
+    boolean followedStranger(int id) {
+        Optional<Machine> own = of(id).filter(machine -> machine.history() == analysis);
+        return own.isPresent() && strangersElection().filter(offset -> offset < own.get().logEnd()).isPresent();
+    }
+
+    /** Whether a node of another history is the last leader of this one. */
+    boolean isLedByStranger() {
+        return strangersElection().isPresent();
+    }
+
+    private Optional<Long> strangersElection() {
+        Optional<Event.LeaderChange> last = listings.lastElection();
+        Optional<Analysis> leaders = last.flatMap(change -> of(change.leaderId())).map(Machine::history);
+        if (leaders.isEmpty() || leaders.get() == analysis) {
+            return Optional.empty();
+        }
+        return analysis.cluster().main().flatMap(main -> MinorityLeader.last(main.state()))
+            .map(leader -> leader.at().event().at().offset());
     }
 
     /** The copies whose disks have the id of a node that they are not. */

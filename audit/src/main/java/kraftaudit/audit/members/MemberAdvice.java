@@ -101,7 +101,7 @@ public final class MemberAdvice {
         List<String> gist = new ArrayList<>(lead.why());
         gist.addAll(Math.min(1, gist.size()), further);
         List<RootCause> outages = members.concerned(Concern.Type.WRONG_ADDRESSES, Concern.Type.REFUSED,
-            Concern.Type.STORED_VOTERS)
+            Concern.Type.STORED_VOTERS, Concern.Type.FOREIGN)
             .stream().flatMap(id -> new AwayAtEnd(members.analysis()).incidents(id).stream()).toList();
         Route route = RoutePlanner.plan(quorum, Target.shownBy(quorum));
         return Optional.of(Assessment.of(lead.urgency(), RootCause.Shared.MEMBERS, IncidentWords.sentence(lead.what()))

@@ -35,6 +35,7 @@ import kraftaudit.replay.members.Quorum.Ability;
 import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.NodeSigns;
+import kraftaudit.replay.state.Kind;
 
 /** Makes the model of the quorum from the voters record, the registrations, the disks, the settings and the text logs. */
 final class MemberFacts {
@@ -164,8 +165,12 @@ final class MemberFacts {
         return withRoles.map(ServerSettings::isBroker).orElse(nodes.brokers().contains(id)) ? Role.COMBINED : Role.CONTROLLER;
     }
 
+    private boolean hasForeignRecords(int id, Machine machine) {
+        return machine.history() != analysis || machines.followedTwin(id) || machines.followedStranger(id);
+    }
+
     private Disk disk(int id, Machine machine, Role role) {
-        if (machine.history() != analysis || machines.followedTwin(id)) {
+        if (hasForeignRecords(id, machine)) {
             return Disk.FOREIGN;
         }
         if (role == Role.BROKER) {
@@ -184,7 +189,7 @@ final class MemberFacts {
     }
 
     private Log log(int id, Machine machine) {
-        if (machine.history() != analysis || !machine.hasRecords() || machines.followedTwin(id)) {
+        if (hasForeignRecords(id, machine) || !machine.hasRecords()) {
             return Log.EMPTY;
         }
         CopyHistory copy = machine.log().orElseThrow();
@@ -267,6 +272,10 @@ final class MemberFacts {
             && !Releases.of(analysis, machine.copy().id()).certainly(Behaviour.HAS_DYNAMIC_QUORUM);
     }
 
+    private boolean mayHoldMessages(int id) {
+        return Nodes.of(analysis).brokers().contains(id) && analysis.end().filter(end -> end.count(Kind.TOPIC) > 0).isPresent();
+    }
+
     private Set<Trait> traits(int id, Role role, Disk disk, Optional<ServerSettings> settings) {
         Optional<Machine> machine = machines.of(id);
         boolean isVoter = voters.contains(id);
@@ -286,6 +295,7 @@ final class MemberFacts {
         traits.put(Trait.LONG_TAIL, disk != Disk.FOREIGN
             && machine.filter(own -> own.logEnd() > analysis.last().offset() + 1).isPresent());
         traits.put(Trait.PRESUMED_RUNNING, analysis.replicas().liveness(id) != Liveness.RUNNING);
+        traits.put(Trait.UNGATED, mayHoldMessages(id) && !analysis.replicas().liveness(id).mayBeDown());
         traits.put(Trait.AUTO_JOIN, autoJoin);
         traits.put(Trait.REJOINED, autoJoin && listings.cameStraightBack(id));
         traits.put(Trait.RETIRED, isController && !isVoter && listings.hasVoted(id, machine.flatMap(Machine::directoryId)));

@@ -64,9 +64,10 @@ public record MemberRows(Members members) implements NodeTable.Membership {
             .orElse("");
     }
 
-    private static String note(Quorum quorum, Member member) {
+    private String note(Quorum quorum, Member member) {
         if (member.disk() == Disk.FOREIGN) {
-            return "formatted for another quorum";
+            return members.machines().followedStranger(member.id()) ? "has records of another quorum"
+                : "formatted for another quorum";
         } else if (member.has(Trait.TWIN)) {
             return "on two machines";
         } else if (!quorum.isVoter(member)) {

@@ -21,7 +21,7 @@ public final class MemberSymptoms {
     private static final Set<String> OF_VOTER_LISTS = Set.of("N02", "I08", "I11", "C12", "V01", "V13", "E08");
     private static final Set<String> OF_ABSENCE = Set.of("H08", "H12", "F14", "I06");
     private static final Set<String> LOGGED = Set.of("NO_VOTERS", "WRONG_VOTERS", "WRONG_NODE_ID", "BROKER_WITH_VOTER_ID",
-        "VOTER_LOST_DATA", "METADATA_DIVERGED", "NO_CONTROLLERS", "UNROUTABLE_VOTER");
+        "VOTER_LOST_DATA", "METADATA_DIVERGED", "FORGOTTEN_LEADERSHIP", "NO_CONTROLLERS", "UNROUTABLE_VOTER");
 
     private MemberSymptoms() {
     }
@@ -34,6 +34,7 @@ public final class MemberSymptoms {
         }
         return switch (rule) {
             case "R03", "R07" -> !members.rivals().foreign().isEmpty();
+            case "E12" -> members.machines().isLedByStranger();
             case "R01", "R05" -> members.machines().onlyTwinsDiverge();
             case "R02" -> members.machines().onlyTwinsDiverge() || !members.concerned(Concern.Type.UNSAVED).isEmpty();
             case "I07", "R04" -> !members.concerned(Concern.Type.CLONE, Concern.Type.TWIN).isEmpty();
@@ -63,6 +64,9 @@ public final class MemberSymptoms {
         boolean follows = log.nodeId().stream().anyMatch(quorum.ids(member -> member.log() == Log.CAUGHT_UP)::contains);
         if (follows && peer.filter(id -> isFormerVoter(members, id) || endedWithChange(members, id, event)).isPresent()) {
             return true;
+        }
+        if (event.is("SECOND_QUORUM")) {
+            return !members.concerned(Concern.Type.FOREIGN, Concern.Type.TWIN).isEmpty();
         }
         if (members.isBeingRecovered() || !concerned.isEmpty() && explainsLostLeader(members)) {
             return isAboutPeer || LOGGED.contains(event.kind()) || event.is("ELECTION") || event.is("PRE_VOTE_FAILED");

@@ -8,6 +8,7 @@ import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.members.Member.Role;
@@ -63,6 +64,11 @@ public final class Members {
     /** Whether this history was begun by mistake, beside another one of the capture that is the cluster. */
     public boolean isForeign() {
         return rivals.kept() != analysis;
+    }
+
+    /** The history that is the cluster: this one, unless it is foreign. */
+    public CaptureHistory keptHistory() {
+        return rivals.kept().cluster();
     }
 
     /** Whether a controller was taken out of the quorum, and no longer runs. */

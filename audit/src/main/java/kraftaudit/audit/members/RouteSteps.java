@@ -15,8 +15,6 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.KafkaCommand;
 import kraftaudit.audit.advice.Purpose;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.Names;
@@ -72,49 +70,16 @@ final class RouteSteps {
         } else if (!URGENT.contains(move.kind()) && slot == Type.CHECK) {
             slot = Type.RECOVER_QUORUM;
         }
-        if (move.kind() == Kind.START) {
-            addStart(move);
+        if (move.kind() == Kind.START && slot != Type.ADMINISTER) {
+            // It merges with the starts of other diagnoses, and so comes after a repair.
+            actions.add(Action.start(move.nodes()).about(new Purpose.Membership(Type.START)));
         } else {
-            addWorded(move);
+            worded(move).forEach(action -> actions.add(action.purpose() instanceof Purpose.Recovery ? action
+                : action.about(new Purpose.Membership(slot))));
         }
         if (move.kind() == Kind.VERIFY) {
             slot = Type.ADMINISTER;
         }
-    }
-
-    private void addWorded(Move move) {
-        worded(move).forEach(action -> actions.add(action.purpose() instanceof Purpose.Recovery ? action
-            : action.about(new Purpose.Membership(slot))));
-    }
-
-    private void addStart(Move start) {
-        List<Integer> unchecked = start.nodes().stream().filter(id -> escapesGate(start, id)).toList();
-        List<Integer> others = Ids.minus(start.nodes(), unchecked);
-        if (!unchecked.isEmpty()) {
-            actions.add(Action.of(Type.CHECK, unchecked, "On " + name(start, unchecked) + ": If Kafka is frozen or cut off, "
-                + "bring it back. If it is down, do not start it yet. Ask again with --stopped=IDS for all nodes that are down, "
-                + "to learn whether a start keeps every message.").about(new Purpose.Membership(slot)));
-        }
-        if (others.isEmpty()) {
-            return;
-        }
-        if (slot == Type.ADMINISTER) {
-            addWorded(new Move(Kind.START, others, List.of(), false, start.before()));
-        } else {
-            // It merges with the starts of other diagnoses, and so comes after a repair.
-            actions.add(Action.start(others).about(new Purpose.Membership(Type.START)));
-        }
-    }
-
-    /** The crash gate only examines the start of a broker that it knows to be down. One that the route has stopped is safe. */
-    private boolean escapesGate(Move start, int id) {
-        Analysis analysis = members.analysis();
-        boolean mayHoldMessages = Nodes.of(analysis).brokers().contains(id)
-            && analysis.end().filter(end -> end.count(kraftaudit.replay.state.Kind.TOPIC) > 0).isPresent();
-        boolean wasStopped = route.moves().stream().takeWhile(earlier -> earlier != start)
-            .anyMatch(earlier -> earlier.kind() == Kind.STOP && earlier.nodes().contains(id)
-                && earlier.before().member(id).isRunning());
-        return mayHoldMessages && !wasStopped && !analysis.replicas().liveness(id).mayBeDown();
     }
 
     private List<Action> worded(Move move) {
@@ -145,6 +110,9 @@ final class RouteSteps {
             case FORMAT, FORMAT_FIRST -> List.of(format(move));
             case START -> List.of(Action.of(hasElected ? Type.START_LAST : Type.START, move.nodes(), "Start " + who
                 + (member.process() == Process.DOWN ? "." : ", or bring it back if it is frozen or cut off.")));
+            case BRING_BACK -> List.of(Action.of(Type.CHECK, move.nodes(), "On " + who + ": If Kafka is frozen or cut off, bring "
+                + "it back. If it is down, do not start it yet. Ask again with --stopped=IDS for all nodes that are down, to "
+                + "learn whether a start keeps every message."));
             case RESTART -> each(move, one -> restart(move, one));
             case ADD -> List.of(Action.of(Type.ADMINISTER, move.nodes(),
                 "On " + who + ": Add it to the voters. If Kafka aborts that or times out, try again. If it then says that the "
@@ -157,7 +125,9 @@ final class RouteSteps {
             case LEAVE_OUT -> List.of(Action.of(Type.SHUT_DOWN, move.nodes(),
                 "Leave " + who + " stopped, and out of later audits. "
                 + "Such a controller needs the steps of `kraft-audit plan --voters` before it may start."));
-            case MAKE_DYNAMIC -> List.of(Action.of(Type.ADMINISTER, "Make the quorum dynamic. This cannot be undone.")
+            case MAKE_DYNAMIC -> List.of(Action.of(Type.ADMINISTER, "Make the quorum dynamic. This cannot be undone. If Kafka "
+                + "says that not all of the voters support it, try again: after an election or a start, a voter waits for "
+                + "controller.quorum.fetch.timeout.ms before it tells the leader.")
                 .run(tools.viaQuorum("kafka-features.sh", via(move)).then("upgrade --feature kraft.version=1")));
             case RECOVER -> List.of(recover(move));
         };
@@ -353,29 +323,30 @@ final class RouteSteps {
             : id + "=" + KafkaTools.hostAndPort(address(id).get());
     }
 
+    /** The log of a running node can have grown until it was stopped, and a twin has to be left out. */
+    private static boolean outdatesCopies(Move move) {
+        boolean anyRan = move.nodes().stream().anyMatch(id -> move.before().member(id).process() != Process.DOWN);
+        return move.kind() == Kind.STOP_TWIN || move.kind() == Kind.STOP && anyRan;
+    }
+
     private Action recover(Move move) {
         Quorum quorum = move.before();
         List<Integer> clones = quorum.ids(member -> member.has(Trait.CLONE) && !quorum.isVoter(member));
         List<Integer> unfit = Ids.union(quorum.voters(voter -> voter.disk() == Disk.NOT_COPIED), clones);
         List<Integer> voters = Ids.minus(move.list(), unfit).isEmpty() ? move.list() : Ids.minus(move.list(), unfit);
         List<Integer> gone = Ids.minus(quorum.voters(), quorum.holders());
-        boolean logsGrew = route.moves().stream().anyMatch(earlier -> earlier.kind() == Kind.STOP
-            && earlier.nodes().stream().anyMatch(id -> earlier.before().member(id).process() != Process.DOWN));
+        String copy = route.moves().stream().anyMatch(RouteSteps::outdatesCopies) ? "take new copies, and " : "";
         String text = "If the old __cluster_metadata-0 of " + name(move, gone) + " can still be found, repeat the audit with it. "
-            + "Otherwise " + (logsGrew ? "take new copies, and " : "") + "recover the quorum. This command changes nothing, and "
-            + "shows what may be lost.";
+            + "Otherwise " + copy + "recover the quorum. This command changes nothing, and shows what may be lost.";
         if (!voters.containsAll(clones)) {
             text += " It leaves out the cloned disk of " + name(move, clones) + ", so ask again once the quorum runs.";
         }
         List<String> entries = voters.stream().map(this::forRecovery).toList();
         Purpose.Recovery plain = new Purpose.Recovery(voters);
-        if (members.rivals().foreign().isEmpty() && String.join(",", entries).equals(plain.ids())) {
+        if (String.join(",", entries).equals(plain.ids())) {
             return Action.recover(plain, text);
         }
-        String from = members.rivals().foreign().isEmpty() ? "" : members.analysis().cluster().main().orElseThrow().copies()
-            .stream().findFirst()
-            .map(copy -> "--from=" + Quote.shell(copy) + " ").orElse("");
         return Action.of(Type.RECOVER_QUORUM, text)
-            .tool("recover", from + "--voters " + Quote.shell(String.join(",", entries)) + " --plan");
+            .tool("recover", "--voters " + Quote.shell(String.join(",", entries)) + " --plan");
     }
 }

@@ -24,6 +24,7 @@ import kraftaudit.audit.diagnosis.Obstacles;
 import kraftaudit.audit.diagnosis.Repairs;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.Members;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
@@ -87,17 +88,27 @@ public final class Planner {
         }
     }
 
-    /** Makes the plan for the only history of a capture, the one of the chosen copy, or the one that formatting replaced. */
+    /** Makes the plan for the only history of a capture, the one of the chosen copy, or the cluster's own. */
     public static RecoveryPlan plan(CaptureInput whole, Request request) throws RecoveryRefused {
         List<CaptureHistory> all = whole.clusters();
         List<CaptureHistory> meant = all.size() == 1 ? all : request.from()
-            .map(name -> all.stream().filter(cluster -> cluster.copy(name).isPresent()))
-            .orElseGet(() -> Reformatted.among(all).stream().filter(pair -> all.size() == 2).map(Reformatted::old)).toList();
+            .map(name -> all.stream().filter(cluster -> cluster.copy(name).isPresent()).toList())
+            .orElseGet(() -> withoutMistakenHistories(whole));
         if (meant.size() != 1) {
             throw RecoveryRefused.usage("the PATHs hold copies of " + all.size() + " clusters; give those of one, or name a copy "
                 + "with --from");
         }
         return plan(whole, meant.get(0), request);
+    }
+
+    /** Leaves out the histories that a wrong format has begun, in place of the cluster's own or beside it. */
+    private static List<CaptureHistory> withoutMistakenHistories(CaptureInput whole) {
+        List<CaptureHistory> all = whole.clusters();
+        List<Reformatted> replaced = Reformatted.among(all);
+        if (all.size() == 2 && replaced.size() == 1) {
+            return List.of(replaced.get(0).old());
+        }
+        return all.stream().filter(cluster -> !Members.of(whole.analysis(cluster)).isForeign()).toList();
     }
 
     // ---- the source ----

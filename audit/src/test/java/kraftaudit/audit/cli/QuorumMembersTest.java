@@ -69,6 +69,8 @@ class QuorumMembersTest {
         return Stream.of(
             cure("majority-gone", "DOWN", "controllers 2 and 3 do not answer", "HOLD recover 1,4=kafka-4:25093,5=kafka-5:25093"),
             cure("standalone-again", "ACT_NOW", "--standalone", "SHUT_DOWN1 remove1 format1 START1 add1"),
+            cure("voter-followed-standalone", "ACT_NOW", "Controller 1 was formatted with --standalone",
+                "HOLD SHUT_DOWN1245 recover 1,2,4,5"),
             cure("clone-unedited --running", "AT_RISK", "clone of the disk of node 2", "format6 START6 add6"),
             cure("clone-same-node-id --running", "ACT_NOW", "Two machines", "SHUT_DOWN remove1 RESTART1 add1"),
             cure("same-directory-id-loses-write --stopped=1", "ACT_NOW", "may have been committed", "cp1 START1"),
@@ -188,8 +190,8 @@ class QuorumMembersTest {
     @Test
     void anObserverWithAnEditedAddressRestartsBeforeItIsAdded(@TempDir Path copies) throws Exception {
         Samples.copy(capture("observers-only"), copies);
-        Files.writeString(copies.resolve("node2/server.properties"),
-            "\nlisteners=CONTROLLER://kafka-2:9999\nadvertised.listeners=CONTROLLER://kafka-2:9999\n", StandardOpenOption.APPEND);
+        append(copies.resolve("node2/server.properties"),
+            "listeners=CONTROLLER://kafka-2:9999\nadvertised.listeners=CONTROLLER://kafka-2:9999");
 
         assertEquals("RESTART2 add2 add3", changes(Ran.run("plan", copies.toString(), "--voters=1,2,3", "--format=json").json()));
     }
@@ -214,8 +216,7 @@ class QuorumMembersTest {
             }
         }
         assertFalse(changes(Ran.run("plan", copies.toString(), "--format=json").json()).contains("format"), "1 and 2 can elect");
-        Files.writeString(copies.resolve("node2/data/meta.properties"), "directory.id=kRaftAuditDirectory20A\n",
-            StandardOpenOption.APPEND);
+        append(copies.resolve("node2/data/meta.properties"), "directory.id=kRaftAuditDirectory20A");
 
         assertEquals("SHUT_DOWN123 format1 START1 format2 START2 add2 format3 START3 add3",
             changes(Ran.run("plan", copies.toString(), "--format=json").json()));
@@ -372,6 +373,39 @@ class QuorumMembersTest {
             }
         }
         assertEquals(List.of("HOLD", "SHUT_DOWN", "WRITE_SCRIPT"), ofClone.stream().sorted().toList());
+    }
+
+    @Test
+    void aRecoveryStartsFromTheClustersOwnHistory() throws Exception {
+        String audit = run("audit", "voter-followed-standalone").flat();
+        String plan = run("recover", "voter-followed-standalone --voters 1,2,4,5 --plan").flat();
+
+        assertFalse(audit.contains("best choice is the metadata log of controller 1"), audit);
+        assertTrue(plan.contains("They start from the log of node2"), plan);
+    }
+
+    @Test
+    void anAddressThatOnlyOneListHasIsNoForwardedPort() throws Exception {
+        String said = run("plan", "moved-twice --running").flat();
+
+        assertTrue(said.contains("3@127.0.0.1:28124"), said);
+        assertFalse(said.contains("3@127.0.0.1:28121"), said);
+    }
+
+    @Test
+    void aRecoveryTakesNewCopiesWithoutTheTwin() throws Exception {
+        String said = run("audit", "twin-without-majority --stopped=4").flat();
+        assertTrue(said.matches(".*Stop the other node 1.*take new copies, and recover the quorum.*"), said);
+    }
+
+    @Test
+    void aLeaderThatLostItsDiskIsNoSecondQuorum() throws Exception {
+        String said = run("audit", "leader-emptied --stopped=1,3").flat();
+        String logged = Ran.run("audit", capture("leader-emptied").resolve("node3/logs").toString()).flat();
+
+        assertFalse(said.contains("Change nothing"), said);
+        assertTrue(said.matches(".*Start controller 1\\..*has a leader.*Start controller 3\\..*"), said);
+        assertTrue(logged.contains("the other nodes take it for their leader"), logged);
     }
 
     @Test

@@ -205,7 +205,7 @@ final class QuorumOperator {
         return line.matches("[a-z.]+=\\S*");
     }
 
-    /** A command that only looks may be repeated, as during a wait, and an addition says so. Any other has to succeed at once. */
+    /** A command may be repeated if it only looks, as during a wait, or if its step says so. Any other has to succeed at once. */
     private void run(int node, List<String> commands) throws Exception {
         for (String command : commands.stream().filter(line -> !isSetting(line)).toList()) {
             Matcher product = PRODUCT.matcher(command);
@@ -216,7 +216,8 @@ final class QuorumOperator {
                 if (command.endsWith(" add-controller")) {
                     add(node, filled);
                 } else {
-                    machines.run(node, command.contains(" describe ") ? filled + " || { sleep 5; " + filled + "; }" : filled);
+                    boolean mayRepeat = command.contains(" describe ") || command.endsWith(" kraft.version=1");
+                    machines.run(node, mayRepeat ? filled + " || { sleep 5; " + filled + "; }" : filled);
                 }
             }
         }
@@ -232,8 +233,12 @@ final class QuorumOperator {
 
     /** The disks are gone for good, so the operator accepts what may be lost with them. */
     private boolean recover(String command) throws Exception {
+        Path output = machines.work().resolve("recovered");
+        if (Files.exists(output)) {
+            Files.move(output, output.resolveSibling("recovered-before-" + captures));
+        }
         String options = command.replaceFirst(".* COPIES ", "")
-            .replace("--plan", "--accept-loss --format=json --output " + machines.work().resolve("recovered"));
+            .replace("--plan", "--accept-loss --format=json --output " + output);
         return follow(new ObjectMapper().readTree(product("recover", options)), true);
     }
 

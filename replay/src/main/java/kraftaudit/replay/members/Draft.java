@@ -174,8 +174,11 @@ final class Draft {
     void run(List<Integer> nodes) {
         Predicate<Member> outdated = member -> member.has(Trait.NEEDS_RESTART)
             || !quorum.isDynamic() && !member.inForce().equals(member.configured());
-        takeAnnounced(Kind.RESTART, among(nodes, outdated.and(member -> member.process() != Process.DOWN)));
+        List<Integer> restarting = among(nodes, outdated.and(member -> member.process() != Process.DOWN));
+        take(Kind.VERIFY_PROCESS, among(restarting, Member::mayHaveCrashed));
+        takeAnnounced(Kind.RESTART, restarting);
         take(Kind.REWRITE_STATE, among(nodes, quorum::refusesStoredVoters));
+        take(Kind.BRING_BACK, among(nodes, Member::mayHaveCrashed));
         take(Kind.START, among(nodes, member -> !member.isRunning()));
     }
 

@@ -23,7 +23,7 @@ public final class Ids {
         return those(some, others::contains);
     }
 
-    static List<Integer> those(List<Integer> ids, Predicate<Integer> wanted) {
+    public static List<Integer> those(List<Integer> ids, Predicate<Integer> wanted) {
         List<Integer> left = new ArrayList<>(ids);
         left.removeIf(wanted.negate());
         return Collections.unmodifiableList(left);

@@ -22,7 +22,7 @@ final class Invariants {
     static Optional<Obstacle> brokenBy(Move move, Quorum after) {
         Quorum before = move.before();
         List<Member> members = move.nodes().stream().map(before::member).toList();
-        boolean starts = move.kind() == Kind.START || move.kind() == Kind.RESTART;
+        boolean starts = move.starts();
         if (!forgetfulLists(after).stream().allMatch(list -> forgetfulLists(before).contains(list))) {
             return Optional.of(Obstacle.FORGETFUL_MAJORITY);
         }
@@ -39,6 +39,9 @@ final class Invariants {
         if (starts && members.stream().anyMatch(member -> member.log() == Log.UNSAVED)) {
             return Optional.of(Obstacle.DROPS_RECORDS);
         }
+        if (starts && move.kind() != Kind.BRING_BACK && members.stream().anyMatch(Member::mayHaveCrashed)) {
+            return Optional.of(Obstacle.SKIPS_GATE);
+        }
         if (starts && members.stream().anyMatch(member -> member.has(Trait.TWIN))) {
             return Optional.of(Obstacle.TWO_PROCESSES);
         }
@@ -53,7 +56,8 @@ final class Invariants {
 
     private static boolean losesLeader(Move move, Quorum after) {
         return switch (move.kind()) {
-            case VERIFY, AWAIT, ADD, AWAIT_JOIN, REMOVE -> !after.hasMajority();
+            case VERIFY, ADD, AWAIT_JOIN, REMOVE -> !after.hasMajority();
+            case AWAIT -> move.before().phase() == Phase.LED ? !after.hasMajority() : !after.canElect();
             case STOP, RESTART -> !move.interrupts() && interrupts(move.before(), move.nodes());
             default -> false;
         };
@@ -107,7 +111,7 @@ final class Invariants {
             case MAKE_DYNAMIC -> quorum.can(Ability.BECOMES_DYNAMIC) && member.counts();
             case SET_ASIDE, REWRITE_STATE -> isDown;
             case FORMAT, FORMAT_FIRST -> isDown && member.disk() == Disk.BLANK;
-            case START -> canStart(quorum, member) && !quorum.refusesStoredVoters(member);
+            case START, BRING_BACK -> canStart(quorum, member) && !quorum.refusesStoredVoters(member);
             case RESTART -> canStart(quorum, member);
             default -> true;
         };

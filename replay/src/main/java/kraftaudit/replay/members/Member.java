@@ -73,6 +73,8 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         LONG_TAIL,
         /** It only seems to run. Without a leader no log grows, so the files of a killed node look the same. */
         PRESUMED_RUNNING,
+        /** It may hold messages, and is not known to be down. So the crash gate has not examined whether its start loses any. */
+        UNGATED,
         /** While it runs, it adds itself to the voters. */
         AUTO_JOIN,
         /** Somebody removed it from the voters. */
@@ -139,6 +141,11 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
     /** Whether its fetches and votes count for those who list it as a voter. */
     boolean counts() {
         return isRunning() && isController() && disk == Disk.OWN && !has(Trait.NO_ROLE) && !has(Trait.EPOCH_AHEAD);
+    }
+
+    /** Whether it may have crashed unnoticed, so that a start could lose messages. */
+    boolean mayHaveCrashed() {
+        return has(Trait.UNGATED) && !isRunning();
     }
 
     boolean needsNewDisk() {

@@ -51,6 +51,8 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         /** Format the first voter of a new quorum. */
         FORMAT_FIRST,
         START,
+        /** Let a node go on that is frozen or cut off. This is a check too: one that is down must not be started. */
+        BRING_BACK,
         /** One node at a time. Where Kafka demands it, this includes {@link #REWRITE_STATE}. */
         RESTART,
         ADD,
@@ -70,11 +72,16 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         return before.member(nodes.get(0));
     }
 
+    /** Whether its nodes take part in the quorum again. */
+    boolean starts() {
+        return kind == Kind.START || kind == Kind.BRING_BACK || kind == Kind.RESTART;
+    }
+
     /** Whether Kafka writes a voters record during this step, or can do so by itself right after it. */
     boolean changesVoters() {
         return switch (kind) {
             case ADD, AWAIT_JOIN, REMOVE, MAKE_DYNAMIC -> true;
-            case START, RESTART -> nodes.stream().map(before::member).anyMatch(before::wouldJoin);
+            case START, BRING_BACK, RESTART -> nodes.stream().map(before::member).anyMatch(before::wouldJoin);
             case AWAIT -> before.phase() != Phase.LED
                 && !before.ids(node -> node.isRunning() && before.wouldJoin(node)).isEmpty();
             default -> false;
@@ -110,10 +117,10 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         return switch (kind) {
             case VERIFY, AWAIT -> withKnownDisk(member).with(Process.RUNNING).with(Log.CAUGHT_UP);
             case VERIFY_DISK -> withKnownDisk(member);
-            case VERIFY_PROCESS -> member.without(Trait.PRESUMED_RUNNING);
+            case VERIFY_PROCESS -> member.without(Trait.PRESUMED_RUNNING, Trait.UNGATED);
             case OUTGROW -> member.without(Trait.LONG_TAIL);
             case STOP_TWIN -> member.without(Trait.TWIN);
-            case STOP -> member.with(Process.DOWN);
+            case STOP -> (member.isRunning() ? member.without(Trait.UNGATED) : member).with(Process.DOWN);
             case SAVE -> member.with(Log.BEHIND);
             case SET_ASIDE -> member.with(Disk.BLANK).with(Log.EMPTY).without(Trait.CLONE, Trait.EPOCH_AHEAD, Trait.LONG_TAIL)
                 .withLists(List.of(), member.configured());
@@ -122,7 +129,7 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
             case REWRITE_STATE -> member.withLists(member.configured(), member.configured());
             case FORMAT -> member.with(before.isDynamic() && before.isVoter(member) ? Disk.REPLACED : Disk.OWN);
             case FORMAT_FIRST -> member.with(Disk.OWN).with(Log.CAUGHT_UP);
-            case START, RESTART -> started(member);
+            case START, BRING_BACK, RESTART -> started(member);
             case REMOVE, AWAIT_JOIN -> member.with(member.disk() == Disk.REPLACED ? Disk.OWN : member.disk())
                 .without(Trait.NEW_PORT, Trait.NEW_HOST);
             case UNREGISTER -> member.without(Trait.REGISTERED);

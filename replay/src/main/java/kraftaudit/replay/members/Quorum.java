@@ -162,6 +162,11 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
         return listsInForce().stream().anyMatch(list -> counting(list).size() >= majorityOf(list));
     }
 
+    /** A voter that has moved can follow a leader, but gets no request for its vote. */
+    boolean canElect() {
+        return changing(ids(member -> member.hasMoved() && voters.size() > 1), member -> member.with(Process.DOWN)).hasMajority();
+    }
+
     /** Whether enough voters run, and can be reached, to elect a leader while some nodes are down. */
     boolean survivesStopOf(List<Integer> nodes) {
         List<Integer> cutOff = ids(member -> member.hasMoved() || !isDynamic && member.has(Trait.WRONG_ADDRESSES));

@@ -27,6 +27,8 @@ public record Route(Target target, List<Move> moves, Optional<Obstacle> obstacle
         MISSED_CHANGE,
         LOSES_LEADER,
         DROPS_RECORDS,
+        /** A broker would start although the crash gate has not examined that. */
+        SKIPS_GATE,
         TWO_PROCESSES,
         KAFKA_REFUSES,
         NEEDLESS_RECOVERY

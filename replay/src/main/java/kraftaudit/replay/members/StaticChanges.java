@@ -110,8 +110,12 @@ final class StaticChanges {
         if (Ids.common(running, concerned).isEmpty()) {
             return;
         }
-        running.forEach(id -> draft.prepare(id, draft.now().voters()));
-        draft.run(running);
+        // A voter with another list comes first, because it could meanwhile elect a leader that the others do not know.
+        List<Integer> list = draft.now().voters();
+        for (List<Integer> some : List.of(draft.among(running, voter -> !voter.inForce().equals(list)), running)) {
+            some.forEach(id -> draft.prepare(id, list));
+            draft.run(some);
+        }
         draft.take(Kind.AWAIT, running);
     }
 

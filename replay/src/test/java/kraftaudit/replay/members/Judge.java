@@ -51,6 +51,8 @@ final class Judge {
     private int misdirected;
     /** The nodes that follow no leader until they get an empty log. */
     private int ahead;
+    /** The brokers whose start the crash gate has not examined, and that are not shown to run. */
+    private int mayHaveCrashed;
     private int wanted;
     /** The nodes that were not copied, and have lost their logs. */
     private final int secretlyEmpty;
@@ -79,6 +81,7 @@ final class Judge {
         wrongSettings = those(member -> member.has(Trait.WRONG_ADDRESSES));
         misdirected = wrongSettings;
         ahead = those(member -> member.has(Trait.EPOCH_AHEAD));
+        mayHaveCrashed = those(member -> member.has(Trait.UNGATED)) & ~running;
         for (Member member : quorum.members()) {
             inForce[member.id()] = mask(member.inForce());
             configured[member.id()] = mask(member.configured());
@@ -143,7 +146,11 @@ final class Judge {
         switch (move.kind()) {
             case VERIFY, AWAIT -> await(nodes);
             case VERIFY_DISK -> check((nodes & secretlyEmpty) == 0);
-            case VERIFY_PROCESS -> check((nodes & ~running) == 0);
+            case VERIFY_PROCESS -> {
+                // A silent node can pass this check, because it can be cut off.
+                check((nodes & ~running & ~mayHaveCrashed) == 0);
+                mayHaveCrashed &= ~nodes;
+            }
             case OUTGROW -> {
                 require(led, "no log grows without a leader");
                 tails &= ~nodes;
@@ -162,6 +169,10 @@ final class Judge {
                 unlisted |= dynamic ? nodes & voters : 0;
             }
             case START -> move.nodes().forEach(this::start);
+            case BRING_BACK -> {
+                mayHaveCrashed &= ~nodes;
+                move.nodes().forEach(this::start);
+            }
             case RESTART -> move.nodes().forEach(id -> {
                 stop(move, 1 << id);
                 inForce[id] = configured[id];
@@ -244,6 +255,7 @@ final class Judge {
             return;
         }
         require((node & unsaved) == 0, "a start drops records that were not saved");
+        require((node & mayHaveCrashed) == 0, "a broker starts past the crash gate");
         require((node & twins) == 0, "two processes act as one voter");
         require((node & (blank | foreign)) == 0, "a node starts with the wrong disk");
         if (!dynamic) {

@@ -63,6 +63,35 @@ class RoutePlannerTest {
     }
 
     @Test
+    void seededStatesOfCombinedNodesAndHiddenLeaders() {
+        for (int i = 0; i < (WHOLE ? 20_000 : 1_000); i++) {
+            boolean dynamic = random.nextBoolean();
+            List<Sort> voters = some(Sort.ofVoters(dynamic), 1 + random.nextInt(3));
+            List<Sort> others = some(Sort.ofOthers(dynamic), random.nextInt(3));
+            Quorum plain = States.of(dynamic, random.nextBoolean() ? States.OLDEST : States.NEWEST, voters, others);
+            boolean isCombined = random.nextInt(4) > 0;
+            Quorum quorum = isCombined ? States.combined(plain) : States.withHiddenLeader(plain);
+            Target chosen = States.target(quorum, random.nextInt(1, 1 << quorum.members().size()), false);
+            String kind = (dynamic ? "dynamic " : "static ") + (isCombined ? "combined " : "hidden ");
+            for (Target target : List.of(Target.shownBy(quorum), chosen)) {
+                judge(quorum, target, () -> kind + voters + others);
+            }
+        }
+        assertSafeAndRarelyBlocked();
+    }
+
+    @Test
+    void aBrokerThatMayHaveCrashedIsNotStarted() {
+        Quorum quorum = States.combined(States.of(true, States.NEWEST, sorts("FOLLOWING FOLLOWING SILENT"), List.of()));
+        Draft draft = new Draft(quorum, Target.shownBy(quorum));
+        draft.take(Kind.START, 3);
+        List<Move> start = List.of(new Move(Kind.START, List.of(3), List.of(), false, quorum));
+
+        assertEquals(Optional.of(Obstacle.SKIPS_GATE), draft.route().obstacle());
+        assertTrue(Judge.fault(quorum, new Route(draft.target(), start, draft.route().obstacle())).isPresent());
+    }
+
+    @Test
     void aVoterWithoutACopyMayStillRunWithTheOldList() {
         judge(false, List.of(Sort.NOT_COPIED, Sort.ROLLED, Sort.ROLLED), List.of(Sort.DOWN, Sort.EMPTY), true);
         assertEquals(Map.of(), faults);

@@ -93,6 +93,18 @@ final class States {
         return leader.isPresent() && 2 * following.size() > ids.size() ? quorum : leaderless(quorum);
     }
 
+    /** With a broker in each voter. The crash gate knows of those that are down. */
+    static Quorum combined(Quorum quorum) {
+        return quorum.changing(quorum.voters(), voter -> voter.with(Role.COMBINED))
+            .changing(quorum.voters(voter -> voter.process() != Process.DOWN), voter -> voter.with(Trait.UNGATED));
+    }
+
+    /** With a leader whose registration has failed. */
+    static Quorum withHiddenLeader(Quorum quorum) {
+        return quorum.changing(quorum.leader().stream().toList(),
+            leader -> leader.without(Trait.REGISTERED).with(Trait.NEEDS_RESTART));
+    }
+
     static Quorum leaderless(Quorum quorum) {
         return quorum.with(Phase.LEADERLESS).changing(quorum.ids(member -> member.log() == Log.CAUGHT_UP),
             member -> member.with(Log.BEHIND));
