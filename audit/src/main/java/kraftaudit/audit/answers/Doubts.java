@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
@@ -14,6 +13,7 @@ import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.members.MemberAdvice;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.start.NextStart;
@@ -28,6 +28,7 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.members.Ids;
 
 /** What the copies of a cluster leave open. It breaks no rule, but there can be no all-clear beside it. */
 final class Doubts {
@@ -107,14 +108,7 @@ final class Doubts {
             return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs a majority of the voters, but has no metadata log "
                 + "that it can match to " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing);
         }
-        String voters = new Purpose.Recovery(Stream.concat(recovery.present().stream().map(Voter::id), missing.stream())
-            .distinct().sorted().toList()).ids();
-        List<Action> copyOrRecover = List.of(
-            Action.collect(missing),
-            Action.of(Action.Type.CHECK, "If a majority of the controllers have lost their disks, plan a recovery of the quorum "
-                + "with this command. Never reformat a controller's metadata directory. A reformatted quorum has no record of "
-                + "any topic, so the brokers would rename their partition folders to *-stray.")
-                .tool("recover", "--voters " + voters + " --plan"));
+        List<Action> copyOrRecover = copyOrRecover(analysis, recovery, missing);
         if (!recovery.present().isEmpty()) {
             return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs files from a majority of the voters, but has no "
                 + "metadata log from " + controllers
@@ -124,6 +118,19 @@ final class Doubts {
             + "quorum still works.").as(Assessment.Role.CAUSE).about(missing)
             .because(unseen + " If the controllers' disks are gone, the brokers hold the only metadata that is left.")
             .needs(holdStoppedBrokers(analysis).stream().toList()).needs(copyOrRecover);
+    }
+
+    /** If the planner has a route, that decides whether it takes a recovery. */
+    private static List<Action> copyOrRecover(Analysis analysis, Recovery recovery, List<Integer> missing) {
+        Action collect = Action.collect(Ids.minus(missing, Joint.inOtherHistories(analysis)));
+        if (!Members.of(analysis).concerns().isEmpty()) {
+            return List.of(collect);
+        }
+        String voters = new Purpose.Recovery(Ids.union(recovery.present().stream().map(Voter::id).toList(), missing)).ids();
+        return List.of(collect, Action.of(Action.Type.CHECK, "If a majority of the controllers have lost their disks, plan a "
+            + "recovery of the quorum with this command. Never reformat a controller's metadata directory. A reformatted quorum "
+            + "has no record of any topic, so the brokers would rename their partition folders to *-stray.")
+            .tool("recover", "--voters " + voters + " --plan"));
     }
 
     /** The metadata of a broker ends when it stops, so it cannot show an unclean election that came later. */

@@ -393,6 +393,14 @@ class QuorumMembersTest {
     }
 
     @Test
+    void missingCopiesPutNoRecoveryIntoARoute() throws Exception {
+        Path copies = capture("standalone-again");
+        Ran ran = Ran.run("audit", copies.resolve("node1").toString(), copies.resolve("node2").toString(), "--format=json");
+
+        assertEquals("SHUT_DOWN1 remove1 format1 START1 add1", changes(ran.json()));
+    }
+
+    @Test
     void aRecoveryTakesNewCopiesWithoutTheTwin() throws Exception {
         String said = run("audit", "twin-without-majority --stopped=4").flat();
         assertTrue(said.matches(".*Stop the other node 1.*take new copies, and recover the quorum.*"), said);
