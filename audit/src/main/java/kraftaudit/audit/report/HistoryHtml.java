@@ -71,7 +71,7 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
             table.changes().stream().limit(TABLE_ROWS).forEach(one -> rows.add(List.of(When.text(one.timestamp().orElse(-1)),
                 one.summary(), QuorumWords.voters(one), QuorumWords.outcome(one), one.evidence())));
             page.element("h3", "Every change of the voters");
-            page.table(rows, List.of());
+            page.table("changes", rows, List.of(), List.of());
             more(table.changes().size() - TABLE_ROWS, "voter-changes.csv has them all");
         }
         table.blindSpot().ifPresent(page::prose);
@@ -158,9 +158,10 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
             page.table("access", rows, List.of(), List.of());
             more(access.changes().size() - ACCESS_CHANGES, "access-changes.csv has them all");
         }
-        page.open("p", "small").text("The most powerful rights come first. \"New\" marks those who had no rule when the "
-            + "period began. A right that was granted and revoked within a time that is not covered leaves no trace. The log "
-            + "does not show who granted or used a right.").close("p");
+        String legend = clusters.stream().allMatch(cluster -> cluster.access().changes().isEmpty()) ? ""
+            : "The most powerful rights come first. \"New\" marks those who had no rule when the period began. ";
+        page.open("p", "small").text(legend + "A right that was granted and revoked within a time that is not covered leaves no "
+            + "trace. The log does not show who granted or used a right.").close("p");
         page.close("section");
     }
 }
