@@ -48,7 +48,13 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
             story.incident().ifPresent(incident -> incident(out, incident));
         }
         Optional<Incident> incident = story.incident().filter(exploration.explorer().analysis().incidents()::contains);
-        incident.ifPresentOrElse(its -> course(out, its), () -> diagnosis.ifPresent(its -> loggedCourse(out, its)));
+        List<CourseWords.Step> steps = incident.map(CourseWords::of).orElse(List.of());
+        if (steps.isEmpty()) {
+            diagnosis.ifPresent(its -> loggedCourse(out, its));
+        } else {
+            course(out, steps);
+        }
+        incident.ifPresent(its -> extent(out, its));
         topics(out, partitions(story));
         diagnosis.ifPresent(its -> evidence(out, its));
     }
@@ -120,12 +126,15 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
         }
     }
 
-    private void course(Paragraphs out, Incident incident) {
+    private void course(Paragraphs out, List<CourseWords.Step> steps) {
         out.heading("Course");
-        out.list(CourseWords.of(incident), (list, step) -> {
+        out.list(steps, (list, step) -> {
             list.link(TimeWords.second(step.at().timestamp()), () -> exploration.goTo(step.at().offset()));
             list.text(IncidentWords.sentence(step.words()));
         });
+    }
+
+    private void extent(Paragraphs out, Incident incident) {
         changes(out, "Lost changes", incident.lost(), true);
         changes(out, "Changed before", incident.before(), false);
         out.heading("Extent");
