@@ -116,7 +116,7 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
                     other.held().endOffset() - fork));
             }
         }
-        List<Episode> quorum = QuorumHealth.of(cluster, health, journal.changes(), forks);
+        List<Episode> quorum = QuorumHealth.of(cluster, health, journal.changes(), forks, analysis.textLogs());
         List<Incident> incidents = Incidents.of(cluster, health, quorum, made, result.last(), analysis.absences())
             .stream().map(incident -> withLostChanges(incident, forks.values())).toList();
         return new Walked(Optional.of(result.end()), result.last(), result.coverage().with(holes), health, journal,

@@ -20,7 +20,6 @@ import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.health.QuorumHealth;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
@@ -41,9 +40,6 @@ import kraftaudit.replay.state.Value;
 
 /** The history of each node of a cluster, and the terms of its leaders. */
 public final class Histories {
-    /** A controller has shut down this soon after its last record. */
-    private static final long SHUTDOWN_MS = 10_000;
-
     /** A node whose files end this much earlier than the metadata log went away before the others. */
     public static final long OUTLIVED_MS = 5_000;
 
@@ -128,21 +124,6 @@ public final class Histories {
             .filter(term -> term.last() >= incident.began() && term.last() <= incident.until().timestamp()).toList();
         return chronicle.faults().stream().filter(fault -> voters.contains(fault.node()))
             .anyMatch(fault -> lost.stream().anyMatch(fault::canHaveEnded));
-    }
-
-    /** Whether a storm is none without the orderly stops of its leaders. Before 3.7, only the text logs show those. */
-    public boolean isMadeByStops(Incident storm) {
-        long stops = absences.terms().stream().filter(term -> term.successor().isPresent())
-            .filter(term -> term.last() >= storm.began() && term.last() <= storm.until().timestamp())
-            .filter(this::endedWithStop).count();
-        return stops > 0 && storm.episodes().get(0).amount() - stops < QuorumHealth.STORM;
-    }
-
-    private boolean endedWithStop(Term term) {
-        return analysis.textLogs().ofNode(term.leader()).stream().flatMap(log -> log.processes().stream())
-            .flatMap(process -> process.ending().stream()).filter(ending -> ending.kind() == Ending.Kind.STOPPED)
-            .flatMapToLong(ending -> ending.at().utc().stream())
-            .anyMatch(time -> time >= term.last() && time <= term.last() + SHUTDOWN_MS);
     }
 
     /** The faults of the leader, or of a majority, behind an incident that is only a past time without a leader. */

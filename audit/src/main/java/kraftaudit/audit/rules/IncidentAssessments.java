@@ -66,12 +66,8 @@ final class IncidentAssessments {
         List<String> story = story();
         List<String> rest = story.size() == 1 ? List.of() : List.of(String.join(" ", story.subList(1, story.size())));
         Assessment whole = Assessment.of(urgency(), RootCause.of(incident), story.get(0)).at(incident.began()).about(nodes)
-            .affecting(partitions).because(rest).because(why()).inShort(cause()).needs(isRoll() ? List.of() : actions())
-            .needs(precautions());
+            .affecting(partitions).because(rest).because(why()).inShort(cause()).needs(actions()).needs(precautions());
         List<RootCause> same = ofOwnBrokers();
-        if (isRoll()) {
-            return whole.inShort(List.of("Its leaders were shut down in an orderly way, as in a rolling restart."));
-        }
         if (incident.type() == Incident.Type.ELECTION_STORM) {
             return hasKnownCause() ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
         }
@@ -110,10 +106,6 @@ final class IncidentAssessments {
     private boolean onlyStoppedQuorum() {
         return !incident.absences().isEmpty() && incident.absences().stream().allMatch(Histories.of(analysis)::stoppedQuorum)
             && !incident.lasts() && incident.episodes().stream().noneMatch(Episode::isOutage);
-    }
-
-    private boolean isRoll() {
-        return incident.type() == Incident.Type.ELECTION_STORM && Histories.of(analysis).isMadeByStops(incident);
     }
 
     /** Whether some faults explain a storm of elections. */
@@ -201,7 +193,7 @@ final class IncidentAssessments {
     }
 
     private Urgency urgency() {
-        if (!incident.lasts() || isRoll()) {
+        if (!incident.lasts()) {
             return Urgency.OVER;
         }
         boolean allBack = !incident.absences().isEmpty() && incident.absences().stream().noneMatch(Absence::lasts);

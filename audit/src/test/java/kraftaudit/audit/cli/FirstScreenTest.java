@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,6 +25,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real Kafka wrote these captures. What each screen has to say follows from what was done to the cluster. */
 class FirstScreenTest {
+    private static final String STOP_AND_START = """
+        [%2$s] INFO Terminating process due to signal SIGTERM (org.apache.kafka.common.utils.LoggingSignalHandler)
+        [%3$s] INFO App info kafka.server for %1$s unregistered (org.apache.kafka.common.utils.AppInfoParser)
+        [%4$s] INFO [ControllerServer id=%1$s] Starting controller (kafka.server.ControllerServer)
+        [%4$s] INFO [KafkaRaftServer nodeId=%1$s] Kafka Server started (kafka.server.KafkaRaftServer)
+        """;
 
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -107,6 +116,37 @@ class FirstScreenTest {
             WrittenLog.of(history.toString()).node("kRaftAuditSampleClust0", 1, 1).write(node);
             assertEquals(!restarts, Ran.run("incidents", node.toString()).flat().contains("7 elections"));
         }
+    }
+
+    /**
+     * Nine leaders follow each other, and none registers, as before Kafka 3.7. The first few are stopped.
+     *
+     * @param signalAfter the seconds from the last record of such a leader to its signal. The next leader follows after one
+     */
+    @ParameterizedTest
+    @CsvSource({"0, 0, true", "3, 0, true", "4, 0, false", "8, 0, false", "8, 4, true"})
+    void aStormNeedsSixLeadersThatFollowNoOrderlyStop(int stops, int signalAfter, boolean isStorm, @TempDir Path folder)
+        throws Exception {
+        WrittenLog log = WrittenLog.of("static 1 2 3; lead 1; mv 21; noop 20");
+        for (int term = 0; term < 8; term++) {
+            if (term < stops) {
+                int leader = term % 3 + 1;
+                Instant signal = Instant.ofEpochMilli(WrittenLog.START).plusSeconds(log.endOffset() - 1 + signalAfter);
+                Files.writeString(Files.createDirectories(folder.resolve("node" + leader + "/logs")).resolve("server.log"),
+                    STOP_AND_START.formatted(leader, signal, signal.plusSeconds(2), signal.plusSeconds(9)),
+                    StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            }
+            log = log.then("lead " + ((term + 1) % 3 + 1) + "; noop 20");
+        }
+        for (int id = 1; id <= 3; id++) {
+            log.node("kRaftAuditSampleClust0", id, 3).write(folder.resolve("node" + id + "/data"));
+        }
+
+        assertEquals(isStorm ? List.of("") : List.of(), Ran.run("incidents", "--format=csv", folder.toString()).csv().stream()
+            .filter(row -> row.get("kind").equals("ELECTION_STORM")).map(row -> row.get("until")).toList());
+        assertEquals(isStorm ? List.of("AT_RISK") : List.of(), Ran.run("audit", "--format=json", folder.toString()).json()
+            .get("diagnoses").valueStream().filter(one -> one.get("rules").toString().contains("E10"))
+            .map(one -> one.get("urgency").asText()).toList());
     }
 
     @Test

@@ -24,11 +24,12 @@ import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every command and format reports the same faults for a period and a filter, and exits alike. The usual run takes a few
- * captures; {@code -Dsweep=whole} takes all.
+ * Every command and format reports the same faults for a period and a filter, agrees on which are over, and exits alike. The
+ * usual run takes a few captures; {@code -Dsweep=whole} takes all.
  */
 class OnePeriodTest {
 
@@ -41,12 +42,19 @@ class OnePeriodTest {
     private Random random;
 
     private record Fault(String summary, boolean planned, long began, long ended) {
+        boolean lasts() {
+            return !planned && ended == Long.MAX_VALUE;
+        }
+    }
+
+    private static boolean isSweep() {
+        return "whole".equals(System.getProperty("sweep"));
     }
 
     static Stream<Path> captures() throws IOException {
         Path emergencies = Samples.folder("emergencies");
         Path causes = Path.of("src/test/causes");
-        if (!"whole".equals(System.getProperty("sweep"))) {
+        if (!isSweep()) {
             return Stream.of(emergencies.resolve("full-disk.tar.xz"), causes.resolve("killed-and-frozen.tar.xz"),
                 causes.resolve("faults-in-a-row-over.tar.xz"), Captures.folder("unclean-3-truncated"));
         }
@@ -65,10 +73,7 @@ class OnePeriodTest {
     @MethodSource("captures")
     void allCommandsAndFormatsAgree(Path given) throws Exception {
         random = new Random(given.getFileName().toString().hashCode());
-        capture = Files.isDirectory(given) ? given : folder.resolve("capture");
-        if (!capture.equals(given)) {
-            Captures.unpack(given, capture);
-        }
+        open(given);
         Ran whole = run("incidents --format csv --fail-on note");
         assumeTrue(whole.code() != ExitCode.INPUT, "it has no metadata log");
         List<Fault> all = faults(whole);
@@ -76,6 +81,7 @@ class OnePeriodTest {
             + String.join(",", new IncidentFilter.Values()));
         assertEquals(List.of(all, whole.code()), List.of(faults(unfiltered), unfiltered.code()));
         JsonNode audit = run("audit --format json").json();
+        compareWhatIsOver(all, audit);
         JsonNode ofAllTime = run("audit --format json --since 2001-01-01").json();
         assertEquals(audit.get("diagnoses"), ofAllTime.get("diagnoses"));
         assertEquals(audit.get("plan"), ofAllTime.get("plan"));
@@ -87,6 +93,38 @@ class OnePeriodTest {
         assertEquals(all.stream().filter(fault -> fault.began() <= until && fault.ended() >= ends[0]).toList(), faults(chosen));
         compareIncidents(period + " --broker " + (1 + random.nextInt(3)), faults(chosen));
         compareAudits(period, chosen);
+    }
+
+    static Stream<Arguments> capturesWithStates() throws IOException {
+        return isSweep() ? captures().flatMap(one -> Stream.of("--stopped", "--running").map(state -> Arguments.of(one, state)))
+            : Stream.of(Arguments.of(Path.of("src/test/members/static-rolled-in-rounds.tar.xz"), "--stopped=2"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("capturesWithStates")
+    void theyAgreeOnWhatIsOverWhateverTheNodesDoNow(Path given, String state) throws Exception {
+        open(given);
+        Ran incidents = run("incidents --format csv " + state);
+        assumeTrue(incidents.code() != ExitCode.INPUT, "it has no metadata log");
+
+        compareWhatIsOver(faults(incidents), run("audit --format json " + state).json());
+    }
+
+    private void open(Path given) throws IOException {
+        capture = Files.isDirectory(given) ? given : folder.resolve("capture");
+        if (!capture.equals(given)) {
+            Captures.unpack(given, capture);
+        }
+    }
+
+    /** A diagnosis has the time at which its fault began. A fault without one of its own is part of another diagnosis. */
+    private void compareWhatIsOver(List<Fault> faults, JsonNode audit) {
+        List<JsonNode> all = audit.get("diagnoses").valueStream().toList();
+        for (Fault fault : faults.stream().filter(Fault::lasts).toList()) {
+            List<JsonNode> own = all.stream().filter(one -> time(one.get("time").asText(""), -1) == fault.began()).toList();
+            assertTrue((own.isEmpty() ? all : own).stream().anyMatch(one -> !one.get("urgency").asText().equals("OVER")),
+                () -> capture + ": only incidents says that this is not over: " + fault.summary());
+        }
     }
 
     private long nearAFault(List<Fault> all) {

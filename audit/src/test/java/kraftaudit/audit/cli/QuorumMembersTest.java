@@ -133,6 +133,22 @@ class QuorumMembersTest {
         assertEquals("", changes(answer));
     }
 
+    /** The text logs show that a SIGTERM ended five of its six former leaders' terms. */
+    @ParameterizedTest
+    @ValueSource(strings = {"audit --details", "audit --format=json", "incidents", "incidents --format=csv",
+        "timeline --format=csv"})
+    void noViewTakesARollForAStorm(String view) throws Exception {
+        String[] words = (view + " --stopped=2").split(" ", 2);
+        Pattern storm = Pattern.compile("[0-9] elections in|[0-9] leaders within [0-9]|ELECTION_STORM");
+        String said = run(words[0], "static-rolled-in-rounds " + words[1]).flat();
+        Path copies = capture("static-rolled-in-rounds");
+        String withoutTextLogs = Ran.run(Stream.concat(Stream.of(view.split(" ")), Stream.of(2, 3, 4)
+            .map(id -> copies.resolve("node" + id + "/data").toString())).toArray(String[]::new)).flat();
+
+        assertFalse(storm.matcher(said).find(), said);
+        assertTrue(storm.matcher(withoutTextLogs).find(), withoutTextLogs);
+    }
+
     @Test
     void onlyVotersThatAreShownToWorkCount() throws Exception {
         String said = run("audit", "two-of-five-frozen").flat();

@@ -2,6 +2,7 @@ package kraftaudit.replay.health;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,9 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogPieces;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Journal;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
@@ -38,6 +41,8 @@ public final class QuorumHealth {
     public static final int STORM = 6;
     public static final long STORM_MS = 60 * Thresholds.MINUTE;
     private static final int NO_OP = 20;
+    /** A leader that is stopped has shut down this soon after its last record. */
+    private static final long SHUTDOWN_MS = 10 * Thresholds.SECOND;
 
     private final CaptureHistory history;
     private final Branch main;
@@ -59,12 +64,18 @@ public final class QuorumHealth {
      * @param branches what each other branch changed after its fork
      */
     public static List<Episode> of(CaptureHistory history, Health health, List<Change> changes, Map<Branch, Journal> branches) {
+        return of(history, health, changes, branches, TextLogs.NONE);
+    }
+
+    /** The same, with what the text logs of the cluster's nodes say about the stops of leaders. */
+    public static List<Episode> of(CaptureHistory history, Health health, List<Change> changes, Map<Branch, Journal> branches,
+                                   TextLogs logs) {
         QuorumHealth quorum = new QuorumHealth(history);
         if (!quorum.log.isEmpty()) {
             quorum.silences();
             branches.forEach(quorum::branch);
             changes.forEach(quorum::change);
-            quorum.storms();
+            quorum.storms(logs);
             quorum.voters(health);
         }
         return quorum.episodes;
@@ -125,21 +136,44 @@ public final class QuorumHealth {
             .anyMatch(change -> restarted.contains(change.leaderId()) && 2 * restarted.size() > change.voters().size());
     }
 
-    /** The epochs that began when a leader handed over for its restart. */
-    private Set<Integer> handovers() {
+    /**
+     * The epochs that began because a leader was stopped in order. The metadata log shows that if the leader's next process
+     * registers, which controllers only do from Kafka 3.7 on. Its text log also shows a stop without a restart.
+     */
+    private Set<Integer> handovers(TextLogs logs) {
         List<Term> terms = Term.of(history, main);
         TimeIndex<Episode> restarts = new TimeIndex<>();
         Episode.only(Episode.Type.CONTROLLER_RESTART, episodes)
             .forEach(restart -> restarts.add(restart, restart.began().time(), restart.began().time()));
+        Map<Integer, TimeIndex<Ending>> stops = new HashMap<>();
+        terms.forEach(term -> stops.computeIfAbsent(term.leader(), node -> orderlyStops(logs, node)));
         return IntStream.range(1, terms.size())
             .filter(i -> restarts.near(terms.get(i - 1).last(), terms.get(i - 1).last() + Thresholds.GRACE)
-                .anyMatch(restart -> Intent.isHandoverFor(restart, terms.get(i - 1))))
+                .anyMatch(restart -> Intent.isHandoverFor(restart, terms.get(i - 1)))
+                || endedWithStop(terms.get(i - 1), stops.get(terms.get(i - 1).leader())))
             .mapToObj(i -> terms.get(i).epoch()).collect(Collectors.toSet());
     }
 
+    /** A text log whose time zone is unknown shows none. */
+    private static TimeIndex<Ending> orderlyStops(TextLogs logs, int node) {
+        TimeIndex<Ending> stops = new TimeIndex<>();
+        logs.ofNode(node).stream().flatMap(own -> own.processes().stream()).flatMap(process -> process.ending().stream())
+            .filter(ending -> ending.kind() == Ending.Kind.STOPPED)
+            .forEach(stop -> stop.at().utc().ifPresent(time -> stops.add(stop, time, time)));
+        return stops;
+    }
+
+    /** A leader that only got its signal when another had taken over lost the lead for some other reason. */
+    private static boolean endedWithStop(Term term, TimeIndex<Ending> stops) {
+        long replaced = term.successor().orElse(term.last()) + Thresholds.SECOND;
+        return stops.near(term.last(), term.last() + SHUTDOWN_MS)
+            .filter(stop -> stop.at().millis() >= term.last() && stop.at().millis() <= term.last() + SHUTDOWN_MS)
+            .anyMatch(stop -> stop.stated().stream().allMatch(signal -> signal.first().millis() <= replaced));
+    }
+
     /** Planned handovers make no storm. Nor does the only voter of a quorum, which elects itself at every start. */
-    private void storms() {
-        Set<Integer> planned = leaders.size() < STORM ? Set.of() : handovers();
+    private void storms(TextLogs logs) {
+        Set<Integer> planned = leaders.size() < STORM ? Set.of() : handovers(logs);
         List<Event.LeaderChange> elected = leaders.stream()
             .filter(change -> change.voters().size() != 1 && !planned.contains(change.at().epoch())).toList();
         int first = -1;
