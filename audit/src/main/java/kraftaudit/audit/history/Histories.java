@@ -51,6 +51,8 @@ public final class Histories {
     private final Remedies remedies;
     private final Map<Integer, NodeHistory> nodes = new ConcurrentHashMap<>();
     private final Chronicle chronicle;
+    /** The faults behind each time without a leader, by the last record before it. */
+    private final Map<Origin, List<Absence>> bySilence = new ConcurrentHashMap<>();
     private final Set<Absence> behindSilences = new HashSet<>();
 
     private Histories(Analysis analysis) {
@@ -133,7 +135,10 @@ public final class Histories {
             || chronicle.faults().isEmpty()) {
             return List.of();
         }
-        Origin last = silences.get(0).from();
+        return bySilence.computeIfAbsent(silences.get(0).from(), this::faultsThatEndedTerm);
+    }
+
+    private List<Absence> faultsThatEndedTerm(Origin last) {
         List<Term> terms = absences.terms();
         int index = Sorted.first(terms.size(), i -> terms.get(i).epoch() >= last.epoch());
         if (index == terms.size() || terms.get(index).epoch() != last.epoch()) {

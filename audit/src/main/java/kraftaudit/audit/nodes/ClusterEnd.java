@@ -29,6 +29,10 @@ import kraftaudit.replay.nodes.Term;
 @SuppressWarnings("exports")
 public record ClusterEnd(List<NodeEnd> nodes, Optional<Term> term, boolean mayHaveLeader) {
 
+    /** An analysis keeps one conclusion of each type. */
+    private record Leaderless(ClusterEnd end) {
+    }
+
     /** Worked out once for each analysis. */
     public static ClusterEnd of(Analysis analysis) {
         return analysis.derived(ClusterEnd.class, any -> examine(analysis, false));
@@ -36,7 +40,8 @@ public record ClusterEnd(List<NodeEnd> nodes, Optional<Term> term, boolean mayHa
 
     /** For a quorum that other evidence shows to have no leader. */
     static ClusterEnd withoutLeader(Analysis analysis) {
-        return of(analysis).mayHaveLeader ? examine(analysis, true) : of(analysis);
+        return of(analysis).mayHaveLeader
+            ? analysis.derived(Leaderless.class, whole -> new Leaderless(examine(whole, true))).end() : of(analysis);
     }
 
     private static ClusterEnd examine(Analysis analysis, boolean isKnownLeaderless) {
