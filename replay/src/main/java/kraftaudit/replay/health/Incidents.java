@@ -21,6 +21,7 @@ import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.nodes.TimeIndex;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
 

@@ -17,6 +17,7 @@ import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.Notice;
+import kraftaudit.replay.nodes.TimeIndex;
 
 /** Hands the episodes of nodes to the history of nodes, which explains them. */
 final class Notices {

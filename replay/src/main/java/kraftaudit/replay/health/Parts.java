@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.nodes.TimeIndex;
 import kraftaudit.replay.state.Origin;
 
 /**
@@ -24,6 +26,7 @@ final class Parts {
     private final Set<Integer> voters;
     /** The faults, and whatever else keeps a node away at the end; in the order of time. */
     private final List<Absence> causes;
+    private final TimeIndex<Absence> causesByTime = new TimeIndex<>();
     /** A fault is not over while it lasts on a node that it struck together with this one, or strikes this one again. */
     private final Set<Absence> lasting;
 
@@ -37,6 +40,7 @@ final class Parts {
         List<Absence> all = notices.absences(group.episodes());
         causes = all.stream().filter(absence -> absence.isFault() || absence.lasts())
             .sorted(Comparator.comparingLong(Absence::from)).toList();
+        causes.forEach(cause -> causesByTime.add(cause, cause.extent()));
         lasting = Collections.newSetFromMap(new IdentityHashMap<>());
         causes.stream().filter(Absence::lasts).forEach(lasting::add);
         boolean grows = true;
@@ -63,12 +67,14 @@ final class Parts {
 
     /** Its own, or else the last that had taken one of its replicas or votes when it began. What lasts has a cause that does. */
     private Optional<Absence> cause(Episode episode) {
-        List<Absence> possible = causes.stream().filter(cause -> lasting.contains(cause) || !episode.lasts() || lasting.isEmpty())
-            .toList();
         List<Absence> shown = notices.absences(List.of(episode));
+        long began = episode.began().time();
+        Interval times = shown.stream().map(Absence::extent)
+            .reduce(new Interval(began, began + Thresholds.SECOND), Interval::with).with(Interval.at(episode.trigger().time()));
+        List<Absence> possible = causesByTime.near(times)
+            .filter(cause -> lasting.contains(cause) || !episode.lasts() || lasting.isEmpty()).toList();
         Predicate<Absence> own = cause -> shown.stream().anyMatch(cause::isSameAs)
             || cause.notice().at().equals(episode.trigger().at()) && cause.node() == episode.trigger().node();
-        long began = episode.began().time();
         Predicate<Absence> away = cause -> cause.covers(began) && cause.workedUntil() <= began + Thresholds.SECOND;
         return Stream.of(own, away.and(cause -> isNeeded(cause.node(), episode)), away.and(cause -> !isSilence(episode)))
             .flatMap(test -> possible.stream().filter(test).reduce((earlier, later) -> later).stream()).findFirst();

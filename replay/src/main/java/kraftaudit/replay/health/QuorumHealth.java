@@ -27,6 +27,7 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.nodes.Rhythm;
 import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.nodes.TimeIndex;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.Change;

@@ -1,8 +1,10 @@
 package kraftaudit.replay.nodes;
 
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.LogEvent;
@@ -143,6 +145,13 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         long shared = Math.min(causeUntil(), other.causeUntil()) - Math.max(causeFrom(), other.causeFrom());
         long shorter = Math.min(causeUntil() - causeFrom(), other.causeUntil() - other.causeFrom());
         return shared >= Math.min(shorter / 2, NodeStates.SAME_MOMENT_MS);
+    }
+
+    /** A stretch that includes all its times. Two absences can only be {@link #isSameAs the same} if theirs overlap. */
+    public Interval extent() {
+        LongSummaryStatistics times = LongStream.of(workedUntil(), causeFrom(), from(), notice.time(), causeUntil(),
+            notice.back().orElse(Long.MAX_VALUE), ending.map(end -> end.at().millis()).orElse(notice.time())).summaryStatistics();
+        return new Interval(times.getMin(), times.getMax());
     }
 
     /** Whether it struck a process that went on or is the last, while the other absence is the end of one. */

@@ -26,6 +26,8 @@ public final class Absences {
 
     private final Terms terms;
     private final TextLogs logs;
+    /** Those of the text logs that can be held against the metadata log. */
+    private final List<Ends> ends;
     private final Map<Integer, Sighting> sightings;
     private final Contacts contacts;
     private final Stalls stalls;
@@ -41,6 +43,8 @@ public final class Absences {
     Absences(List<Term> terms, TextLogs logs, Map<Integer, Sighting> sightings) {
         this.terms = new Terms(terms);
         this.logs = logs;
+        ends = logs.nodes().stream().filter(log -> log.nodeId().isPresent() && log.last().utc().isPresent()).map(Ends::new)
+            .toList();
         this.sightings = Map.copyOf(sightings);
         contacts = new Contacts(logs);
         List<Integer> voters = sightings.keySet().stream().filter(node -> !sightings.get(node).isObserver()).toList();
@@ -207,9 +211,8 @@ public final class Absences {
             .map(Absence::cause).orElse(CauseKind.NOT_SHOWN);
     }
 
-    /** The text logs that can be held against the metadata log. */
     private Stream<NodeLog> dated() {
-        return logs.nodes().stream().filter(log -> log.nodeId().isPresent() && log.last().utc().isPresent());
+        return ends.stream().map(Ends::log);
     }
 
     /** The times when a node's own text log says that it stood still. Nobody misses a controller that only follows. */
@@ -233,8 +236,10 @@ public final class Absences {
 
     /** The times when a node alone failed to reach a leader that wrote on. Nobody misses a controller that only follows. */
     List<Absence> isolations() {
-        return dated().flatMap(log -> log.failedCalls().stream().flatMap(calls -> terms.all().stream()
-            .filter(term -> Contacts.missesLeader(calls, term)).flatMap(term -> isolation(log, calls, term).stream()))).toList();
+        return dated().flatMap(log -> log.failedCalls().stream()
+            .flatMap(calls -> terms.during(calls.first().millis(), calls.last().millis()).stream()
+                .filter(term -> Contacts.missesLeader(calls, term)).flatMap(term -> isolation(log, calls, term).stream())))
+            .toList();
     }
 
     private Optional<Absence> isolation(NodeLog log, FailedCalls calls, Term missed) {
@@ -243,7 +248,7 @@ public final class Absences {
         long from = Math.max(calls.first().millis(), missed.elected());
         long until = Math.min(calls.last().millis(), terms.electionOf(node, from));
         boolean fetchedSince = sightings.containsKey(node) && sightings.get(node).time() > until;
-        boolean served = Ends.lastServing(log.processes(), from).filter(process -> process.last().millis() > until).isPresent();
+        boolean served = Ends.lastServing(log, from).filter(process -> process.last().millis() > until).isPresent();
         if (!fetchedSince || !served) {
             return Optional.empty();
         }
@@ -286,7 +291,11 @@ public final class Absences {
 
     /** A text log whose time zone is unknown explains nothing. */
     private Stream<NodeLog> told(Notice notice) {
-        return logs.ofNode(notice.node()).stream().filter(log -> log.last().utc().isPresent() && notice.time() > 0);
+        return dated().filter(log -> log.nodeId().getAsInt() == notice.node() && notice.time() > 0);
+    }
+
+    private Ends endsIn(NodeLog log) {
+        return ends.stream().filter(one -> one.log() == log).findFirst().orElseThrow();
     }
 
     private static boolean isTold(Absence absence) {
@@ -299,7 +308,7 @@ public final class Absences {
             case STALL, LOST_LEAD -> stalls.ofBroker(open, log);
             case DIRECTORY_FAILED -> Stalls.around(open.notice(), log, "LOG_DIR_ERROR")
                 .map(event -> open.reportedAs(CauseKind.of(event), event)).orElse(open);
-            case NEW_CONTROLLER -> Ends.replaced(open, log);
+            case NEW_CONTROLLER -> endsIn(log).replaced(open);
             case CONTROLLED_SHUTDOWN, NEW_PROCESS -> left(open, log);
             case FAILURE, DOWN -> leftOrStalled(open, log, open.notice().time());
             case VOTER_BEHIND, END_OF_COPY -> leftOrStalled(open, log, terms.end());
@@ -318,7 +327,7 @@ public final class Absences {
     private Absence left(Absence open, NodeLog log) {
         long earliest = open.notice().time() - SLACK_MS;
         boolean fenced = open.notice().isOfFencing() && open.notice().isLate();
-        return Ends.left(open, log, fenced ? Math.min(earliest, terms.earliestLeave(open.notice().time())) : earliest);
+        return endsIn(log).left(open, fenced ? Math.min(earliest, terms.earliestLeave(open.notice().time())) : earliest);
     }
 
     /** The term that can have broken off when the node went away. */

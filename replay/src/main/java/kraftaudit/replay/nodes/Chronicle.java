@@ -23,11 +23,14 @@ public final class Chronicle {
     public Chronicle(List<Absence> recorded, List<Absence> routine, Absences detected, List<NodeHistory> nodes) {
         atEnd = nodes.stream().flatMap(node -> node.fault().stream()).toList();
         List<Absence> all = new ArrayList<>(recorded);
+        TimeIndex<Absence> known = new TimeIndex<>();
+        recorded.stream().filter(Absence::isFault).forEach(fault -> known.add(fault, fault.extent()));
         for (List<Absence> noticed : List.of(routine, detected.lostLeads(), atEnd, detected.restarts(),
             detected.standstills(), detected.slowLinks(), detected.isolations())) {
             for (Absence absence : noticed) {
-                if (absence.isFault() && all.stream().filter(Absence::isFault).noneMatch(absence::isSameAs)) {
+                if (absence.isFault() && known.near(absence.extent()).noneMatch(absence::isSameAs)) {
                     all.add(absence);
+                    known.add(absence, absence.extent());
                 }
             }
         }

@@ -1,6 +1,8 @@
 package kraftaudit.replay.nodes;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -16,19 +18,25 @@ import kraftaudit.replay.cluster.NodeLog;
 public record Comeback(CauseKind cause, LogEvent shownBy) {
     /** Kafka logs two lines for a damaged segment. A kill can tear the one write that is under way. */
     private static final int LINES_OF_ONE_TORN_WRITE = 2;
+    private static final String UNCLEAN_START = "UNCLEAN_START";
 
-    /** @param ending that of one of the node's processes */
-    public static Optional<Comeback> after(Ending ending, NodeLog log) {
-        List<KafkaProcess> all = log.processes();
-        for (int i = 1; i < all.size(); i++) {
+    /** All of a node, by the end of the process before. */
+    public static Map<Ending, Comeback> in(NodeLog log) {
+        TimeIndex<LogEvent> events = new TimeIndex<>();
+        log.events().stream().filter(event -> showsLostWrites(event) || event.is(UNCLEAN_START) || mayLeaveDiskOpen(event))
+            .forEach(event -> events.add(event, event.first().millis(), event.last().millis()));
+        Map<Ending, Comeback> found = new HashMap<>();
+        for (int i = 1; i < log.processes().size(); i++) {
+            KafkaProcess earlier = log.processes().get(i - 1);
+            KafkaProcess next = log.processes().get(i);
             // Between two files, the lines of a whole process can be missing.
-            if (all.get(i - 1).ending().equals(Optional.of(ending)) && all.get(i).line().file().equals(ending.line().file())) {
+            earlier.ending().filter(ending -> next.line().file().equals(ending.line().file()))
                 // Only a process that had finished starting is sure to mark its disk as clean when it stops.
-                boolean stoppedEarly = ending.kind() == Ending.Kind.STOPPED && all.get(i - 1).startup().isPresent();
-                return stoppedEarly ? Optional.empty() : of(ending, during(all.get(i - 1), log), loggedBy(all.get(i), log));
-            }
+                .filter(ending -> ending.kind() != Ending.Kind.STOPPED || earlier.startup().isEmpty())
+                .ifPresent(ending -> of(ending, during(earlier, events), loggedBy(next, events))
+                    .ifPresent(comeback -> found.putIfAbsent(ending, comeback)));
         }
-        return Optional.empty();
+        return found;
     }
 
     private static Optional<Comeback> of(Ending ending, List<LogEvent> before, List<LogEvent> after) {
@@ -40,7 +48,7 @@ public record Comeback(CauseKind cause, LogEvent shownBy) {
             return Optional.empty();
         }
         CauseKind cause = ending.kind() == Ending.Kind.STOPPED ? CauseKind.DISK_RESTORED : CauseKind.KILLED;
-        return after.stream().filter(event -> event.is("UNCLEAN_START")).findFirst().map(event -> new Comeback(cause, event));
+        return after.stream().filter(event -> event.is(UNCLEAN_START)).findFirst().map(event -> new Comeback(cause, event));
     }
 
     private static boolean showsLostWrites(LogEvent event) {
@@ -48,8 +56,8 @@ public record Comeback(CauseKind cause, LogEvent shownBy) {
     }
 
     /** An event can fold the lines of an earlier and a later process, and then this one may not have written any. */
-    private static List<LogEvent> loggedBy(KafkaProcess process, NodeLog log) {
-        return during(process, log).stream()
+    private static List<LogEvent> loggedBy(KafkaProcess process, TimeIndex<LogEvent> events) {
+        return during(process, events).stream()
             .filter(event -> event.first().compareTo(process.first()) >= 0 || event.last().compareTo(process.last()) <= 0)
             .toList();
     }
@@ -60,8 +68,8 @@ public record Comeback(CauseKind cause, LogEvent shownBy) {
         return aboutLogs || event.is("LOG_DIR_ERROR") || event.is("LOG_DIR_OFFLINE");
     }
 
-    private static List<LogEvent> during(KafkaProcess process, NodeLog log) {
-        return log.events().stream()
+    private static List<LogEvent> during(KafkaProcess process, TimeIndex<LogEvent> events) {
+        return events.near(process.first().millis(), process.last().millis())
             .filter(event -> event.last().compareTo(process.first()) >= 0 && event.first().compareTo(process.last()) <= 0)
                 .toList();
     }

@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.FailedCalls.Purpose;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 
@@ -32,6 +31,7 @@ final class Contacts {
     private static final int ANSWERS_OF_SLOW_LINK = 3;
 
     private final List<Call> all;
+    private final TimeIndex<Call> byStart = new TimeIndex<>();
     private final long end;
 
     /** @param log the caller's */
@@ -53,6 +53,7 @@ final class Contacts {
     Contacts(TextLogs logs) {
         all = logs.nodes().stream().filter(log -> log.nodeId().isPresent() && log.last().utc().isPresent())
             .flatMap(Contacts::calls).toList();
+        all.forEach(call -> byStart.add(call, call.failed().first().millis(), call.failed().first().millis()));
         end = logs.nodes().stream().flatMapToLong(log -> log.last().utc().stream()).max().orElse(0);
     }
 
@@ -282,25 +283,25 @@ final class Contacts {
 
     /** The first connections to a node that began to fail in a period. */
     Optional<FailedCalls> firstRefusal(int node, long from, long until) {
-        return refusals(node).filter(failed -> failed.first().millis() >= from && failed.first().millis() <= until)
+        return refusals(node, byStart.near(from, until))
+            .filter(failed -> failed.first().millis() >= from && failed.first().millis() <= until)
             .min(Comparator.comparing(FailedCalls::first));
     }
 
     /** Whether the process that made some calls was already running at a time. Otherwise it had no connection to lose. */
     boolean callerRanAt(FailedCalls failed, long time) {
-        return all.stream().filter(call -> call.failed() == failed).flatMap(call -> call.log().processes().stream())
-            .filter(KafkaProcess::startSeen).map(process -> process.first().millis())
-            .noneMatch(start -> start > time && start <= failed.first().millis());
+        return byStart.near(failed.first().millis(), failed.first().millis()).filter(call -> call.failed() == failed)
+            .noneMatch(call -> Ends.startsBetween(call.log(), time, failed.first().millis()));
     }
 
-    private Stream<FailedCalls> refusals(int node) {
-        return all.stream().filter(call -> call.caller() != node).map(Call::failed)
+    private static Stream<FailedCalls> refusals(int node, Stream<Call> calls) {
+        return calls.filter(call -> call.caller() != node).map(Call::failed)
             .filter(failed -> failed.peer() == node && !failed.timedOut());
     }
 
     /** Connections to a node that began to fail right after its last sign of life. */
     Optional<FailedCalls> refusals(int node, long lastSign) {
-        return refusals(node).filter(failed -> failed.last().millis() > lastSign + WAKING_MS)
+        return refusals(node, all.stream()).filter(failed -> failed.last().millis() > lastSign + WAKING_MS)
             .filter(failed -> Math.abs(failed.first().millis() - lastSign) <= REPEATED_WITHIN_MS).findFirst();
     }
 }

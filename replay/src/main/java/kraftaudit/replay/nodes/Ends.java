@@ -2,8 +2,10 @@ package kraftaudit.replay.nodes;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogTime;
@@ -13,7 +15,20 @@ import kraftaudit.replay.cluster.NodeLog;
 final class Ends {
     static final long RESTARTED_WITHIN_MS = 10 * 60_000;
 
-    private Ends() {
+    private final NodeLog log;
+    private final TimeIndex<KafkaProcess> byEnd = new TimeIndex<>();
+    private final Map<Ending, Comeback> comebacks;
+
+    Ends(NodeLog log) {
+        this.log = log;
+        comebacks = Comeback.in(log);
+        for (KafkaProcess process : log.processes()) {
+            process.ending().ifPresent(ending -> byEnd.add(process, ending.at().millis(), ending.at().millis()));
+        }
+    }
+
+    NodeLog log() {
+        return log;
     }
 
     /** @param starts the processes that ended while the node was away */
@@ -27,35 +42,34 @@ final class Ends {
     }
 
     /** @param earliest an end before this time is not the one that was noticed, because later lines are missing */
-    static Absence left(Absence open, NodeLog log, long earliest) {
+    Absence left(Absence open, long earliest) {
         Notice notice = open.notice();
         long from = notice.time();
         long until = notice.back().orElse(Long.MAX_VALUE);
         // A process fetches records before it has finished starting.
         Optional<KafkaProcess> serving = notice.isEndOfCopy() ? lastServing(begunBy(from, log), Long.MAX_VALUE)
-            : lastServing(log.processes(), from);
-        Optional<Ending> ending = serving.flatMap(KafkaProcess::ending).filter(end -> isFollowed(serving.get(), notice, log)
+            : lastServing(log, from);
+        Optional<Ending> ending = serving.flatMap(KafkaProcess::ending).filter(end -> isFollowed(serving.get(), notice)
             || end.kind() != Ending.Kind.VANISHED && isIn(end, earliest, Math.max(until, from + Absences.SLACK_MS)));
         long away = ending.map(end -> end.at().millis()).orElse(from);
-        List<KafkaProcess> others = log.processes().stream().filter(process -> process != serving.orElse(null)).toList();
+        List<KafkaProcess> others = byEnd.near(away, until).filter(process -> process != serving.orElse(null)).toList();
         Absence left = ended(open, ending, endedIn(others, away, until));
-        return ending.filter(any -> !open.lasts()).flatMap(end -> Comeback.after(end, log))
+        return ending.filter(any -> !open.lasts()).map(comebacks::get)
             .map(found -> left.reportedAs(found.cause(), found.shownBy())).orElse(left);
     }
 
     /** Its last line can be long before its end, but its successor has to be the process with which the node came back. */
-    private static boolean isFollowed(KafkaProcess process, Notice notice, NodeLog log) {
+    private boolean isFollowed(KafkaProcess process, Notice notice) {
         long latest = notice.back().isPresent() ? notice.back().getAsLong() + Absences.SLACK_MS : Long.MAX_VALUE;
         // Without a quorum, a process can go on for long after its last record, and the next one never finishes starting.
-        boolean servedLast = notice.isEndOfCopy() && lastServing(log.processes(), Long.MAX_VALUE).equals(Optional.of(process));
+        boolean servedLast = notice.isEndOfCopy() && lastServing(log, Long.MAX_VALUE).equals(Optional.of(process));
         boolean isInTime = servedLast || process.last().millis() <= notice.time() + Absences.SLACK_MS;
-        return isInTime && log.processes().stream().map(KafkaProcess::first)
-            .anyMatch(start -> start.compareTo(process.last()) >= 0 && start.millis() <= latest
-                && start.millis() >= notice.time() - RESTARTED_WITHIN_MS);
+        long earliest = Math.max(process.last().millis(), notice.time() - RESTARTED_WITHIN_MS);
+        return isInTime && nextStart(log, earliest - 1).stream().anyMatch(start -> start <= latest);
     }
 
     /** A controller is not missed. It is only noticed when its next process registers. */
-    static Absence replaced(Absence open, NodeLog log) {
+    Absence replaced(Absence open) {
         Notice notice = open.notice();
         List<KafkaProcess> begun = begunBy(notice.time(), log);
         if (begun.isEmpty() || notice.time() - begun.get(begun.size() - 1).first().millis() > RESTARTED_WITHIN_MS) {
@@ -63,7 +77,7 @@ final class Ends {
         }
         List<KafkaProcess> earlier = begun.subList(0, begun.size() - 1);
         Optional<KafkaProcess> serving = lastServing(earlier, notice.time());
-        List<KafkaProcess> between = earlier.subList(serving.map(earlier::indexOf).orElse(-1) + 1, earlier.size());
+        List<KafkaProcess> between = earlier.subList(serving.map(earlier::lastIndexOf).orElse(-1) + 1, earlier.size());
         return ended(open, serving.flatMap(KafkaProcess::ending), endedIn(between, 0, notice.time()));
     }
 
@@ -78,8 +92,8 @@ final class Ends {
                 .filter(end -> end.kind() != Ending.Kind.VANISHED || end.line().file().equals(next.line().file()));
             if (ending.isPresent() && all.get(i - 1).ready().isPresent()) {
                 LogTime shown = ending.get().kind() == Ending.Kind.VANISHED ? next.first() : ending.get().at();
-                OptionalLong back = all.stream().skip(i).flatMap(later -> later.ready().stream()).mapToLong(LogTime::millis)
-                    .findFirst();
+                OptionalLong back = all.subList(i, all.size()).stream().flatMap(later -> later.ready().stream())
+                    .mapToLong(LogTime::millis).findFirst();
                 found.add(new Notice(log.nodeId().getAsInt(), Notice.Type.NEW_PROCESS, shown.millis(), back));
             }
         }
@@ -87,14 +101,37 @@ final class Ends {
     }
 
     private static List<KafkaProcess> begunBy(long time, NodeLog log) {
-        return log.processes().stream().filter(process -> process.first().millis() <= time).toList();
+        List<KafkaProcess> all = log.processes();
+        return all.subList(0, Sorted.first(all.size(), i -> all.get(i).first().millis() > time));
     }
 
-    static Optional<KafkaProcess> lastServing(List<KafkaProcess> processes, long time) {
-        return processes.stream().filter(process -> {
+    /** When the first process after a time began. */
+    static OptionalLong nextStart(NodeLog log, long time) {
+        int next = begunBy(time, log).size();
+        return next < log.processes().size() ? OptionalLong.of(log.processes().get(next).first().millis()) : OptionalLong.empty();
+    }
+
+    /** The last process that had finished starting by a time. */
+    static Optional<KafkaProcess> lastServing(NodeLog log, long time) {
+        return lastServing(begunBy(time, log), time);
+    }
+
+    private static Optional<KafkaProcess> lastServing(List<KafkaProcess> processes, long time) {
+        for (int i = processes.size() - 1; i >= 0; i--) {
+            KafkaProcess process = processes.get(i);
             Optional<LogTime> since = process.startSeen() ? process.ready() : Optional.of(process.first());
-            return since.filter(ready -> ready.millis() <= time).isPresent();
-        }).reduce((earlier, later) -> later);
+            if (since.filter(ready -> ready.millis() <= time).isPresent()) {
+                return Optional.of(process);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the log shows the start of a process after one time, and by another. */
+    static boolean startsBetween(NodeLog log, long after, long until) {
+        List<KafkaProcess> begun = begunBy(until, log);
+        return begun.subList(Math.min(begunBy(after, log).size(), begun.size()), begun.size()).stream()
+            .anyMatch(KafkaProcess::startSeen);
     }
 
     private static List<KafkaProcess> endedIn(List<KafkaProcess> processes, long from, long until) {

@@ -72,7 +72,7 @@ final class Onsets {
     }
 
     private static long lastLine(Absence absence, NodeLog log) {
-        return absence.ending().map(Ending::at).orElse(log.last()).millis();
+        return absence.ending().map(Ending::at).orElseGet(log::last).millis();
     }
 
     private Optional<Onset> ofCalls(Absence absence) {
@@ -89,8 +89,7 @@ final class Onsets {
 
     private Onset ofEnd(Absence absence, NodeLog log) {
         long alive = absence.ending().map(ending -> ending.at().millis()).orElseGet(() -> lastSign(absence, log));
-        long gone = log.processes().stream().mapToLong(process -> process.first().millis()).filter(start -> start > alive)
-            .reduce(absence.notice().time(), Math::min);
+        long gone = Math.min(absence.notice().time(), Ends.nextStart(log, alive).orElse(Long.MAX_VALUE));
         Optional<FailedCalls> refused = contacts.firstRefusal(absence.node(), alive, gone)
             .filter(calls -> isInLastSession(calls.first().millis(), absence));
         if (refused.isEmpty()) {

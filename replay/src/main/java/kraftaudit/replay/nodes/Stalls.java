@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Field;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
@@ -191,8 +190,7 @@ final class Stalls {
     private static boolean isSameProcess(LogEvent event, long time, NodeLog log) {
         long from = Math.min(time, event.last().millis());
         long until = Math.max(time, event.first().millis());
-        return log.processes().stream().filter(KafkaProcess::startSeen).map(process -> process.first().millis())
-            .noneMatch(start -> start > from && start <= until);
+        return !Ends.startsBetween(log, from, until);
     }
 
     /** A standstill is logged at its end. */

@@ -21,6 +21,11 @@ record Terms(List<Term> all) {
         return begun == 0 ? Optional.empty() : Optional.of(all.get(begun - 1));
     }
 
+    /** Those that had begun by the end of a period, from the last that had by its start. */
+    List<Term> during(long from, long until) {
+        return all.subList(Math.max(0, begunBy(Math.min(from, until)) - 1), begunBy(until));
+    }
+
     /** When a node next became the leader after a time; the largest value if it never did. */
     long electionOf(int node, long after) {
         return all.stream().skip(begunBy(after)).filter(term -> term.leader() == node).mapToLong(Term::elected).findFirst()

@@ -98,7 +98,7 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
 
     /** The same, compared with the last process that finished starting. */
     static Optional<LogEvent> changedBy(KafkaProcess process, NodeLog log) {
-        return callsElsewhere(process, log, () -> Ends.lastServing(log.processes(), process.first().millis()));
+        return callsElsewhere(process, log, () -> Ends.lastServing(log, process.first().millis()));
     }
 
     private static Optional<LogEvent> callsElsewhere(KafkaProcess process, NodeLog log,

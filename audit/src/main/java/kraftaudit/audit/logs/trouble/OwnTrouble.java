@@ -62,9 +62,10 @@ final class OwnTrouble {
         found.addAll(recent);
         Optional<CutStarts> cutStarts = CutStarts.of(node);
         // A stack trace on the console has no timestamp. It must not count as a process that vanished.
+        List<Absence> lasting = faults.stream().filter(Absence::lasts).toList();
         List<Ending> vanished = node.processes().stream().filter(process -> process.startSeen() || process.first().isKnown())
             .flatMap(process -> process.ending().stream())
-            .filter(ending -> ending.kind() == Ending.Kind.VANISHED && !isPartOfLasting(ending, cutStarts, faults)).toList();
+            .filter(ending -> ending.kind() == Ending.Kind.VANISHED && !isPartOfLasting(ending, cutStarts, lasting)).toList();
         if (!vanished.isEmpty()) {
             found.add(new LogTrouble(Kind.VANISHED, node, vanished, List.of()));
         }
@@ -73,16 +74,17 @@ final class OwnTrouble {
 
     /** The starts that found another disk than a complete shutdown had left. */
     private static List<LogTrouble> restoredDisks(NodeLog node) {
+        Map<Ending, Comeback> comebacks = Comeback.in(node);
         return node.processes().stream().flatMap(process -> process.ending().stream())
             .filter(ending -> ending.kind() == Ending.Kind.STOPPED)
-            .flatMap(ending -> Comeback.after(ending, node).stream().map(found -> new LogTrouble(Kind.SURVIVED, node,
+            .flatMap(ending -> Stream.ofNullable(comebacks.get(ending)).map(found -> new LogTrouble(Kind.SURVIVED, node,
                 List.of(ending), List.of(found.shownBy())).blaming(found.cause()))).toList();
     }
 
     /** Whether a process ended in trouble from which the node has not come back. That is not over, and is told as a whole. */
-    private static boolean isPartOfLasting(Ending ending, Optional<CutStarts> cutStarts, List<Absence> faults) {
+    private static boolean isPartOfLasting(Ending ending, Optional<CutStarts> cutStarts, List<Absence> lasting) {
         return cutStarts.filter(cut -> cut.include(ending)).isPresent()
-            || faults.stream().anyMatch(fault -> fault.lasts() && fault.includes(ending));
+            || lasting.stream().anyMatch(fault -> fault.includes(ending));
     }
 
     /** Kafka's own topics are always written with acks=all. */

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble.Kind;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
@@ -169,19 +170,22 @@ public record Troubles(List<LogTrouble> all) {
         List<Integer> together = logs.nodes().stream()
             .filter(other -> other == node || other.clusterId().equals(node.clusterId()) && vanishedWith(node, last.at(), other))
             .flatMap(other -> other.nodeId().stream().boxed()).toList();
-        CauseKind cause = Comeback.after(last, node).map(Comeback::cause).orElse(trouble.blame().kind());
+        CauseKind cause = Optional.ofNullable(Comeback.in(node).get(last)).map(Comeback::cause)
+            .orElse(trouble.blame().kind());
         return trouble.blaming(new Blame(cause, together));
     }
 
     /** Whether a process of another node had vanished too, and neither node had started again. */
     private static boolean vanishedWith(NodeLog node, LogTime gone, NodeLog other) {
+        long back = nextStart(node, gone);
         return gone.utc().isPresent() && other.processes().stream().flatMap(process -> process.ending().stream())
             .filter(ending -> ending.kind() == Ending.Kind.VANISHED && ending.at().utc().isPresent())
-            .anyMatch(ending -> ending.at().millis() < nextStart(node, gone) && gone.millis() < nextStart(other, ending.at()));
+            .anyMatch(ending -> ending.at().millis() < back && gone.millis() < nextStart(other, ending.at()));
     }
 
     private static long nextStart(NodeLog log, LogTime after) {
-        return log.processes().stream().map(KafkaProcess::first).filter(start -> start.compareTo(after) > 0)
-            .mapToLong(LogTime::millis).min().orElse(after.millis());
+        List<KafkaProcess> all = log.processes();
+        int next = Sorted.first(all.size(), i -> all.get(i).first().compareTo(after) > 0);
+        return (next < all.size() ? all.get(next).first() : after).millis();
     }
 }

@@ -1,4 +1,4 @@
-package kraftaudit.replay.health;
+package kraftaudit.replay.nodes;
 
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Finds the things that are near a time, so that a long history is not searched from its start for each of its events. */
-final class TimeIndex<T> {
+public final class TimeIndex<T> {
     private static final long SLOT_MS = 60_000;
     /** What lasts longer is found by every search. */
     private static final long MOST_SLOTS = 60;
@@ -20,7 +20,7 @@ final class TimeIndex<T> {
     private final List<Integer> lengthy = new ArrayList<>();
 
     /** A thing can be added again with further times, and keeps its place. Times are in milliseconds since 1970. */
-    void add(T thing, long from, long until) {
+    public void add(T thing, long from, long until) {
         if (places.putIfAbsent(thing, things.size()) == null) {
             things.add(thing);
         }
@@ -35,12 +35,20 @@ final class TimeIndex<T> {
         }
     }
 
-    boolean has(T thing) {
+    public void add(T thing, Interval times) {
+        add(thing, times.first(), times.last());
+    }
+
+    public boolean has(T thing) {
         return places.containsKey(thing);
     }
 
+    public Stream<T> near(Interval times) {
+        return near(times.first(), times.last());
+    }
+
     /** All that overlap these times, and some more, in the order in which they were first added. */
-    Stream<T> near(long from, long until) {
+    public Stream<T> near(long from, long until) {
         Stream<Integer> close = bySlot.subMap(Math.min(from, until) / SLOT_MS, true, Math.max(from, until) / SLOT_MS, true)
             .values().stream().flatMap(List::stream);
         return Stream.concat(close, lengthy.stream()).distinct().sorted().map(things::get);
