@@ -115,9 +115,9 @@ final class EndRules {
                 reportLeftDown(Nodes.of(analysis), node, verdict);
                 continue;
             }
-            if (away.isDownUnnoticed(end) && isUnexplained(analysis, node)) {
+            if (away.isDownUnnoticed(end) && isUnexplained(analysis, node, end)) {
                 verdict.examined();
-                reportUnnoticed(analysis, id, verdict);
+                reportUnnoticed(Nodes.of(analysis), node, verdict);
                 continue;
             }
             if (input.textLogs().nodes().size() < 2) {
@@ -157,22 +157,24 @@ final class EndRules {
         return nodes.othersServe(List.of(node.id())) && nodes.shutDown().contains(node.id()) && !cannotStart;
     }
 
-    /** Whether no other rule says why a node is down: not its history, not its text log, and not the loss of the quorum. */
-    private static boolean isUnexplained(Analysis analysis, NodeHistory node) {
+    /** Whether no other rule says why a node is down: its history, its text log, a voter's disk or the loss of the quorum. */
+    private static boolean isUnexplained(Analysis analysis, NodeHistory node, NodeEnd end) {
         boolean withQuorum = QuorumEnd.of(analysis).isLeaderless() || Nodes.of(analysis).quorum().hasNoLeader();
-        return !withQuorum && node.last().isEmpty() && !node.disk().isShown()
+        return !withQuorum && node.last().isEmpty() && (!node.disk().isShown() || end.vote() == NodeEnd.Vote.NONE)
             && !LoggedTrouble.explainedNodes(analysis).contains(node.id());
     }
 
-    private static void reportUnnoticed(Analysis analysis, int id, Verdict verdict) {
-        List<Integer> ids = List.of(id);
-        String found = Nodes.of(analysis).name(ids) + " is down while other nodes are running";
+    /** Whether a node may start with a changed disk depends on its partitions, so that step is left to their rules. */
+    private static void reportUnnoticed(Nodes nodes, NodeHistory node, Verdict verdict) {
+        List<Integer> ids = List.of(node.id());
+        String found = nodes.name(ids) + " is down while other nodes are running";
         verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
-            Assessment.of(Urgency.AT_RISK, RootCause.own(EndRules.class, CauseKind.NOT_SHOWN), IncidentWords.sentence(found))
-                .about(ids).blaming(new Blame(CauseKind.NOT_SHOWN, ids))
-                .because("Its process was gone when it was copied, and the files do not show why.")
+            Assessment.of(Urgency.AT_RISK, RootCause.own(EndRules.class, node.disk()), IncidentWords.sentence(found))
+                .about(ids).blaming(node.blame()).because(AbsenceWords.disk(node, nodes::name)
+                    .orElse("Its process was gone when it was copied, and the files do not show why."))
                 .needs(Action.of(Action.Type.CHECK, ids, "Unless you stopped Kafka yourself, read the end of server.log and the "
-                    + "system logs to learn why it stopped.")).needs(Action.start(ids))));
+                    + "system logs to learn why it stopped."))
+                .needs(node.disk().isShown() ? List.of() : List.of(Action.start(ids)))));
     }
 
     /** A broker that was unregistered is meant to stay down. */

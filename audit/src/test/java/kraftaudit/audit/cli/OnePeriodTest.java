@@ -35,6 +35,7 @@ class OnePeriodTest {
 
     private static final List<String> SEVERITIES = List.of("VIOLATION", "IRREGULAR", "NOTE");
     private static final List<String> URGENCIES = Stream.of(Urgency.values()).map(Urgency::name).toList();
+    private static final String RULES_OF_FAULTS = "H..|E1[03]|R0[12]";
 
     @TempDir
     private Path folder;
@@ -97,7 +98,8 @@ class OnePeriodTest {
 
     static Stream<Arguments> capturesWithStates() throws IOException {
         return isSweep() ? captures().flatMap(one -> Stream.of("--stopped", "--running").map(state -> Arguments.of(one, state)))
-            : Stream.of(Arguments.of(Path.of("src/test/members/static-rolled-in-rounds.tar.xz"), "--stopped=2"));
+            : Stream.of(Arguments.of(Path.of("src/test/members/static-rolled-in-rounds.tar.xz"), "--stopped=2"),
+                Arguments.of(Captures.folder("crash-after-reassignment"), "--running"));
     }
 
     @ParameterizedTest
@@ -106,8 +108,17 @@ class OnePeriodTest {
         open(given);
         Ran incidents = run("incidents --format csv " + state);
         assumeTrue(incidents.code() != ExitCode.INPUT, "it has no metadata log");
+        JsonNode audit = run("audit --format json " + state).json();
+        List<Fault> faults = new ArrayList<>(faults(incidents));
 
-        compareWhatIsOver(faults(incidents), run("audit --format json " + state).json());
+        if (state.equals("--stopped")) {
+            // People stop all nodes to copy them. So their ends need no diagnosis, but the table of nodes must have them.
+            List<String> down = audit.findValues("nodeStates").stream().flatMap(JsonNode::valueStream)
+                .filter(node -> node.get("state").asText().equals("DOWN") && node.get("causeKind").asText().equals("KILLED"))
+                .map(node -> " " + node.get("node") + " was killed, and it is not back").toList();
+            faults.removeIf(fault -> down.stream().anyMatch(fault.summary()::endsWith));
+        }
+        compareWhatIsOver(faults, audit);
     }
 
     private void open(Path given) throws IOException {
@@ -121,7 +132,8 @@ class OnePeriodTest {
     private void compareWhatIsOver(List<Fault> faults, JsonNode audit) {
         List<JsonNode> all = audit.get("diagnoses").valueStream().toList();
         for (Fault fault : faults.stream().filter(Fault::lasts).toList()) {
-            List<JsonNode> own = all.stream().filter(one -> time(one.get("time").asText(""), -1) == fault.began()).toList();
+            List<JsonNode> own = all.stream().filter(one -> time(one.get("time").asText(""), -1) == fault.began())
+                .filter(one -> one.get("rules").path(0).asText().matches(RULES_OF_FAULTS)).toList();
             assertTrue((own.isEmpty() ? all : own).stream().anyMatch(one -> !one.get("urgency").asText().equals("OVER")),
                 () -> capture + ": only incidents says that this is not over: " + fault.summary());
         }
