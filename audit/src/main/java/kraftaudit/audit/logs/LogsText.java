@@ -88,7 +88,7 @@ public final class LogsText {
             return;
         }
         LogTrouble first = logs.trouble().get(0);
-        Tale story = Stories.of(first);
+        Tale story = Stories.presentFirst(first);
         page.line(0, 0, story.summary());
         story.rest().ifPresent(rest -> page.line(2, 2, rest));
         first.cause().ifPresent(cause -> {

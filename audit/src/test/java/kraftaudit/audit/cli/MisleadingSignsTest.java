@@ -70,7 +70,7 @@ class MisleadingSignsTest {
         new-disk | audit | Unknown leader endpoints (Endpoints | check server.log
         new-disk | incidents | Controller 1 halted | (hidden)
         old-timestamps | incidents | retention deleted new messages of events-0 | No incident
-        wrong-file-start-leads | logs | has since started successfully | ode 0
+        wrong-file-start-leads | logs | failed earlier, but has since started successfully. Node 1 failed to start | ode 0
         wrong-file-start-leads | logs | The last exception in the stack trace | Caused by
         strays-after-new-cluster-id | logs | another cluster id, and renamed 3 partition folders | No fatal error
         crash-loop-counted-once | logs | failed to start 3 times | Caused by

@@ -241,6 +241,15 @@ public final class Stories {
             + " without a shutdown, and " + names.apply(silence.callers()) + " cannot reach it");
     }
 
+    /** For a headline that has no urgency beside it. A failure that a later start has ended must not read like a present one. */
+    public static Tale presentFirst(LogTrouble trouble) {
+        if (trouble.kind() != LogTrouble.Kind.FAILED_EARLIER || !trouble.isRestarted()) {
+            return of(trouble);
+        }
+        String node = LogWords.node(trouble.node());
+        return Tale.of(node + " failed earlier, but has since started successfully", failures(trouble, node).clause());
+    }
+
     private static Tale failures(LogTrouble trouble, String node) {
         List<Ending> endings = trouble.endings();
         Ending first = endings.get(0);
