@@ -16,7 +16,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.drill.CauseJudge.Said;
 
-/** Audits the captures of {@link CauseBenchmark}, with all sources and with fewer, and prints every miss and the totals. */
+/**
+ * Audits the captures of {@link CauseBenchmark}, with all sources and with fewer, and prints every miss and the totals. It exits
+ * with 1 if there is no capture, or if all sources together give a false all-clear or a false alarm.
+ */
 public final class CauseScore {
     private final Map<Sources, Map<String, Integer>> totals = new EnumMap<>(Sources.class);
 
@@ -49,6 +52,8 @@ public final class CauseScore {
             }
         }
         score.totals.forEach((sources, counts) -> System.out.println(sources + " " + counts));
+        Set<String> marks = score.totals.getOrDefault(Sources.ALL, Map.of()).keySet();
+        System.exit(marks.isEmpty() || marks.contains("FALSE_ALL_CLEAR") || marks.contains("FALSE_ALARM") ? 1 : 0);
     }
 
     /** A folder with links to some files of a capture. */
