@@ -25,17 +25,32 @@ exit /b 70
 rem Every JDK has a file with its version. A java.exe that an installer has put on the PATH has to be asked.
 set "version="
 for %%J in ("%java%") do set "release=%%~dpJ..\release"
-rem Only the version loses its quotes: Wine takes each value for a file name when it removes them, and complains of long ones.
-if exist "%release%" for /f "usebackq tokens=1,2 delims==" %%K in ("%release%") do if "%%K"=="JAVA_VERSION" for %%V in (%%L) do set "version=%%~V"
-if not defined version for /f "tokens=2,3" %%K in ('java.exe -version 2^>^&1') do if "%%K"=="version" set "version=%%~L"
+if exist "%release%" for /f "usebackq tokens=1,2 delims==" %%K in ("%release%") do if "%%K"=="JAVA_VERSION" set "version=%%L"
+if not defined version for /f "tokens=2,3" %%K in ('java.exe -version 2^>^&1') do if "%%K"=="version" set "version=%%L"
 rem Without an answer Java may speak for itself.
 set "major=17"
+if not defined version goto run
+rem The quotes go only now: within the loops above, Wine cannot remove them.
+set "version=%version:"=%"
 for /f "delims=.-+" %%M in ("%version%") do set "major=%%M"
 if %major% geq 17 goto run
 >&2 echo kraft-audit: "%java%" is Java %version%; Java 17 or newer is needed
 exit /b 70
 
 :run
+set "own="
+if defined JAVA_TOOL_OPTIONS set "own=1"
+if defined JDK_JAVA_OPTIONS set "own=1"
+if defined _JAVA_OPTIONS set "own=1"
+if not defined own goto starts
+rem A Java that cannot start exits with 1, which would read as a finding.
+"%java%" -version >nul 2>&1
+if not errorlevel 1 goto starts
+>&2 echo kraft-audit: Java does not start with the options in your environment:
+"%java%" -version 1>&2
+exit /b 2
+
+:starts
 rem Older consoles print the signs for colours as text.
 if not defined WT_SESSION set "NO_COLOR=1"
 rem Output is UTF-8. The console keeps its code page for what runs next.
@@ -50,9 +65,7 @@ if %major% geq 24 set "drawing=--enable-native-access=com.github.luben.zstd_jni,
 if /i "%~1"=="gui" goto window
 rem The user's own options win. Java does not start with two collectors.
 set "tuning=-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
-if defined JAVA_TOOL_OPTIONS set "tuning="
-if defined JDK_JAVA_OPTIONS set "tuning="
-if defined _JAVA_OPTIONS set "tuning="
+if defined own set "tuning="
 "%java%" %native% %tuning% -cp "%home%\lib\*" kraftaudit.audit.cli.Main %*
 goto end
 :window
