@@ -80,6 +80,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- They wait for the window half of the time, so it takes four processes to keep two cores busy. -->
+          <forkCount>4</forkCount>
           <systemPropertyVariables>
             <glass.platform>Monocle</glass.platform>
             <monocle.platform>Headless</monocle.platform>

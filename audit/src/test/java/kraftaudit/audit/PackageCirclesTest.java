@@ -102,8 +102,7 @@ class PackageCirclesTest {
     @Test
     void theRulesDoNotUseTheDiagnosesThatTheyFeed() {
         ArchRuleDefinition.noClasses().should().dependOnClassesThat().resideInAPackage("kraftaudit.audit.diagnosis")
-            .check(new ClassFileImporter().withImportOption(location -> isOfProduct(location.asURI().toString()))
-                .importPackages("kraftaudit.audit.rules", "kraftaudit.audit.start"));
+            .check(product.that(JavaClass.Predicates.resideInAnyPackage("kraftaudit.audit.rules..", "kraftaudit.audit.start..")));
     }
 
     /** The history of nodes and the model of a restart work on plain values, so that a simulation can drive them. */
@@ -111,7 +110,7 @@ class PackageCirclesTest {
     void theModelsReadNoFile() {
         ArchRuleDefinition.noClasses().should().dependOnClassesThat()
             .resideInAnyPackage("java.io..", "java.nio..", "kraftaudit.audit..", "kraftaudit.reader.capture..")
-            .check(new ClassFileImporter().withImportOption(location -> isOfProduct(location.asURI().toString()))
-                .importPackages("kraftaudit.replay.crash", "kraftaudit.replay.nodes", "kraftaudit.replay.members"));
+            .check(product.that(JavaClass.Predicates.resideInAnyPackage("kraftaudit.replay.crash..", "kraftaudit.replay.nodes..",
+                "kraftaudit.replay.members..")));
     }
 }

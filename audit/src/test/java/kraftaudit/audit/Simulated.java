@@ -7,10 +7,13 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Sweep;
 
 /** Loads the captures of simulated legal histories. {@code -Dhistories=N -Dseed=FIRST} turns the tests into a campaign. */
 public final class Simulated {
     public static final long HISTORIES = Long.getLong("histories", 300);
+    /** As many, for the tests that take long with each history. */
+    public static final long SWEPT_HISTORIES = Long.getLong("histories", Sweep.of(300));
     public static final long FIRST_SEED = Long.getLong("seed", 1);
 
     private Simulated() {

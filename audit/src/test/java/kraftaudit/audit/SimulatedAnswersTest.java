@@ -25,6 +25,7 @@ import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,11 +39,11 @@ class SimulatedAnswersTest {
 
     @Test
     void noAnswerContradictsWhatHappened() {
-        Simulated.each(Simulated.FIRST_SEED, Simulated.HISTORIES, this::check);
+        Simulated.each(Simulated.FIRST_SEED, Simulated.SWEPT_HISTORIES, this::check);
         assertEquals(List.of(), faults);
         for (String tried : List.of("recorded answers", "empty answers", "pairs that part", "pairs that do not", "recommended",
             "whole quorums", "recoveries without loss")) {
-            assertTrue(counts.getOrDefault(tried, 0) > 20, () -> tried + " was hardly tried: " + counts);
+            assertTrue(counts.getOrDefault(tried, 0) > Sweep.of(20), () -> tried + " was hardly tried: " + counts);
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -19,7 +20,7 @@ class CommandsFuzzTest {
     @Test
     void everyCommandAnswersWithABatchAtTheHighestOffsets() throws Exception {
         List<Executable> runs = new ArrayList<>();
-        for (byte[] seed : CommandsFuzz.seeds().stream().filter(one -> one[1] == LAST_SEGMENT).toList()) {
+        for (byte[] seed : Sweep.of(CommandsFuzz.seeds().stream().filter(one -> one[1] == LAST_SEGMENT).toList())) {
             for (int at = 3; at < seed.length; at += 12 + ByteBuffer.wrap(seed).getInt(at + Long.BYTES)) {
                 for (long below = 0; below < 3; below++) {
                     byte[] whole = ByteBuffer.wrap(seed.clone()).putLong(at, Long.MAX_VALUE - below).array();
@@ -33,7 +34,7 @@ class CommandsFuzzTest {
 
     @Test
     void everyCommandAnswersWhateverIsInAFile() throws Exception {
-        List<byte[]> seeds = CommandsFuzz.seeds();
+        List<byte[]> seeds = Sweep.of(CommandsFuzz.seeds());
         Random random = new Random(4);
         for (int round = 0; round < ROUNDS; round++) {
             for (byte[] seed : seeds) {

@@ -15,6 +15,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.production.Production;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.state.StateFold;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,9 +30,9 @@ class HistorySliceTest {
     @TempDir
     private Path folder;
 
-    private Map<String, Long> histories(Canary canary) throws Exception {
+    private Map<String, Long> histories(Canary canary, int count) throws Exception {
         Map<String, Long> figures = new TreeMap<>();
-        for (int seed = 1; seed <= HISTORIES; seed++) {
+        for (int seed = 1; seed <= count; seed++) {
             HistoryCampaign.history(seed, canary, folder.resolve("seed-" + seed), figures);
         }
         return figures;
@@ -39,16 +40,17 @@ class HistorySliceTest {
 
     @Test
     void everyAnswerIsEqualOrUnknownAndMostAreKnown() throws Exception {
-        Map<String, Long> figures = histories(Canary.NONE);
+        Map<String, Long> figures = histories(Canary.NONE, Sweep.of(HISTORIES));
         assertTrue(figures.get("values equal") > 5 * figures.get("values unknown"), figures::toString);
         assertTrue(figures.get("troubles equal") > 3 * figures.get("troubles unknown"), figures::toString);
-        assertTrue(figures.get("unclean elections equal") > 100 && figures.get("checkpoints compared") > 200, figures::toString);
+        assertTrue(figures.get("unclean elections equal") > Sweep.of(100) && figures.get("checkpoints compared") > Sweep.of(200),
+            figures::toString);
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aPlantedFaultIsCaught(Canary canary) {
-        assertThrows(AssertionError.class, () -> histories(canary));
+        assertThrows(AssertionError.class, () -> histories(canary, HISTORIES));
     }
 
     @ParameterizedTest

@@ -28,6 +28,7 @@ import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +60,7 @@ class WorkTest {
 
     @Test
     void everySampleOpens() throws IOException {
-        for (Path sample : samples()) {
+        for (Path sample : Sweep.of(samples())) {
             opened.open(List.of(sample));
             assertFalse(opened.has("problem"), sample.toString());
             assertTrue(opened.model().whole().count() > 0, sample.toString());

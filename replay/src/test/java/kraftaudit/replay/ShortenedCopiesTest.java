@@ -10,9 +10,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The real quorum lost the records of epoch 1 from offset 52 on. Taking records away from its copies must not prove them. */
 class ShortenedCopiesTest {
@@ -22,8 +23,12 @@ class ShortenedCopiesTest {
     private static final int[] LENGTHS = {Integer.MAX_VALUE, REMOVED, 0, 3000, 4446};
     private static final int NODES = 4;
 
+    static List<String> missingFiles() {
+        return Sweep.of(List.of("{*.snapshot,*index,leader-epoch-checkpoint}", "*.{snapshot,index,timeindex}", "nothing"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"nothing", "*.{snapshot,index,timeindex}", "{*.snapshot,*index,leader-epoch-checkpoint}"})
+    @MethodSource("missingFiles")
     void aLostRecordIsNeverProven(String alsoMissing, @TempDir Path folder) throws IOException {
         List<byte[]> logs = new ArrayList<>();
         for (int id = 1; id <= NODES; id++) {

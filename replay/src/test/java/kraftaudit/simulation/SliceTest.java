@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import kraftaudit.replay.ProofKind;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The part of the campaign that runs in every build. */
 class SliceTest {
-    private static final long HISTORIES = 2000;
+    private static final int HISTORIES = 2000;
     /** Things that can happen in a history of KRaft. Each of them must occur. */
     private static final List<String> HAPPENS =
         List.of("elections won", "elections given up after a pre-vote", "partitions", "messages lost",
@@ -25,23 +26,27 @@ class SliceTest {
             "voters records fetched without all that follows",
             "controllers activated", "batches of data scheduled", "controllers registered", "broker epochs given",
             "starts without quorum-state, in an older epoch", "brokers unfenced",
-            "broker epochs given a second time, by another leader",
-            "requests to a replaced leader under a number of its successor");
+            "broker epochs given a second time, by another leader");
+    private static final String RARE = "requests to a replaced leader under a number of its successor";
 
     @Test
     void noClaimIsFalseAndMostOfWhatCanBeProvenIs() {
-        Figures figures = Campaign.run(1, HISTORIES);
+        Figures figures = Campaign.run(1, Sweep.of(HISTORIES));
         assertEquals(List.of(), figures.faults(), () -> Campaign.account(figures.firstFaultySeed()));
         for (ProofKind kind : ProofKind.values()) {
-            assertTrue(kind == ProofKind.OPERATOR || figures.count("claims " + kind) > 100,
+            assertTrue(kind == ProofKind.OPERATOR || figures.count("claims " + kind) > Sweep.of(100),
                 () -> kind + " was hardly tried: " + figures.text());
         }
         for (String what : HAPPENS) {
             assertTrue(figures.happened(what) > 0, () -> what + " never: " + figures.text());
         }
-        assertTrue(figures.count("parts compared with all copies") > 1000
-            && figures.count("gaps with a change of leader inside one branch") > 0, figures::text);
-        assertTrue(figures.count("records LOST") > 100 && figures.count("proven voter sets") > 100, figures::text);
+        if (Sweep.takesAll()) {
+            assertTrue(figures.happened(RARE) > 0, () -> RARE + " never: " + figures.text());
+            assertTrue(figures.count("gaps with a change of leader inside one branch") > 0, figures::text);
+        }
+        assertTrue(figures.count("parts compared with all copies") > Sweep.of(1000), figures::text);
+        assertTrue(figures.count("records LOST") > Sweep.of(100) && figures.count("proven voter sets") > Sweep.of(100),
+            figures::text);
         assertTrue(figures.reached("all stopped") >= 99.9 && figures.reached("last leader") >= 99, figures::text);
     }
 

@@ -21,15 +21,20 @@ import kraftaudit.replay.access.Operation;
 import kraftaudit.replay.access.Resource;
 import kraftaudit.replay.access.ResourceType;
 import kraftaudit.replay.access.Ruling;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What real brokers answered to real requests, as {@code samples/harness/access-campaign} recorded it. */
 class BrokerAnswersTest {
     private static final Path RECORDED = Path.of("src/test/resources/kraftaudit/audit/access/broker-answers.tar.xz");
 
+    static List<String> campaigns() {
+        return Sweep.of(List.of("4.4.0-closed", "4.4.0-open", "3.9.1-closed", "3.9.1-open"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"3.9.1-closed", "3.9.1-open", "4.4.0-closed", "4.4.0-open"})
+    @MethodSource("campaigns")
     void agreesWithTheBrokers(String campaign) throws Exception {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             Path folder = archives.unpack(RECORDED).path().resolve(campaign);

@@ -15,15 +15,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.audit.files.ArchiveWriter;
+import kraftaudit.written.Sweep;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code audit --each} over a few hundred captures: sound ones, broken ones, and ones that cannot be audited. */
+/** {@code audit --each} over many captures: sound ones, broken ones, and ones that cannot be audited. */
 class EachCaptureTest {
-    private static final int SOUND = 240;
+    private static final int SOUND = Sweep.of(240);
     private static final String BORN = "lead 1 + kraft 1 + voters 1; begin + mv 25 + end; noop 3";
 
     @TempDir
@@ -106,7 +107,7 @@ class EachCaptureTest {
         Set<String> names = new TreeSet<>();
         rows.forEach(row -> names.add(row.get("capture")));
         assertEquals(SOUND + 6, names.size());
-        for (String name : List.of("c000", "c123", "d-two", "e-broken", "f.tar.gz")) {
+        for (String name : List.of("c000", "c%03d".formatted(SOUND / 2 + 3), "d-two", "e-broken", "f.tar.gz")) {
             List<List<String>> alone = Ran.run("audit", "--format", "csv", captures.resolve(name).toString()).csv().stream()
                 .map(r -> r.toList().subList(0, r.size() - 1)).toList();
             assertEquals(alone, rows.stream().filter(r -> r.get("capture").equals(name))

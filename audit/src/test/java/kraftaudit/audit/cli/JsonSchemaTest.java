@@ -74,7 +74,7 @@ class JsonSchemaTest {
 
     /** The lines of {@code dump} have a test of their own, and {@code recover} needs voters that fit the sample. */
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#swept")
     void samplesFit(String sample) throws Exception {
         String path = Samples.folder(sample).toString();
         for (List<String> question : Questions.all()) {

@@ -56,7 +56,7 @@ class OneAnswerTest {
     }
 
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#swept")
     void ofSamples(String sample, @TempDir Path folder) throws Exception {
         String path = Samples.folder(sample).toString();
         assertViewsAgree(Path.of(path));

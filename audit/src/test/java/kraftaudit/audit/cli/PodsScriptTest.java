@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import kraftaudit.audit.quote.Shell;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -56,7 +58,7 @@ class PodsScriptTest {
         Shell whole = stop(variables, shell, pods);
         assertEquals(0, whole.code(), whole.printed());
         List<String> all = calls();
-        for (int failing = 1; failing <= all.size(); failing++) {
+        for (int failing : Sweep.of(IntStream.rangeClosed(1, all.size()).boxed().toList())) {
             assertNotEquals(0, stop(variables + " FAIL=" + failing, shell, pods).code(), all.get(failing - 1));
             assertEquals(all.subList(0, failing), calls());
         }

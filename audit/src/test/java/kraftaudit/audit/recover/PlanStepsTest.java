@@ -24,9 +24,11 @@ import kraftaudit.audit.Captures;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pastes the blocks of PLAN.md into real shells, on copies of samples and without Kafka. */
@@ -266,9 +268,14 @@ final class PlanStepsTest {
         works(node, "grep another 'the nodes'/node12/data2/*-0.*-stray/partition.metadata");
     }
 
+    static List<String> oddSettings() {
+        return Sweep.of(List.of("node.id=12\nlog.dirs=@/data1,@/data2\nlog.dir=@/data2",
+            "node.id=12\nlog.dirs=@/data1,\\\n  @/data2", "node.id=12\nlog.dirs=@/data1,@/data2\nlog.dir=@/data1",
+            "node.id=${env:NODE_ID}\nlog.dirs=@/data1,@/data2"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"node.id=12\nlog.dirs=@/data1,@/data2\nlog.dir=@/data2", "node.id=12\nlog.dirs=@/data1,\\\n  @/data2",
-        "node.id=12\nlog.dirs=@/data1,@/data2\nlog.dir=@/data1", "node.id=${env:NODE_ID}\nlog.dirs=@/data1,@/data2"})
+    @MethodSource("oddSettings")
     void settingsAreReadAsKafkaReadsThem(String settings) throws Exception {
         recover("reformatted-1-one-copy-left", "1");
         works(node(12, "node12/data1", "node12/data2"), command(TAKE_BACK));

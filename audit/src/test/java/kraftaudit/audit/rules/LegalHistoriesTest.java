@@ -22,6 +22,7 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +37,7 @@ class LegalHistoriesTest {
 
     @Test
     void breakNoRuleOfWeight() {
-        Simulated.each(Simulated.FIRST_SEED, Simulated.HISTORIES, (capture, input) -> {
+        Simulated.each(Simulated.FIRST_SEED, Simulated.SWEPT_HISTORIES, (capture, input) -> {
             if (!capture.isRaced()) {
                 check(capture, input);
             }
@@ -44,7 +45,7 @@ class LegalHistoriesTest {
         assertEquals(List.of(), faults);
         for (String rule : List.of("E01", "E06", "E07", "E08", "V01", "V04", "V05", "V08", "V11", "V14", "V16", "V17", "M07",
             "T01", "O01", "C11")) {
-            assertTrue(examined.getOrDefault(rule, 0L) > 20, rule + " was hardly tried: " + examined);
+            assertTrue(examined.getOrDefault(rule, 0L) > Sweep.of(20), rule + " was hardly tried: " + examined);
         }
     }
 

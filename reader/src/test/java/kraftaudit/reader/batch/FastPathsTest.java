@@ -15,6 +15,7 @@ import kraftaudit.written.BigLogs;
 import kraftaudit.written.BigLogs.Shape;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,7 @@ class FastPathsTest {
             batches.add(at);
         }
         Random random = new Random(shape.ordinal());
-        for (int i = 0; i < 3000; i++) {
+        for (int i = 0; i < Sweep.of(3000); i++) {
             int batch = batches.get(random.nextInt(batches.size()));
             int length = 12 + buffer.getInt(batch + 8);
             // Half of the changes hit the header after the checksum, or the first record.
@@ -122,7 +123,7 @@ class FastPathsTest {
     void logsWithOneByteChanged(Shape shape, @TempDir Path folder) throws IOException {
         byte[] log = Scans.bytes(BigLogs.write(folder, shape, 9, 20_000, 1 << 30).get(0));
         Random random = new Random(shape.ordinal());
-        for (int i = 0; i < 1000; i++) {
+        for (int i = 0; i < Sweep.of(1000); i++) {
             int position = random.nextInt(log.length);
             int mask = random.nextBoolean() ? 1 << random.nextInt(8) : 1 + random.nextInt(255);
             assertSame(Damaging.flip(log, position, mask), shape + " byte " + position + " ^ " + mask);
@@ -147,7 +148,7 @@ class FastPathsTest {
         assertSame(log, "steps");
         assertEquals(List.of(), Scans.damages(Scans.segment(log)));
         assertEquals(400, Scans.segment(log).recordCounts().get(20));
-        for (int i = 0; i < 3000; i++) {
+        for (int i = 0; i < Sweep.of(3000); i++) {
             int batch = 72 * (1 + random.nextInt(398));
             // The checksum, or a byte that it covers.
             byte[] flipped = Damaging.flip(log, batch + 17 + random.nextInt(55), 1 << random.nextInt(8));
@@ -174,7 +175,7 @@ class FastPathsTest {
     @Test
     void recordsOfAllLengths() {
         Random random = new Random(8);
-        for (int round = 0; round < 60; round++) {
+        for (int round = 0; round < Sweep.of(60); round++) {
             List<byte[]> batches = new ArrayList<>();
             int offset = 0;
             for (int i = 0; i < 12; i++) {

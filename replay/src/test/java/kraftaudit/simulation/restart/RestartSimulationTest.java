@@ -19,7 +19,7 @@ class RestartSimulationTest {
     /** Only a node that cannot be copied may leave the cluster down; any other hold that does not end is a fault. */
     @Test
     void followingThePlanLosesNothingAndEndsInARunningCluster() {
-        RestartCampaign.Summary summary = RestartCampaign.run(-HISTORIES / 2, HISTORIES);
+        RestartCampaign.Summary summary = RestartCampaign.run(-Sweep.of(HISTORIES) / 2, Sweep.of(HISTORIES));
         assertEquals(List.of(), summary.faults());
         assertEquals(EnumSet.allOf(Trial.Ending.class), summary.endings().keySet());
     }
