@@ -14,6 +14,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.Members;
+import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.start.NextStart;
@@ -29,6 +30,8 @@ import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.NodeEnd;
 
 /** What the copies of a cluster leave open. It breaks no rule, but there can be no all-clear beside it. */
 final class Doubts {
@@ -66,9 +69,28 @@ final class Doubts {
         }
         if (!report.analysis().precedesTrouble()) {
             MemberAdvice.ofAbsence(report.analysis().whole()).ifPresent(doubts::add);
+            endedWithoutShutdown(report.analysis().whole(), report.findings()).ifPresent(doubts::add);
         }
         outsideLog(report.analysis()).ifPresent(doubts::add);
         return doubts;
+    }
+
+    /** That all nodes are down is no fault if the operator says so. That some did not shut down leaves a doubt. */
+    private static Optional<Assessment> endedWithoutShutdown(Analysis analysis, List<Finding> findings) {
+        if (!analysis.cluster().options().stopped()) {
+            return Optional.empty();
+        }
+        List<Integer> told = findings.stream().flatMap(finding -> finding.assessments().stream())
+            .filter(assessment -> assessment.urgency().isPressing()).flatMap(assessment -> assessment.nodes().stream()).toList();
+        List<NodeEnd> killed = ClusterEnd.of(analysis).nodes().stream().filter(node -> node.state() == NodeEnd.State.DOWN)
+            .filter(node -> node.cause() == CauseKind.KILLED && !told.contains(node.id())).toList();
+        if (killed.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Integer> ids = killed.stream().map(NodeEnd::id).toList();
+        return Optional.of(Assessment.of(Urgency.UNCERTAIN, NodeEnd.class,
+            IncidentWords.sentence(Nodes.of(analysis).name(ids) + " ended without a shutdown")).about(ids)
+            .because("Kafka was killed, or was still running when the files were copied. In that case, leave out --stopped."));
     }
 
     private static Optional<Assessment> outsideLog(Analysis period) {

@@ -67,6 +67,11 @@ final class EvidenceOptions {
                 unmet.add(name + " fails --max-age: "
                     + (TimeWords.isTime(newest) ? "its newest record is from " + TimeWords.second(newest) : "it has no record"));
             }
+            // Such a record would pass for a new one until its day has come.
+            if (maxAge.isPresent() && now.plus(maxAge.get()).isBefore(Instant.ofEpochMilli(newest))) {
+                unmet.add(name + " fails --max-age: its newest record is dated " + TimeWords.second(newest)
+                    + ", so a clock is wrong");
+            }
         }
         return unmet;
     }

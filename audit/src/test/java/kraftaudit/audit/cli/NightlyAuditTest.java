@@ -73,6 +73,9 @@ class NightlyAuditTest {
         capture(Duration.ofHours(27));
         CausesTest.assertHas(alert(), "fails --max-age", "Exit code 1");
 
+        capture(Duration.ofDays(-365));
+        CausesTest.assertHas(alert(), "a clock is wrong", "Exit code 1");
+
         capture(Duration.ofHours(25));
         assertEquals("", alert());
     }

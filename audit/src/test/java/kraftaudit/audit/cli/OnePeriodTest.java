@@ -99,6 +99,7 @@ class OnePeriodTest {
     static Stream<Arguments> capturesWithStates() throws IOException {
         return isSweep() ? captures().flatMap(one -> Stream.of("--stopped", "--running").map(state -> Arguments.of(one, state)))
             : Stream.of(Arguments.of(Path.of("src/test/members/static-rolled-in-rounds.tar.xz"), "--stopped=2"),
+                Arguments.of(Path.of("src/test/members/static-shrunk.tar.xz"), "--stopped"),
                 Arguments.of(Captures.folder("crash-after-reassignment"), "--running"));
     }
 
@@ -109,16 +110,8 @@ class OnePeriodTest {
         Ran incidents = run("incidents --format csv " + state);
         assumeTrue(incidents.code() != ExitCode.INPUT, "it has no metadata log");
         JsonNode audit = run("audit --format json " + state).json();
-        List<Fault> faults = new ArrayList<>(faults(incidents));
 
-        if (state.equals("--stopped")) {
-            // People stop all nodes to copy them. So their ends need no diagnosis, but the table of nodes must have them.
-            List<String> down = audit.findValues("nodeStates").stream().flatMap(JsonNode::valueStream)
-                .filter(node -> node.get("state").asText().equals("DOWN") && node.get("causeKind").asText().equals("KILLED"))
-                .map(node -> " " + node.get("node") + " was killed, and it is not back").toList();
-            faults.removeIf(fault -> down.stream().anyMatch(fault.summary()::endsWith));
-        }
-        compareWhatIsOver(faults, audit);
+        compareWhatIsOver(faults(incidents), audit);
     }
 
     private void open(Path given) throws IOException {
