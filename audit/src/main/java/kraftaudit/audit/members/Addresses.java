@@ -124,7 +124,7 @@ final class Addresses {
     /**
      * Another address can be an alias or a forwarded port. It is wrong if it was the node's own, or else if calls to it fail. A
      * static voter that registers would have left that trace. Nobody calls a follower, so another port of the very host that it
-     * binds counts as wrong too, unless the node has settled behind it.
+     * binds counts as wrong too, unless the node has registered and never moved.
      */
     boolean isOutdated(int id, Endpoint old) {
         Optional<Endpoint> own = configured(id).or(() -> registered(id));
@@ -135,17 +135,19 @@ final class Addresses {
         if (sameHost && own.get().port() == old.port()) {
             return false;
         }
-        boolean otherPortOfItsHost = configured(id).isPresent() && hasHost(own.get()) && sameHost && !isSettledBehind(id, old);
+        boolean otherPortOfItsHost = configured(id).isPresent() && hasHost(own.get()) && sameHost
+            && (listings.isDynamic() || !hasKeptItsPort(id));
         boolean wasItsOwn = sameHost ? listings.firstRegistered(id, old).isPresent() : registered(id).equals(Optional.of(old));
         boolean isOfTwin = machines.twinsOf(id).stream().anyMatch(twin -> twin.address().equals(Optional.of(old)));
         return otherPortOfItsHost || wasItsOwn || isOfTwin
             || (listings.isDynamic() || registered(id).isEmpty()) && failsWhileRunning(id);
     }
 
-    /** Whether all static lists have one address for a node, and it has not moved since it registered. */
-    private boolean isSettledBehind(int id, Endpoint address) {
-        return !listings.isDynamic() && registered(id).isPresent() && !hasRegisteredAnother(id)
-            && listed(id).allMatch(address::equals);
+    /** Whether a node has registered, always with the port that its settings have now. */
+    private boolean hasKeptItsPort(int id) {
+        long ports = listings.addresses(id).stream().filter(address -> address.name().equalsIgnoreCase(listener))
+            .map(Endpoint::port).distinct().count();
+        return ports == 1 && !hasRegisteredAnother(id);
     }
 
     /** Whether the process that registered last had another address than the node's settings have now. */

@@ -401,7 +401,7 @@ class QuorumMembersTest {
     }
 
     @Test
-    void anAddressThatOnlyOneListHasIsNoForwardedPort() throws Exception {
+    void aNodeThatHasMovedHasNoForwardedPort() throws Exception {
         String said = run("plan", "moved-twice --running").flat();
 
         assertTrue(said.contains("3@127.0.0.1:28124"), said);
