@@ -42,9 +42,17 @@ final class Corrections {
 
     /** The voters that a node was formatted with only count until it has fetched the log, and a recovery ends once all follow. */
     static boolean isOutlived(Scene scene) {
-        return Set.of("C12", "V22").contains(scene.finding().ruleId())
+        String rule = scene.finding().ruleId();
+        return (Set.of("C12", "V22").contains(rule) || Set.of("E08", "E12").contains(rule) && precedesRecovery(scene))
             && scene.cluster().flatMap(report -> Members.of(report.analysis()).quorum())
             .filter(quorum -> quorum.phase() == Quorum.Phase.LED && quorum.working().equals(quorum.voters())).isPresent();
+    }
+
+    /** A recovery restarts all voters with one log and one list, whatever an earlier leader has acted on. */
+    private static boolean precedesRecovery(Scene scene) {
+        long offset = scene.finding().where().offset().orElse(Long.MAX_VALUE);
+        return scene.finding().count() == 1 && scene.cluster().stream().flatMap(report -> report.findings().stream())
+            .anyMatch(other -> other.ruleId().equals("V22") && other.where().offset().orElse(-1) > offset);
     }
 
     private static Optional<Step<?>> lastStep(String rule, Branch main) {

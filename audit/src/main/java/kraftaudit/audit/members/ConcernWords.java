@@ -76,6 +76,9 @@ final class ConcernWords {
                 + " a clone of the disk of node " + members.machines().originalOf(first).orElseThrow(),
                 "Each controller needs a disk that was formatted for it.",
                 "Do not make the ids fit by hand: with the node.id of the original, two processes would act as one voter.");
+            case DYNAMIC_FORMAT -> new Told(Urgency.AT_RISK, CauseKind.SETTING, verb(ids, "was", "were")
+                + " formatted for a dynamic quorum, but this one is static", "Such a voter halts as soon as it is elected.",
+                "In Kafka 4.4, --no-initial-controllers writes kraft.version 1 to the disk.");
             case OTHER_ID -> new Told(quorum.member(first).isRunning() ? Urgency.AT_RISK : Urgency.DOWN, CauseKind.SETTING,
                 members.name(List.of(first)) + " refuses to start: its settings have the node id "
                     + machine(first).otherId().orElseThrow() + ", but meta.properties has " + first);

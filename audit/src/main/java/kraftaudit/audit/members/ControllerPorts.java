@@ -36,10 +36,19 @@ public record ControllerPorts(List<String> asked, List<String> right) {
         boolean wrong = !asked.isEmpty() && asked.stream().allMatch(address ->
             right.stream().anyMatch(one -> one.startsWith(address.replaceFirst("[0-9]+$", "")))
                 && right.stream().noneMatch(one -> one.endsWith(address.replaceFirst(".*:", ":"))));
-        if (!wrong || isForwarded(analysis, asked)) {
+        if (!wrong || isForwarded(analysis, asked) || isRecordedVoter(analysis, settings)) {
             return Optional.empty();
         }
         return Optional.of(new ControllerPorts(asked.stream().distinct().toList(), right));
+    }
+
+    /** A voter of a dynamic quorum finds the others in its own log, and asks no bootstrap server. */
+    private static boolean isRecordedVoter(Analysis analysis, ServerSettings settings) {
+        int id = settings.nodeId().orElse(-1);
+        return analysis.cluster().series().current().stream()
+            .filter(copy -> copy.id().nodeId().equals(settings.nodeId()) && !copy.held().isEmpty())
+            .flatMap(copy -> copy.state().voters().at(copy.held().endOffset()).value().stream())
+            .anyMatch(voters -> voters.hasId(id));
     }
 
     /** What the node does, as a clause without its subject. */

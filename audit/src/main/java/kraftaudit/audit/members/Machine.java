@@ -58,6 +58,12 @@ record Machine(NodeCopy copy, Analysis history) {
             .findFirst();
     }
 
+    /** Whether Kafka finds kraft.version 1 in the checkpoint that it starts from. */
+    boolean startsDynamic() {
+        return log().filter(log -> log.checkpoints().isEmpty()).stream().flatMap(log -> log.bootstraps().stream())
+            .anyMatch(bootstrap -> bootstrap.kraftVersion().orElse(0) > 0);
+    }
+
     /** The node.id in the settings of a controller, if its disk has another. */
     Optional<Integer> otherId() {
         return copy.settings().filter(ServerSettings::isController).stream().flatMap(own -> own.nodeId().stream().boxed())

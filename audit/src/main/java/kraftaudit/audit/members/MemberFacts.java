@@ -1,5 +1,6 @@
 package kraftaudit.audit.members;
 
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import kraftaudit.audit.settings.Refusal;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.CopyHistory;
@@ -272,6 +274,13 @@ final class MemberFacts {
             && !Releases.of(analysis, machine.copy().id()).certainly(Behaviour.HAS_DYNAMIC_QUORUM);
     }
 
+    /** Whether another voter has it as the leader of the newest epoch. Without a majority, a pre-vote never ends that epoch. */
+    private boolean isTakenForLeader(int id) {
+        return Ids.minus(voters, List.of(id)).stream().flatMap(other -> machines.of(other).flatMap(Machine::quorumState).stream())
+            .max(Comparator.comparingInt(QuorumState::leaderEpoch)).filter(state -> state.leaderId().equals(OptionalInt.of(id)))
+            .isPresent();
+    }
+
     private boolean mayHoldMessages(int id) {
         return Nodes.of(analysis).brokers().contains(id) && analysis.end().filter(end -> end.count(Kind.TOPIC) > 0).isPresent();
     }
@@ -292,6 +301,9 @@ final class MemberFacts {
         traits.put(Trait.HAS_REPLICAS, machine.filter(own -> own.copy().hasFolders()).isPresent()
             && machines.originalOf(id).isEmpty() && Nodes.of(analysis).brokers().contains(id));
         traits.put(Trait.EPOCH_AHEAD, isController && !isVoter && machine.filter(this::isAheadInVain).isPresent());
+        traits.put(Trait.DYNAMIC_FORMAT, isController && disk == Disk.OWN && !listings.isDynamic()
+            && analysis.last().offset() >= 0 && machine.filter(Machine::startsDynamic).isPresent());
+        traits.put(Trait.FORGOT_LEADING, machine.filter(own -> !own.hasRecords()).isPresent() && isTakenForLeader(id));
         traits.put(Trait.LONG_TAIL, disk != Disk.FOREIGN
             && machine.filter(own -> own.logEnd() > analysis.last().offset() + 1).isPresent());
         traits.put(Trait.PRESUMED_RUNNING, analysis.replicas().liveness(id) != Liveness.RUNNING);

@@ -21,7 +21,8 @@ public final class MemberSymptoms {
     private static final Set<String> OF_VOTER_LISTS = Set.of("N02", "I08", "I11", "C12", "V01", "V13", "E08");
     private static final Set<String> OF_ABSENCE = Set.of("H08", "H12", "F14", "I06");
     private static final Set<String> LOGGED = Set.of("NO_VOTERS", "WRONG_VOTERS", "WRONG_NODE_ID", "BROKER_WITH_VOTER_ID",
-        "VOTER_LOST_DATA", "METADATA_DIVERGED", "FORGOTTEN_LEADERSHIP", "NO_CONTROLLERS", "UNROUTABLE_VOTER");
+        "VOTER_LOST_DATA", "METADATA_DIVERGED", "FORGOTTEN_LEADERSHIP", "LEADS_WITHOUT_VOTERS", "NO_CONTROLLERS",
+        "UNROUTABLE_VOTER");
 
     private MemberSymptoms() {
     }

@@ -71,6 +71,10 @@ class QuorumMembersTest {
             cure("standalone-again", "ACT_NOW", "--standalone", "SHUT_DOWN1 remove1 format1 START1 add1"),
             cure("voter-followed-standalone", "ACT_NOW", "Controller 1 was formatted with --standalone",
                 "HOLD SHUT_DOWN1245 recover 1,2,4,5"),
+            cure("static-voter-formatted-dynamic", "AT_RISK", "formatted for a dynamic quorum",
+                "SHUT_DOWN4 format4 START4 SHUT_DOWN5 format5 START5"),
+            cure("leader-emptied-of-two --stopped=1,3", "ACT_NOW", "controller 3 has no metadata log",
+                "HOLD recover 2,3,4=127.0.0.1:28204"),
             cure("clone-unedited --running", "AT_RISK", "clone of the disk of node 2", "format6 START6 add6"),
             cure("clone-same-node-id --running", "ACT_NOW", "Two machines", "SHUT_DOWN remove1 RESTART1 add1"),
             cure("same-directory-id-loses-write --stopped=1", "ACT_NOW", "may have been committed", "cp1 START1"),
@@ -125,7 +129,7 @@ class QuorumMembersTest {
     @ParameterizedTest
     @ValueSource(strings = {"replacement-finished --running", "clone-repaired --running", "static-shrunk --stopped=1",
         "static-roll-finished", "static-grown-on-3.6.2 --running", "static-rolled-in-rounds --stopped=1,2",
-        "bootstrap-server-retired"})
+        "bootstrap-server-retired", "only-voter-moved", "recovered-from-standalone --running"})
     void aFinishedChangeIsCalm(String name) throws Exception {
         JsonNode answer = run("audit", name + " --format=json").json();
 

@@ -30,6 +30,7 @@ public record Concern(Type type, List<Integer> nodes) {
         /** Controllers of a static quorum have another list than its last leader. */
         LISTS_DIFFER,
         CLONE,
+        DYNAMIC_FORMAT,
         OTHER_ID,
         NEW_DISK,
         EMPTY_VOTER,
@@ -68,6 +69,7 @@ public record Concern(Type type, List<Integer> nodes) {
             case MOVED -> quorum.voters(Member::hasMoved);
             case LISTS_DIFFER -> quorum.ids(member -> member.isController() && hasOtherList(quorum, member));
             case CLONE -> having(quorum, Trait.CLONE);
+            case DYNAMIC_FORMAT -> quorum.voters(voter -> voter.has(Trait.DYNAMIC_FORMAT));
             case OTHER_ID -> having(quorum, Trait.OTHER_ID);
             case NEW_DISK -> quorum.voters(voter -> voter.disk() == Disk.REPLACED && !voter.has(Trait.CLONE));
             case EMPTY_VOTER -> quorum.voters(voter -> voter.disk() == Disk.BLANK

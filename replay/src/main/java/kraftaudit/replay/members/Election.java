@@ -74,7 +74,7 @@ final class Election {
                 return some;
             }
         }
-        List<Integer> empty = quorum.voters(voter -> !withUncopied.contains(voter.id())
+        List<Integer> empty = quorum.voters(voter -> !withUncopied.contains(voter.id()) && !voter.has(Trait.FORGOT_LEADING)
             && (voter.disk() == Disk.OWN || !quorum.isDynamic() && voter.disk() != Disk.NOT_COPIED));
         if (2 * withUncopied.size() == quorum.voters().size() && quorum.voters().equals(quorum.committed()) && !empty.isEmpty()) {
             return Ids.union(withUncopied, empty.subList(0, 1));

@@ -69,6 +69,10 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         CLONE,
         /** It does not vote, and failed elections have taken it to an epoch in which it follows no leader. */
         EPOCH_AHEAD,
+        /** It was formatted with kraft.version 1, and the quorum is static. It follows and votes, but halts if it is elected. */
+        DYNAMIC_FORMAT,
+        /** It has lost its log while it led, and the others still call it their leader. It halts when it hears that. */
+        FORGOT_LEADING,
         /** Its log may go on beyond the leader's. Kafka does not read a voters record at an offset that it has truncated. */
         LONG_TAIL,
         /** It only seems to run. Without a leader no log grows, so the files of a killed node look the same. */
@@ -149,7 +153,8 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
     }
 
     boolean needsNewDisk() {
-        return disk == Disk.FOREIGN || disk == Disk.BLANK || has(Trait.CLONE) || has(Trait.EPOCH_AHEAD);
+        return disk == Disk.FOREIGN || disk == Disk.BLANK || has(Trait.CLONE) || has(Trait.EPOCH_AHEAD)
+            || has(Trait.DYNAMIC_FORMAT);
     }
 
     boolean hasWrongSettings() {

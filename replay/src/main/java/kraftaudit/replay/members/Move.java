@@ -109,7 +109,7 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
     }
 
     private static Member inDynamicQuorum(Member member) {
-        Member free = member.withLists(List.of(), member.configured());
+        Member free = member.withLists(List.of(), member.configured()).without(Trait.DYNAMIC_FORMAT);
         return member.has(Trait.OTHER_KIND) ? free.without(Trait.OTHER_KIND) : free.with(Trait.OTHER_KIND);
     }
 
@@ -122,7 +122,8 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
             case STOP_TWIN -> member.without(Trait.TWIN);
             case STOP -> (member.isRunning() ? member.without(Trait.UNGATED) : member).with(Process.DOWN);
             case SAVE -> member.with(Log.BEHIND);
-            case SET_ASIDE -> member.with(Disk.BLANK).with(Log.EMPTY).without(Trait.CLONE, Trait.EPOCH_AHEAD, Trait.LONG_TAIL)
+            case SET_ASIDE -> member.with(Disk.BLANK).with(Log.EMPTY)
+                .without(Trait.CLONE, Trait.EPOCH_AHEAD, Trait.DYNAMIC_FORMAT, Trait.LONG_TAIL)
                 .withLists(List.of(), member.configured());
             case CONFIGURE -> configured(member);
             case RESTORE_ADDRESS -> atOldAddress(member);

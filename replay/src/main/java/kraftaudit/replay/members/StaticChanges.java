@@ -17,11 +17,14 @@ final class StaticChanges {
     /** With one round of restarts. The invariants refuse that if the old and the new list can elect leaders apart. */
     static void atOnce(Draft draft, List<Integer> wanted) {
         List<Integer> leaving = Ids.minus(draft.now().voters(), wanted);
-        if (draft.among(leaving, StaticChanges::servesPartitions).isEmpty()) {
-            roll(draft, wanted, wanted);
-        } else {
-            // Its broker has to be back at once, and the fetches of that still count for those with the old list.
+        // The broker of a leaving voter has to be back at once, and its fetches still count for those with the old list.
+        boolean keepsBroker = !draft.among(leaving, StaticChanges::servesPartitions).isEmpty();
+        // A voter that works is only emptied while all have the same list.
+        boolean emptiesVoter = !draft.now().voters(voter -> voter.has(Trait.DYNAMIC_FORMAT)).isEmpty();
+        if (keepsBroker || emptiesVoter) {
             oneByOne(draft, wanted);
+        } else {
+            roll(draft, wanted, wanted);
         }
     }
 
@@ -70,6 +73,8 @@ final class StaticChanges {
         }
         draft.among(staying, member -> member.counts() && member.log() != Log.CAUGHT_UP).forEach(id -> draft.follow(id, list));
         draft.emptyLast(draft.among(staying, member -> !member.counts())).forEach(id -> draft.bringIn(id, list));
+        draft.among(Ids.common(staying, wanted), member -> member.has(Trait.DYNAMIC_FORMAT))
+            .forEach(id -> draft.bringIn(id, list));
         draft.leaderLast(staying).forEach(id -> draft.follow(id, list));
         draft.take(Kind.STOP, needed);
         if (changesList) {

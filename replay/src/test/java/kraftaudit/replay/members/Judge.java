@@ -53,6 +53,8 @@ final class Judge {
     private int ahead;
     /** The brokers whose start the crash gate has not examined, and that are not shown to run. */
     private int mayHaveCrashed;
+    /** The nodes that halt if a static quorum elects them. */
+    private int cannotLead;
     private int wanted;
     /** The nodes that were not copied, and have lost their logs. */
     private final int secretlyEmpty;
@@ -81,6 +83,7 @@ final class Judge {
         wrongSettings = those(member -> member.has(Trait.WRONG_ADDRESSES));
         misdirected = wrongSettings;
         ahead = those(member -> member.has(Trait.EPOCH_AHEAD));
+        cannotLead = those(member -> member.has(Trait.DYNAMIC_FORMAT));
         mayHaveCrashed = those(member -> member.has(Trait.UNGATED)) & ~running;
         for (Member member : quorum.members()) {
             inForce[member.id()] = mask(member.inForce());
@@ -132,6 +135,7 @@ final class Judge {
             require(dynamic || !route.target().becomesDynamic(), "the quorum is still static");
             require(twins == 0 && (foreign & running) == 0 && ((unreachable | misdirected) & wanted) == 0
                 && dangers().isEmpty(), "it is not sound");
+            require(dynamic || (cannotLead & wanted) == 0, "a voter cannot lead");
             require((clones & wanted) == 0 || Integer.bitCount(wanted) == 1, "a clone votes");
         }
     }
@@ -237,6 +241,7 @@ final class Judge {
         clones &= ~nodes;
         tails &= ~nodes;
         ahead &= ~nodes;
+        cannotLead &= ~nodes;
         move.nodes().forEach(id -> inForce[id] = 0);
     }
 

@@ -81,6 +81,22 @@ class RoutePlannerTest {
     }
 
     @Test
+    void aControllerThatWasFormattedForADynamicQuorumGetsANewDiskInAStaticOne() {
+        for (int size = 2; size <= 3; size++) {
+            Quorum sound = States.of(false, States.NEWEST, SOUND.subList(0, size), List.of(Sort.FOLLOWING));
+            for (int node = 2; node <= size + 1; node++) {
+                Quorum quorum = sound.changing(List.of(node), member -> member.with(Member.Trait.DYNAMIC_FORMAT));
+                for (int bits = 1; bits < 1 << size + 1; bits++) {
+                    judge(quorum, States.target(quorum, bits, false), () -> "static");
+                    judge(quorum, States.target(quorum, bits, true), () -> "static");
+                }
+            }
+        }
+        assertEquals(Map.of(), faults);
+        assertEquals(Set.of("reached"), outcomes.keySet());
+    }
+
+    @Test
     void aBrokerThatMayHaveCrashedIsNotStarted() {
         Quorum quorum = States.combined(States.of(true, States.NEWEST, sorts("FOLLOWING FOLLOWING SILENT"), List.of()));
         Draft draft = new Draft(quorum, Target.shownBy(quorum));
