@@ -22,7 +22,7 @@ final class PeriodOptions {
     private Optional<Moment> at = Optional.empty();
 
     @Option(names = "--since", paramLabel = "MOMENT", converter = MomentConverter.class,
-        description = "the first moment")
+        description = "the first moment of the period")
     private Optional<Moment> since = Optional.empty();
 
     @Option(names = "--until", paramLabel = "MOMENT", converter = MomentConverter.class,
