@@ -38,7 +38,7 @@ final class Machines {
         this.listings = listings;
         Map<Integer, List<Machine>> copies = analysis.copiesOfNodes().stream().filter(copy -> copy.id() >= 0)
             .map(copy -> new Machine(copy, analysis)).collect(Collectors.groupingBy(machine -> machine.copy().id()));
-        boolean isSeries = copies.values().stream().filter(same -> same.size() > 1).count() > Math.max(1, copies.size() / 2);
+        boolean isSeries = copies.values().stream().filter(Machines::areOfOneMachine).count() > Math.max(1, copies.size() / 2);
         for (NodeCopy newest : analysis.nodes().stream().filter(copy -> copy.id() >= 0).toList()) {
             Machine machine = new Machine(newest, analysis);
             if (!isSeries) {
@@ -52,6 +52,11 @@ final class Machines {
         twinBranch = TwinBranch.of(logs(), logsOfTwins, listings.voters(), analysis.cluster().conflict());
         rivals.foreign().stream().flatMap(Rivals::machines).filter(machine -> machine.copy().id() >= 0)
             .forEach(this::placeForeign);
+    }
+
+    /** Whether several copies with one node id can be those of one machine on different days. */
+    private static boolean areOfOneMachine(List<Machine> sameId) {
+        return sameId.size() > 1 && sameId.stream().noneMatch(sameId.get(0)::hasOtherAddressThan);
     }
 
     /** A disk with a taken node id is a clone if its settings name a free one, and otherwise a twin. */

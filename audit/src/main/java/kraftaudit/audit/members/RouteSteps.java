@@ -201,17 +201,24 @@ final class RouteSteps {
     private Action describing(Move move, Type type, String text) {
         boolean hasBroker = !move.after().ids(node -> node.role() != Role.CONTROLLER && !node.isAway()
             && !node.has(Trait.WRONG_ADDRESSES) && !node.inForce().isEmpty()).isEmpty();
-        // The tools look for the leader where it has registered, and it needs its own entry in the static list to register.
-        boolean isLeaderHidden = move.before().leader().flatMap(move.before()::find)
-            .filter(leader -> leader.isHidden() && leader.isRunning()
-                || leader.has(Trait.WRONG_ADDRESSES) && members.addresses().hasRegisteredAnother(leader.id()))
-            .isPresent();
+        boolean isLeaderHidden = move.before().leader().flatMap(move.before()::find).filter(this::isHidden).isPresent();
         if (tools.reachesControllers() ? isLeaderHidden : !hasBroker) {
             return Action.of(type, move.nodes(), text + " Kafka's tools cannot ask this quorum now, so look at the controllers' "
                 + "raft-metrics (current-leader and log-end-offset).");
         }
         return Action.of(type, move.nodes(), text).run(tools.viaQuorum(KafkaTools.QUORUM, via(move))
             .then("describe --replication"));
+    }
+
+    /**
+     * The tools look for the leader where it has registered. It needs its own entry in the static list to register, and can have
+     * failed to at the address that the voters record already has.
+     */
+    private boolean isHidden(Member leader) {
+        Addresses addresses = members.addresses();
+        boolean hasLeftAddress = leader.has(Trait.WRONG_ADDRESSES)
+            || leader.has(Trait.NEEDS_RESTART) && addresses.recorded(leader.id()).equals(addresses.configured(leader.id()));
+        return leader.isHidden() && leader.isRunning() || hasLeftAddress && addresses.hasRegisteredAnother(leader.id());
     }
 
     private Action verifyDisk(Move move) {

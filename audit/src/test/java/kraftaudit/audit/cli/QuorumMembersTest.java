@@ -421,6 +421,18 @@ class QuorumMembersTest {
     }
 
     @Test
+    void aTwinAndACloneAreNoCapturesOfAnotherDay() throws Exception {
+        String said = run("plan", "twin-and-clone --voters 1,2,3,4").flat();
+        assertTrue(said.matches(".*Stop the other node 1.*On controller 4: Format.*"), said);
+    }
+
+    @Test
+    void theToolsDoNotFindALeaderThatHasNotRegisteredItsNewAddress() throws Exception {
+        String said = run("plan", "leader-moved-unregistered --voters 1,2,3").flat();
+        assertTrue(said.matches(".*1\\. Check [^-]*tools cannot ask this quorum now.*2\\. Restart controller 3.*"), said);
+    }
+
+    @Test
     void aRecoveryTakesNewCopiesWithoutTheTwin() throws Exception {
         String said = run("audit", "twin-without-majority --stopped=4").flat();
         assertTrue(said.matches(".*Stop the other node 1.*take new copies, and recover the quorum.*"), said);
