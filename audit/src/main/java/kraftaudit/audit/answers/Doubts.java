@@ -75,7 +75,7 @@ final class Doubts {
         return doubts;
     }
 
-    /** That all nodes are down is no fault if the operator says so. That some did not shut down leaves a doubt. */
+    /** With --stopped, all nodes are expected to be down. But one that logged no shutdown may have crashed, or still run. */
     private static Optional<Assessment> endedWithoutShutdown(Analysis analysis, List<Finding> findings) {
         if (!analysis.cluster().options().stopped()) {
             return Optional.empty();

@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Endpoint;
-import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
@@ -32,6 +31,8 @@ final class Machines {
     private final List<Machine> twins = new ArrayList<>();
     private final Map<Integer, Integer> originals = new HashMap<>();
     private final Optional<TwinBranch> twinBranch;
+    /** The offset at which a node of another history became the last leader of this one. */
+    private final Optional<Long> strangersElection;
 
     Machines(Rivals rivals, Listings listings) {
         analysis = rivals.kept();
@@ -52,6 +53,7 @@ final class Machines {
         twinBranch = TwinBranch.of(logs(), logsOfTwins, listings.voters(), analysis.cluster().conflict());
         rivals.foreign().stream().flatMap(Rivals::machines).filter(machine -> machine.copy().id() >= 0)
             .forEach(this::placeForeign);
+        strangersElection = findStrangersElection();
     }
 
     /** Whether several copies with one node id can be those of one machine on different days. */
@@ -136,18 +138,17 @@ final class Machines {
      */
     boolean followedStranger(int id) {
         Optional<Machine> own = of(id).filter(machine -> machine.history() == analysis);
-        return own.isPresent() && strangersElection().filter(offset -> offset < own.get().logEnd()).isPresent();
+        return own.isPresent() && strangersElection.filter(offset -> offset < own.get().logEnd()).isPresent();
     }
 
     /** Whether a node of another history is the last leader of this one. */
     boolean isLedByStranger() {
-        return strangersElection().isPresent();
+        return strangersElection.isPresent();
     }
 
-    private Optional<Long> strangersElection() {
-        Optional<Event.LeaderChange> last = listings.lastElection();
-        Optional<Analysis> leaders = last.flatMap(change -> of(change.leaderId())).map(Machine::history);
-        if (leaders.isEmpty() || leaders.get() == analysis) {
+    private Optional<Long> findStrangersElection() {
+        Optional<Machine> last = listings.lastElection().flatMap(change -> of(change.leaderId()));
+        if (last.isEmpty() || last.get().history() == analysis) {
             return Optional.empty();
         }
         return analysis.cluster().main().flatMap(main -> MinorityLeader.last(main.state()))

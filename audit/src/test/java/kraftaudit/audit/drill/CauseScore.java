@@ -18,7 +18,7 @@ import kraftaudit.audit.drill.CauseJudge.Said;
 
 /**
  * Audits the captures of {@link CauseBenchmark}, with all sources and with fewer, and prints every miss and the totals. It exits
- * with 1 if there is no capture, or if all sources together give a false all-clear or a false alarm.
+ * with 1 if there is no capture, or if an audit with all sources gives a false all-clear or a false alarm.
  */
 public final class CauseScore {
     private final Map<Sources, Map<String, Integer>> totals = new EnumMap<>(Sources.class);
