@@ -17,6 +17,8 @@ final class Printed {
         "audit ../samples/mv-4.5-without-cluster-id",
         "voters ../samples/cluster-id-at-upgrade",
         "voters ../samples/split-quorum",
+        "voters --changes ../samples/voter-changes.tar.xz",
+        "timeline ../samples/voter-changes.tar.xz",
         "compare ../samples/split-quorum",
         "incidents ../samples/night-of-trouble",
         "access ../samples/night-of-trouble",

@@ -9,8 +9,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -20,6 +22,8 @@ import kraftaudit.audit.files.Archives;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.folder.DirectoryNotes;
 import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
@@ -47,6 +51,7 @@ class ReleasedContractTest {
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-d8f5ca48.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-659087fd.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-e2f7e2ac.txt")));
+        released.addAll(Files.readAllLines(RELEASED.resolve("contract-4046bc51.txt")));
         Set<String> today = Contract.today(folder);
         assertFalse(released.isEmpty());
         assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
@@ -109,7 +114,8 @@ class ReleasedContractTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz"})
+    @ValueSource(strings = {"case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
+        "case-4046bc51.tar.gz"})
     void aStoredCaseFolderIsVerifiedAgainstItsEvidence(String archive) throws Exception {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             String stored = archives.unpack(RELEASED.resolve(archive)).path().toString();
@@ -128,7 +134,8 @@ class ReleasedContractTest {
 
     /** A program that reads the stored case folder finds the same files, columns and fields in one of today. */
     @ParameterizedTest
-    @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz"})
+    @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
+        "case-4046bc51.tar.gz"})
     void aCaseFolderKeepsItsNames(String archive) throws Exception {
         Path today = folder.resolve("case");
         Ran.run("audit", "--output", today.toString(), SAMPLE.toString());
@@ -152,6 +159,31 @@ class ReleasedContractTest {
         List<String> today = Files.readAllLines(folder.resolve("case/quorum-branches.csv"));
         assertTrue(today.get(0).startsWith(released.get(0)), today.get(0));
         assertEquals(released.size(), today.size());
+    }
+
+    /** The evidence is text for people, so only its column has to stay. */
+    @Test
+    void theTableOfVoterChangesKeepsItsColumnsAndRows() throws Exception {
+        Ran.run("audit", "--output", folder.resolve("case").toString(), "../samples/voter-changes.tar.xz");
+        List<String> released = Files.readAllLines(RELEASED.resolve("voter-changes-4046bc51.csv"));
+        List<String> today = Files.readAllLines(folder.resolve("case/voter-changes.csv"));
+        assertTrue(today.get(0).startsWith(released.get(0)), today.get(0));
+        assertEquals(beforeEvidence(released), beforeEvidence(today));
+    }
+
+    private static List<List<String>> beforeEvidence(List<String> lines) {
+        int evidence = List.of(lines.get(0).split(",")).indexOf("evidence");
+        return lines.stream().map(line -> List.of(line.split(",")).subList(0, evidence)).toList();
+    }
+
+    @Test
+    void theUptimeInAnArchiveOpens() throws Exception {
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            Capture capture = CaptureFinder.findGiven(archives.given(List.of(RELEASED.resolve("collect-4046bc51.tar.xz"))));
+            DirectoryNotes notes = DirectoryNotes.read(capture.directories().get(0).one(FileKind.COPY_NOTES).orElseThrow());
+            // The archive has the line "up-since 1798690319".
+            assertEquals(Optional.of(Instant.ofEpochSecond(1798690319L)), notes.upSince());
+        }
     }
 
     private static Set<String> names(Path file) throws IOException {
