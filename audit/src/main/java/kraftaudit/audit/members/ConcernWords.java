@@ -194,8 +194,14 @@ final class ConcernWords {
 
     private Told unsaved(List<Integer> ids) {
         UnsavedRecords records = UnsavedRecords.of(members.analysis(), machine(ids.get(0)).log().orElseThrow()).orElseThrow();
-        return new Told(Urgency.ACT_NOW, CauseKind.DISK_REPLACED, "do not start " + members.name(ids)
-            + " yet: that would erase metadata records that may have been committed",
+        String what = "do not start " + members.name(ids) + " yet: that would erase metadata records that may have been "
+            + "committed";
+        if (!records.isShown()) {
+            return new Told(Urgency.ACT_NOW, CauseKind.NOT_SHOWN, what, "The quorum went on without the records from offset "
+                + records.offset() + " on. That is harmless, unless a voter had lost its disk.", "The bootstrap checkpoint would "
+                + "show when a disk was formatted, but it is missing from the copy of " + members.name(records.emptied()) + ".");
+        }
+        return new Told(Urgency.ACT_NOW, CauseKind.DISK_REPLACED, what,
             IncidentWords.sentence(verb(records.emptied(), "came", "came") + " back with an empty log, and the quorum then went "
                 + "on without the records from offset " + records.offset() + " on"),
             "Clients may have been told that the changes in them succeeded.");

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.traces.EmptiedVoters;
@@ -12,8 +14,9 @@ import kraftaudit.replay.traces.EmptiedVoters;
  * Records that only an abandoned branch has, and that may have been committed all the same.
  *
  * @param emptied the voters that came back with an empty log, and so may have forgotten them
+ * @param isShown false if their copies only lack the file that would show when they were formatted
  */
-record UnsavedRecords(long offset, List<Integer> emptied) {
+record UnsavedRecords(long offset, List<Integer> emptied, boolean isShown) {
     static Optional<UnsavedRecords> of(Analysis analysis, CopyHistory copy) {
         Branch main = analysis.cluster().main().orElseThrow();
         OptionalLong fork = copy.held().divergence(main.held());
@@ -21,6 +24,24 @@ record UnsavedRecords(long offset, List<Integer> emptied) {
             return Optional.empty();
         }
         List<Integer> emptied = EmptiedVoters.behind(copy, main.held(), main.state(), analysis.cluster().copies());
-        return emptied.isEmpty() ? Optional.empty() : Optional.of(new UnsavedRecords(fork.getAsLong(), emptied));
+        if (!emptied.isEmpty()) {
+            return Optional.of(new UnsavedRecords(fork.getAsLong(), emptied, true));
+        }
+        List<Integer> undated = undatedElectors(analysis, copy);
+        return undated.isEmpty() ? Optional.empty() : Optional.of(new UnsavedRecords(fork.getAsLong(), undated, false));
+    }
+
+    /** The voters that elected the next leader, and lack the bootstrap file that the holder of the records has. */
+    private static List<Integer> undatedElectors(Analysis analysis, CopyHistory holder) {
+        if (holder.bootstraps().isEmpty()) {
+            return List.of();
+        }
+        List<Integer> electors = analysis.cluster().main().orElseThrow().state().events().only(Event.LeaderChange.class)
+            .filter(next -> next.at().epoch() > holder.held().lastEpoch().orElseThrow()).limit(1)
+            .flatMap(next -> next.grantingVoters().stream()).map(VoterKey::id).toList();
+        // Kafka deletes that file only together with the beginning of the log.
+        return analysis.cluster().copies().stream().filter(copy -> copy.bootstraps().isEmpty())
+            .filter(copy -> copy.held().epochAt(0).isPresent()).flatMap(copy -> copy.id().nodeId().stream().boxed())
+            .filter(electors::contains).distinct().sorted().toList();
     }
 }
