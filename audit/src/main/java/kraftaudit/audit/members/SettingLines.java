@@ -87,7 +87,8 @@ record SettingLines(List<String> lines, List<String> remarks) {
         Optional<Endpoint> wildcard = own.flatMap(file -> Addresses.inSetting(file, Addresses.BOUND))
             .filter(bound -> !Addresses.hasHost(bound));
         Optional<Endpoint> bound = address.map(to -> new Endpoint(to.name(), wildcard.orElse(to).host(), to.port()));
-        boolean advertises = Releases.of(members.analysis(), member.id()).certainly(Behaviour.HAS_DYNAMIC_QUORUM);
+        boolean advertises = (member.has(Trait.NEW_MACHINE) ? members.listings().voters() : List.of(member.id())).stream()
+            .anyMatch(id -> Releases.of(members.analysis(), id).certainly(Behaviour.HAS_DYNAMIC_QUORUM));
         return new SettingLines(listeners(own, members.addresses().listener(), Optional.of(text(bound)),
             advertises ? Optional.of(text(address)) : Optional.empty()), keepOthers(own, member));
     }
