@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
@@ -128,6 +129,11 @@ public final class MemberAdvice {
 
     private static List<Action> actions(Members members, Quorum quorum, Route route) {
         List<Action> actions = new ArrayList<>(RouteSteps.of(members, route, Map.of()));
+        Optional<String> refusal = new Limits(members, route).refusal();
+        if (refusal.isPresent()) {
+            Action hold = Action.of(Action.Type.HOLD, "Change no voter. There is no safe plan, because " + refusal.get() + ".");
+            return Stream.concat(actions.stream(), Stream.of(hold)).toList();
+        }
         if (route.recovers()) {
             actions.add(Action.of(Action.Type.HOLD, "Do not start any node that is down, and do not format any node."));
         }

@@ -132,7 +132,8 @@ public final class VoterRequest {
         if (members.isBeingRecovered()) {
             return Optional.of("a recovery was begun, and has to be finished first");
         }
-        return route.obstacle().map(ConcernWords::of);
+        Limits limits = new Limits(members, route);
+        return route.obstacle().map(ConcernWords::of).or(limits::refusal).or(limits::refusedSetting);
     }
 
     public List<Action> actions() {

@@ -190,6 +190,12 @@ class QuorumMembersTest {
         clone-without-majority --voters 1,3,4           | 0 | SHUT_DOWN1 recover 1,3
         static-add --dynamic                            | 0 | kraft.version=1
         static-half-rolled --dynamic                    | 1 | HOLD
+        move-to-dedicated --voters 4=kafka-4:23093      | 1 | HOLD
+        broker-not-copied --voters 4,5=kafka-5:23093    | 1 | HOLD
+        second-listener --voters 1,2,4=kafka-4:23093    | 1 | HOLD
+        copies-apart --voters 1,2,5=kafka-5:23093       | 1 | HOLD
+        static-in-container --dynamic                   | 1 | HOLD
+        scram-single-voter --voters 1,2=kafka-2:25012   | 1 | HOLD
         """)
     void planGivesTheWayToOtherVoters(String request, int code, String changes) throws Exception {
         Ran ran = run("plan", request + " --format=json");
@@ -452,5 +458,15 @@ class QuorumMembersTest {
     void noVoterChangesAtOffsetsThatANodeMayTruncate() throws Exception {
         String said = run("plan", "leader-with-a-long-tail --stopped=3").flat();
         assertTrue(said.matches(".*Start controller 3.*LogEndOffset is above [0-9]+.*remove-controller.*"), said);
+    }
+
+    @Test
+    void aMissingBootstrapCheckpointDoesNotMakeAStartLookSafe(@TempDir Path copies) throws Exception {
+        Samples.copy(capture("same-directory-id-loses-write"), copies);
+        Files.delete(copies.resolve("node3/data/__cluster_metadata-0/00000000000000000000-0000000000.checkpoint"));
+        Ran ran = Ran.run("audit", copies.toString(), "--stopped=1", "--format=json");
+
+        assertEquals("cp1 START1", changes(ran.json()));
+        assertTrue(ran.out().contains("missing from the copy of controller 3"), ran.out());
     }
 }
