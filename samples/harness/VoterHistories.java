@@ -30,9 +30,12 @@ import org.apache.kafka.common.message.AddRaftVoterResponseData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.AddRaftVoterRequest;
+import org.apache.kafka.common.requests.AlterClientQuotasRequest;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import org.apache.kafka.common.requests.RemoveRaftVoterRequest;
 import org.apache.kafka.common.requests.RequestHeader;
@@ -49,7 +52,8 @@ class VoterHistories {
     private static final long PATIENCE_MS = 120_000;
     /** Kafka looks for segments to delete once a minute. */
     private static final long CLEANING_MS = 65_000;
-
+    /** More records than the elections and registrations between a lost change and its retry take up. */
+    private static final int PADDING = 40;
     private final Path folder;
     private final String version;
     private final int basePort;
@@ -58,11 +62,15 @@ class VoterHistories {
     private final String clusterId = Uuid.randomUuid().toString();
     private final Map<Integer, Node> nodes = new TreeMap<>();
     private final List<String> seen = new ArrayList<>();
-
+    private final List<String> processes = Collections.synchronizedList(new ArrayList<>());
+    private int quotas;
     private enum Step { ADD, REMOVE, NEW_DISK, NEW_ADDRESS, ABORT, LOSE_ADDITION, LOSE_REMOVAL, LOSE_AND_REPEAT, INTERRUPT }
 
     /** What a leader answers to DescribeQuorum. Its voters are the appended ones. */
     private record Quorum(int leader, List<Integer> voters, long highWatermark, Map<Integer, Long> logEnds, List<Integer> ports) {
+        long end() {
+            return Collections.max(logEnds.values());
+        }
     }
 
     VoterHistories(Path folder, String version, int basePort, long seed) {
@@ -91,11 +99,19 @@ class VoterHistories {
     }
 
     private boolean hasProcesses() {
-        return seed % 10 == 0;
+        return seed % 3 == 0;
     }
 
     private boolean deletesSegments() {
-        return seed % 5 == 3;
+        return seed % 5 == 3 || returnsBySnapshot();
+    }
+
+    private boolean returnsBySnapshot() {
+        return seed % 5 == 4;
+    }
+
+    private boolean retriesAtSameOffset() {
+        return seed % 5 == 1;
     }
 
     private void capture() throws Exception {
@@ -113,7 +129,7 @@ class VoterHistories {
                 take(step, heal());
             }
             heal();
-            Thread.sleep(deletesSegments() ? CLEANING_MS : 1000);
+            Thread.sleep(deletesSegments() && !returnsBySnapshot() ? CLEANING_MS : 1000);
         } finally {
             stop(nodes.keySet());
             splitLog();
@@ -124,6 +140,7 @@ class VoterHistories {
                 Files.delete(file);
             }
         }
+        Files.write(folder.resolve("processes.txt"), processes);
         Files.write(folder.resolve("seen.txt"), seen);
     }
 
@@ -131,9 +148,10 @@ class VoterHistories {
         if (seed == 0) {
             return List.of(Step.ABORT, Step.LOSE_AND_REPEAT, Step.REMOVE);
         }
-        List<Step> steps = new ArrayList<>(List.of(Step.ABORT, any(List.of(Step.ADD, Step.NEW_DISK)),
-            any(List.of(Step.LOSE_ADDITION, Step.LOSE_REMOVAL, Step.LOSE_AND_REPEAT)), any(List.of(Step.values())),
-            any(List.of(Step.REMOVE, Step.NEW_ADDRESS, Step.INTERRUPT))));
+        Step loss = retriesAtSameOffset() ? Step.LOSE_AND_REPEAT
+            : any(List.of(Step.LOSE_ADDITION, Step.LOSE_REMOVAL, Step.LOSE_AND_REPEAT));
+        List<Step> steps = new ArrayList<>(List.of(Step.ABORT, any(List.of(Step.ADD, Step.NEW_DISK)), loss,
+            any(List.of(Step.values())), any(List.of(Step.REMOVE, Step.NEW_ADDRESS, Step.INTERRUPT))));
         Collections.shuffle(steps, random);
         return steps;
     }
@@ -166,15 +184,22 @@ class VoterHistories {
             case LOSE_ADDITION -> withoutMajority("ADD", any(observers), quorum, false);
             case LOSE_REMOVAL -> withoutMajority("REMOVE", voter, quorum, false);
             case LOSE_AND_REPEAT -> {
-                withoutMajority("ADD", observers.get(0), quorum, false);
-                change("ADD", observers.get(0));
+                long lostAt = withoutMajority("ADD", observers.get(0), quorum, false);
+                Quorum healed = heal();
+                if (retriesAtSameOffset()) {
+                    fillUpTo(lostAt);
+                }
+                change("ADD", observers.get(0), healed);
             }
             default -> withoutMajority("ADD", any(observers), quorum, true);
         }
     }
 
     private void change(String kind, Node node) throws Exception {
-        Quorum before = heal();
+        change(kind, node, heal());
+    }
+
+    private void change(String kind, Node node, Quorum before) throws Exception {
         long from = System.currentTimeMillis();
         ApiMessage answer = ask(before.leader(), request(kind, node));
         List<Integer> after = heal().voters();
@@ -209,24 +234,64 @@ class VoterHistories {
         }
     }
 
-    /** The leader writes a change while its followers are down. Whoever comes back first decides what becomes of it. */
-    private void withoutMajority(String kind, Node node, Quorum before, boolean leaderFirst) throws Exception {
+    /**
+     * The leader writes a change while its followers are down. Whoever comes back first decides what becomes of it.
+     *
+     * @return the last offset that the leader was seen to write; without idle records, that is the offset of the change
+     */
+    private long withoutMajority(String kind, Node node, Quorum before, boolean leaderFirst) throws Exception {
         stop(followers(before));
+        if (retriesAtSameOffset()) {
+            try (Socket pending = send(before.leader(), filler(PADDING))) {
+                await(() -> describe(before.leader()).filter(now -> now.end() >= before.end() + PADDING));
+            }
+        }
         long from = System.currentTimeMillis();
-        List<Integer> appended;
+        Quorum appended;
         try (Socket pending = send(before.leader(), request(kind, node))) {
-            appended = await(() -> Optional.of(describe(before.leader()).orElseThrow().voters())
-                .filter(voters -> !voters.equals(before.voters())));
+            appended = await(() -> Optional.of(describe(before.leader()).orElseThrow())
+                .filter(now -> !now.voters().equals(before.voters())));
             Thread.sleep(random.nextInt(700));
         }
         stop(nodes.keySet());
-        if (leaderFirst) {
-            start(List.of(before.leader(), node.id, followers(before).get(0)));
-        } else {
-            start(followers(before));
+        boolean firstLoss = !leaderFirst && !Files.exists(folder.resolve("stale"));
+        if (firstLoss) {
+            keepStaleCopy(nodes.get(before.leader()));
         }
+        start(leaderFirst ? List.of(before.leader(), node.id, followers(before).get(0)) : followers(before));
         settle();
-        note(from, kind, node, before.voters(), appended, heal().voters().equals(appended) ? "COMMITTED" : "LOST");
+        if (firstLoss && returnsBySnapshot()) {
+            Thread.sleep(CLEANING_MS);
+        }
+        boolean committed = heal().voters().equals(appended.voters());
+        note(from, kind, node, before.voters(), appended.voters(), committed ? "COMMITTED" : "LOST");
+        return appended.end() - 1;
+    }
+
+    private void keepStaleCopy(Node node) throws IOException {
+        Path copy = Files.createDirectories(folder.resolve("stale/node" + node.id));
+        try (Stream<Path> files = Files.walk(node.home.resolve("data"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(node.home.relativize(file)));
+            }
+        }
+    }
+
+    /** Writes records until the next one gets this offset. The restarted controllers have to register first. */
+    private void fillUpTo(long offset) throws Exception {
+        Thread.sleep(5000);
+        Quorum now = await(this::leader);
+        ask(now.leader(), filler(offset - now.end()));
+    }
+
+    /** A request that writes this many records, none of which concerns the quorum. */
+    private AbstractRequest filler(long records) {
+        List<ClientQuotaAlteration> changes = new ArrayList<>();
+        while (changes.size() < records) {
+            changes.add(new ClientQuotaAlteration(new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "client" + quotas++)),
+                List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1000.0))));
+        }
+        return new AlterClientQuotasRequest.Builder(changes, false).build((short) 0);
     }
 
     private void note(long from, String kind, Node node, List<Integer> before, List<Integer> after, String outcome) {
@@ -253,7 +318,10 @@ class VoterHistories {
 
     /** Waits until a further record is committed, and every running node has it. */
     private Quorum settle() throws Exception {
-        long end = Collections.max(await(this::leader).logEnds().values());
+        long end = await(this::leader).end();
+        while (retriesAtSameOffset() && await(this::leader).end() == end) {
+            ask(await(this::leader).leader(), filler(1));
+        }
         return await(() -> leader().filter(now -> now.highWatermark() > end && now.voters().contains(now.leader())
             && nodes.values().stream().filter(Node::runs).allMatch(node -> now.logEnds().getOrDefault(node.id, -1L) > end)));
     }
@@ -380,6 +448,9 @@ class VoterHistories {
                 lines.addAll(List.of("metadata.log.segment.ms=10000", "metadata.log.max.snapshot.interval.ms=7000",
                     "metadata.max.retention.ms=1000"));
             }
+            if (retriesAtSameOffset()) {
+                lines.add("metadata.max.idle.interval.ms=0");
+            }
             return Files.write(home.resolve("server.properties"), lines).toString();
         }
 
@@ -395,6 +466,7 @@ class VoterHistories {
         }
 
         void start() throws IOException {
+            noteProcess("STARTED");
             if (hasProcesses()) {
                 List<String> command = new ArrayList<>(List.of("java", "-cp", System.getProperty("java.class.path")));
                 command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -412,12 +484,19 @@ class VoterHistories {
         void stop() {
             if (hasProcesses()) {
                 process.destroyForcibly().onExit().join();
+                noteProcess("KILLED");
             } else {
+                noteProcess("STOPPING");
                 server.shutdown();
                 server.awaitShutdown();
+                noteProcess("STOPPED");
             }
             process = null;
             starting = null;
+        }
+
+        void noteProcess(String event) {
+            processes.add(System.currentTimeMillis() + " " + id + " " + event);
         }
 
         /** The threads that it starts inherit the mark for the log. */
