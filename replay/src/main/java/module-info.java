@@ -11,6 +11,7 @@ module kraftaudit.replay {
     exports kraftaudit.replay.state;
 
     exports kraftaudit.replay.catalogue to kraftaudit.audit;
+    exports kraftaudit.replay.clusterid to kraftaudit.audit, kraftaudit.gui, com.fasterxml.jackson.databind;
     exports kraftaudit.replay.crash to kraftaudit.audit;
     exports kraftaudit.replay.equality to kraftaudit.audit;
     exports kraftaudit.replay.lives to kraftaudit.audit;

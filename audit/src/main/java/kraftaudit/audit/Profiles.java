@@ -17,12 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.JsonTree;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.clusterid.ClusterIdRequirement;
 
 /** Profiles of KIP-1262: the built-in ones, and those in the user's files. */
 public final class Profiles {
@@ -106,9 +104,7 @@ public final class Profiles {
      * record, not even one that was aborted or lost. Then a missing record leaves the check undecided.
      */
     public static boolean isGuess(Profile profile, CaptureHistory cluster) {
-        return profile.tentative() && Stream.concat(cluster.copies().stream().map(CopyHistory::scan),
-            cluster.others().stream().map(CaptureHistory.OtherDirectory::scan)).flatMap(node -> node.scans().stream())
-            .flatMap(file -> file.events().stream()).noneMatch(Event.ClusterId.class::isInstance);
+        return ClusterIdRequirement.of(profile, cluster).guessed();
     }
 
     /** Why a level without the record is undecided if the profile {@link #isGuess}, and which option decides it. */

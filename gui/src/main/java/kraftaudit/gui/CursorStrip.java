@@ -10,13 +10,13 @@ import javafx.scene.layout.Priority;
 import kraftaudit.audit.English;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.quorum.QuorumWords;
-import kraftaudit.audit.quorum.rows.ClusterIdCheck;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /** One line below the timeline: where the cursor is, and the committed voters and the check of the cluster id there. */
 final class CursorStrip extends HBox {

@@ -15,7 +15,6 @@ import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
-import kraftaudit.audit.quorum.rows.ClusterIdCheck;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
@@ -25,6 +24,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Assumption;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /** The central table of one cluster, summed up in a sentence for each question of an auditor. */
 public final class QuorumSentences {

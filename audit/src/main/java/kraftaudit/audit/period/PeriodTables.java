@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.Profiles;
 import kraftaudit.audit.access.AccessRow;
 import kraftaudit.audit.access.ClusterAccess;
 import kraftaudit.audit.analysis.Analysis;
@@ -26,12 +25,12 @@ import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.PeriodSection;
 import kraftaudit.audit.report.VotersCsv;
 import kraftaudit.audit.report.Words;
-import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.access.AccessQuery;
 import kraftaudit.replay.access.Authorizer;
+import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.state.ClusterState;
@@ -94,15 +93,12 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
         long from = stretch.fromOffset().orElseThrow();
         long to = stretch.untilOffset().orElseThrow();
         List<Integer> levels = values(main.state().features().get(LogState.METADATA_VERSION), from, to);
-        Profile profile = account.analysis().profile();
+        ClusterIdRequirement requirement = ClusterIdRequirement.of(account.analysis().profile(), account.analysis().cluster());
         return cells.text(main.spans().stream().filter(span -> span.to() >= Math.max(1, from) && span.from() <= to)
                 .filter(span -> span.status().orElse(Status.PROVEN) == Status.PROVEN).flatMap(span -> span.voters().stream())
                 .map(Words::ids).distinct().collect(Collectors.joining(";")))
             .text(levels.stream().map(String::valueOf).collect(Collectors.joining(";")))
-            .text(levels.stream().max(Integer::compare)
-                .map(level -> level >= profile.firstLevel())
-                .filter(required -> !required || !Profiles.isGuess(profile, account.analysis().cluster()))
-                .map(String::valueOf))
+            .text(levels.stream().max(Integer::compare).flatMap(requirement::isRequiredAt).map(String::valueOf))
             .text(String.join(";", values(main.state().clusterId(), from, to)));
     }
 

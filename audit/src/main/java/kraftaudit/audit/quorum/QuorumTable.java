@@ -22,7 +22,6 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.quorum.rows.CheckedLog;
-import kraftaudit.audit.quorum.rows.ClusterIdCheck;
 import kraftaudit.audit.quorum.rows.ClusterIdNow;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
@@ -34,6 +33,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /**
  * The central table of one cluster.

@@ -9,6 +9,9 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.clusterid.ClusterIdSpans;
+import kraftaudit.replay.clusterid.ClusterIdSpans.Missing;
+import kraftaudit.replay.clusterid.ClusterIdWrites;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
@@ -19,14 +22,12 @@ final class ClusterIdPresence {
     }
 
     static void present(ClusterInput input, Verdict verdict) {
-        int firstLevel = input.profile().firstLevel();
         for (ClusterInput.Own own : input.lineages()) {
-            ClusterIdRecords records = ClusterIdRecords.of(own.branch().state());
-            for (ClusterIdRecords.Support support : records.supports(firstLevel, own.branch().held().endOffset())) {
+            ClusterIdSpans spans = new ClusterIdSpans(input.cluster(), own.branch(), input.profile());
+            for (ClusterIdWrites.Support support : spans.supported()) {
                 if (own.has(support.from().offset()) && !isLost(input, support.from())) {
                     verdict.examined();
-                    absent(records, own.branch().state().clusterId(), support)
-                        .ifPresent(span -> report(input, verdict, support, span));
+                    spans.missingIn(support).ifPresent(span -> report(input, verdict, support, span));
                     support(own.branch().state().clusterId(), support, verdict);
                 }
             }
@@ -41,27 +42,7 @@ final class ClusterIdPresence {
             && input.cluster().status(level.cause().offset(), level.cause().epoch()) == Status.LOST;
     }
 
-    /** High watermarks without a cluster id, both inclusive. {@code recordedAt} is the offset where one is finally recorded. */
-    private record Absence(long from, long to, Optional<Long> recordedAt) {
-    }
-
-    private static Optional<Absence> absent(ClusterIdRecords records, Steps<String> ids, ClusterIdRecords.Support support) {
-        long begin = support.from().offset();
-        Step<String> there = ids.at(begin);
-        if (!there.known() || there.value().isPresent()) {
-            return Optional.empty();
-        }
-        for (Step<String> step : ids.within(begin + 1, support.end())) {
-            if (step.value().isPresent() || !step.known()) {
-                boolean one = step.known() && records.levelRecord(support.from()).map(records::isBeside).orElse(false);
-                return one ? Optional.empty() : Optional.of(new Absence(begin + 1, step.offset(),
-                    step.known() ? Optional.of(step.record().offset()) : Optional.empty()));
-            }
-        }
-        return Optional.of(new Absence(begin + 1, support.end(), Optional.empty()));
-    }
-
-    private static void report(ClusterInput input, Verdict verdict, ClusterIdRecords.Support support, Absence span) {
+    private static void report(ClusterInput input, Verdict verdict, ClusterIdWrites.Support support, Missing span) {
         if (Profiles.isGuess(input.profile(), input.cluster())) {
             verdict.undecided(Profiles.whyUndecided(input.profile(), support.level()));
             return;
@@ -76,7 +57,7 @@ final class ClusterIdPresence {
     }
 
     /** Reports what is unknown about the id while the level supports it. */
-    private static void support(Steps<String> ids, ClusterIdRecords.Support support, Verdict verdict) {
+    private static void support(Steps<String> ids, ClusterIdWrites.Support support, Verdict verdict) {
         for (Step<String> step : ids.within(support.from().offset(), support.end())) {
             if (!step.known()) {
                 verdict.undecided("which cluster id is recorded from offset " + step.offset()
@@ -119,10 +100,9 @@ final class ClusterIdPresence {
 
     static void beside(ClusterInput input, Verdict verdict) {
         for (ClusterInput.Own own : input.lineages()) {
-            ClusterIdRecords records = ClusterIdRecords.of(own.branch().state());
-            for (ClusterIdRecords.Support support : records.supports(input.profile().firstLevel(),
-                own.branch().held().endOffset())) {
-                Optional<RecordAt> level = records.levelRecord(support.from());
+            ClusterIdSpans spans = new ClusterIdSpans(input.cluster(), own.branch(), input.profile());
+            for (ClusterIdWrites.Support support : spans.supported()) {
+                Optional<RecordAt> level = spans.writes().levelRecord(support.from());
                 Step<String> there = own.branch().state().clusterId().at(support.from().offset());
                 if (level.isEmpty() || !support.begins() || !own.has(support.from().offset()) || isLost(input, support.from())) {
                     continue;
@@ -133,7 +113,7 @@ final class ClusterIdPresence {
                     continue;
                 }
                 verdict.examined();
-                if (!records.isBeside(level.get())) {
+                if (!spans.writes().isBeside(level.get())) {
                     verdict.broken(Where.cause(support.from().record()),
                         "metadata.version " + MetadataVersions.shown(support.level()),
                         "a ClusterIdRecord together with it", "the last one is at " + there.record().offset()

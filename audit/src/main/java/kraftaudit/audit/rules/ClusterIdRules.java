@@ -22,14 +22,14 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
-import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.record.Profile;
-import kraftaudit.replay.Branch;
+import kraftaudit.replay.clusterid.ClusterIdSpans;
+import kraftaudit.replay.clusterid.UnnamedVoters;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
@@ -136,8 +136,7 @@ final class ClusterIdRules {
                 continue;
             }
             verdict.examined();
-            int node = copy.id().nodeId().getAsInt();
-            boolean votes = input.cluster().main().flatMap(Branch::lastVoters).filter(set -> set.hasId(node)).isPresent();
+            boolean votes = UnnamedVoters.lacksRecordedId(input.cluster(), copy);
             if (copy.id().clusterId().isEmpty() && (votes || file.get().value().isPresent())) {
                 verdict.broken(votes ? Severity.IRREGULAR : NOTE, Where.file(copy.id().name(), file.get().file()),
                     "meta.properties cluster.id", recorded.get() + ", which its own log holds",
@@ -156,18 +155,18 @@ final class ClusterIdRules {
     private static void notPremature(ClusterInput input, Verdict verdict) {
         int firstLevel = input.profile().firstLevel();
         for (ClusterInput.Own own : input.lineages()) {
-            ClusterIdRecords records = ClusterIdRecords.of(own.branch().state());
-            for (LogState.Sourced sourced : records.applied()) {
+            ClusterIdSpans spans = new ClusterIdSpans(input.cluster(), own.branch(), input.profile());
+            for (LogState.Sourced sourced : spans.writes().applied()) {
                 RecordAt at = sourced.event().at();
                 if (!own.has(at.offset())) {
                     continue;
                 }
                 verdict.examined();
-                Step<Integer> level = records.levelBeside(at);
+                Step<Integer> level = spans.writes().levelBeside(at);
                 if (!level.known()) {
                     verdict.undecided("whether the cluster id at " + at.offset()
                         + " is premature, as metadata.version is unknown there");
-                } else if (level.value().isEmpty() || level.value().get() < firstLevel) {
+                } else if (spans.isPremature(at)) {
                     verdict.broken(Where.event(sourced), "ClusterIdRecord " + ((Event.ClusterId) sourced.event()).clusterId(),
                         "metadata.version " + firstLevel + " or above",
                         "was written at " + level.value().map(v -> "metadata.version " + MetadataVersions.shown(v))

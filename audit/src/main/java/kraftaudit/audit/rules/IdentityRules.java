@@ -23,7 +23,6 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.Members;
-import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.identity.DirectoryId;
@@ -31,6 +30,7 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.PartitionMetadata;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.clusterid.UnnamedVoters;
 import kraftaudit.replay.copy.CopyHistory;
 
 /** I: identity files and the other small files beside the log. */

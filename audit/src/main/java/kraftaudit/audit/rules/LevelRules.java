@@ -24,6 +24,7 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.settings.Definitions;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.clusterid.ClusterIdWrites;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
@@ -126,7 +127,7 @@ final class LevelRules {
     private static void allowed(ClusterInput input, Verdict verdict) {
         int clusterIdKey = input.profile().apiKey();
         for (ClusterInput.Own own : input.lineages()) {
-            ClusterIdRecords beside = ClusterIdRecords.of(own.branch().state());
+            ClusterIdWrites beside = new ClusterIdWrites(own.branch().state());
             for (LogState.Sourced sourced : own.events().of(Event.FirstOfType.class)) {
                 Event.FirstOfType type = (Event.FirstOfType) sourced.event();
                 gate(type, clusterIdKey).ifPresent(gate -> allowed(verdict, gate, type, Where.event(sourced), beside));
@@ -151,7 +152,7 @@ final class LevelRules {
     }
 
     /** If a batch or transaction changes the level, its records may follow either level. */
-    private static void allowed(Verdict verdict, Gate gate, Event.FirstOfType type, Where where, ClusterIdRecords beside) {
+    private static void allowed(Verdict verdict, Gate gate, Event.FirstOfType type, Where where, ClusterIdWrites beside) {
         RecordAt at = type.at();
         Step<Integer> before = beside.level().at(at.offset() - 1);
         Step<Integer> with = beside.levelBeside(at);

@@ -16,6 +16,7 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Definitions;
 import kraftaudit.reader.settings.Launch;
+import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -28,7 +29,7 @@ import kraftaudit.replay.state.Value;
  */
 public record Releases(List<Release> possible) {
     /** What Confluent Server has in place of metadata.version. Its levels are not published. */
-    public static final String CONFLUENT_LEVEL = "confluent.metadata.version";
+    public static final String CONFLUENT_LEVEL = ClusterIdSpans.CONFLUENT_LEVEL;
 
     private static final List<Release> ALL = KnownReleases.ALL;
     private static final Pattern PRINTED = Pattern.compile("([0-9]{1,2})\\.([0-9]{1,2})\\..*");

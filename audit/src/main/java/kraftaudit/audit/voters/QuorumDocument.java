@@ -12,7 +12,6 @@ import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
-import kraftaudit.audit.quorum.rows.ClusterIdCheck;
 import kraftaudit.audit.quorum.rows.ClusterIdNow;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -27,6 +26,7 @@ import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /** The central table in JSON. Its rows, of the main branch and of the others, are also those of the CSV. */
 public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange> lostChanges, List<Row> otherBranches) {

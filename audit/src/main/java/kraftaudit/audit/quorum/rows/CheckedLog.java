@@ -3,6 +3,7 @@ package kraftaudit.audit.quorum.rows;
 import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /** The rows of a cluster's main branch. */
 public interface CheckedLog {

@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.quorum.rows.ClusterIdCheck.Result;
-import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.clusterid.ClusterIdCheck.Result;
+import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.LogState;
 
@@ -40,17 +41,10 @@ public record ClusterIdNow(Result result, Optional<Integer> level, Optional<Stri
         };
     }
 
-    /** The first leader can still write a record that the file lacks. */
     private static ClusterIdNow formatted(ClusterReport report, CheckpointFacts file) {
-        int level = file.features().get(LogState.METADATA_VERSION);
-        Optional<String> id = file.clusterIds().stream().findFirst();
-        Result result = Result.UNDECIDED;
-        if (level < report.analysis().profile().firstLevel()) {
-            result = Result.NOT_APPLICABLE;
-        } else if (id.isPresent() && UnnamedVoters.of(report.cluster()).isEmpty()) {
-            result = Result.PASS;
-        }
-        return new ClusterIdNow(result, Optional.of(level), id, Optional.of(file));
+        return new ClusterIdNow(ClusterIdSpans.asFormatted(report.cluster(), file, report.analysis().profile()).result(),
+            Optional.of(file.features().get(LogState.METADATA_VERSION)), file.clusterIds().stream().findFirst(),
+            Optional.of(file));
     }
 
     private static Optional<CheckpointFacts> bootstrap(CaptureHistory cluster) {

@@ -10,10 +10,11 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.quorum.rows.ClusterIdCheck.Result;
-import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.clusterid.ClusterIdCheck.Result;
+import kraftaudit.replay.clusterid.UnnamedVoters;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 

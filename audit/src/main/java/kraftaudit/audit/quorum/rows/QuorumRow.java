@@ -10,6 +10,7 @@ import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /**
  * A stretch in which neither the answer about the voters, nor the metadata.version, nor the cluster id record changed.
@@ -94,12 +95,7 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         if (!brokenRules(Family.M).isEmpty()) {
             return ClusterIdCheck.Result.FAIL;
         }
-        return switch (facts.map(Facts::check).orElse(ClusterIdCheck.UNKNOWN)) {
-            case MISSING, DIFFERS, PREMATURE -> ClusterIdCheck.Result.FAIL;
-            case MATCHES, RECORDED -> ClusterIdCheck.Result.PASS;
-            case NOT_REQUIRED -> ClusterIdCheck.Result.NOT_APPLICABLE;
-            case UNKNOWN -> ClusterIdCheck.Result.UNDECIDED;
-        };
+        return facts.map(Facts::check).orElse(ClusterIdCheck.UNKNOWN).result();
     }
 
     /** Whether the cluster id check fails for more than the nodes' different ids, which fail it under any profile. */

@@ -2,40 +2,31 @@ package kraftaudit.audit.quorum.rows;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Need;
-import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
-import kraftaudit.audit.settings.Releases;
-import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
-import kraftaudit.reader.event.Event;
-import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.EpochRange;
-import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.copy.Step;
-import kraftaudit.replay.copy.Steps;
 
 /** Cuts a branch into rows. What is in force at high watermark h was written at an offset below h. */
 public final class QuorumRows {
@@ -43,31 +34,18 @@ public final class QuorumRows {
     private final CaptureHistory cluster;
     private final Branch branch;
     private final LogClock clock;
-    private final Optional<Steps<Integer>> levels;
-    private final Steps<String> ids;
+    private final ClusterIdSpans clusterIds;
     /** The findings that can fail a row. */
     private final List<Finding> findings;
-    private final int firstLevel;
-    /** Whether only a guess says that a level requires the record. */
-    private final boolean guessed;
-    /** A batch is committed as a whole, so a level and an id in one batch take effect together: after the later of the two. */
-    private final Map<Long, Long> lastInBatch = new HashMap<>();
 
     public QuorumRows(ClusterReport report, Branch branch) {
         this.report = report;
         cluster = report.cluster();
         this.branch = branch;
         clock = new LogClock(cluster, branch);
-        levels = Optional.ofNullable(branch.state().features().get(LogState.METADATA_VERSION));
-        ids = branch.state().clusterId();
+        clusterIds = new ClusterIdSpans(cluster, branch, report.analysis().profile());
         findings = report.findings().stream()
             .filter(finding -> finding.rule().family() != Family.V || failsTheTable(finding)).toList();
-        firstLevel = report.analysis().profile().firstLevel();
-        guessed = Profiles.isGuess(report.analysis().profile(), cluster);
-        branch.state().events().of(Event.ClusterId.class, Event.FeatureLevel.class).stream().map(LogState.Sourced::event)
-            .filter(event -> !(event instanceof Event.FeatureLevel level) || level.name().equals(LogState.METADATA_VERSION))
-            .map(Event::at).collect(Collectors.groupingBy(RecordAt::baseOffset)).values()
-            .forEach(batch -> batch.forEach(at -> lastInBatch.put(at.offset(), batch.get(batch.size() - 1).offset())));
     }
 
     /** The rows without their times, which only the files have. Lost records at the end of the branch have no row. */
@@ -102,9 +80,7 @@ public final class QuorumRows {
 
     /** The high watermarks at which anything but the voters changes. */
     private NavigableSet<Long> borders() {
-        NavigableSet<Long> borders = new TreeSet<>();
-        Stream.concat(levels.stream().flatMap(steps -> steps.steps().stream()), ids.steps().stream())
-            .forEach(step -> borders.addAll(List.of(step.offset() + 1, lastInBatch.getOrDefault(step.offset(), -1L) + 1)));
+        NavigableSet<Long> borders = new TreeSet<>(clusterIds.borders());
         for (EpochRange gap : branch.held().gaps()) {
             borders.addAll(List.of(gap.baseOffset() + 1, gap.endOffset(), gap.endOffset() + 1));
         }
@@ -134,7 +110,7 @@ public final class QuorumRows {
             return true;
         }
         boolean recorded = span.voters().isPresent() && span.source() != VoterSource.STATIC;
-        boolean levelKnown = levels.flatMap(steps -> steps.at(highWatermark - 1).value()).isPresent();
+        boolean levelKnown = clusterIds.at(highWatermark).level().isPresent();
         return highWatermark > 0 && (recorded || levelKnown);
     }
 
@@ -147,54 +123,8 @@ public final class QuorumRows {
     }
 
     private Facts facts(VoterAnswer answer, long highWatermark) {
-        long offset = highWatermark - 1;
-        while (lastInBatch.getOrDefault(stepOffset(offset), -1L) > offset) {
-            offset = stepOffset(offset) - 1;
-        }
-        long at = offset;
-        // Without a step, no copy has ever seen a metadata.version. That is only certain if the log begins at 0.
-        boolean levelKnown = levels.map(steps -> steps.at(at).known()).orElse(ids.at(at).known())
-            && !branch.state().features().containsKey(Releases.CONFLUENT_LEVEL);
-        Optional<Integer> level = levels.flatMap(steps -> steps.at(at).value());
-        boolean supported = level.orElse(0) >= firstLevel;
-        Optional<Boolean> required = !levelKnown || supported && guessed ? Optional.empty() : Optional.of(supported);
-        Step<String> id = ids.at(at);
-        return new Facts(answer, level, required, id.value(), check(required, id), report.analysis().profile());
-    }
-
-    /** The offset at which the level or the id last changed. */
-    private long stepOffset(long offset) {
-        return Math.max(ids.at(offset).offset(), levels.map(steps -> steps.at(offset).offset()).orElse(-1L));
-    }
-
-    private ClusterIdCheck check(Optional<Boolean> required, Step<String> id) {
-        if (id.value().isEmpty()) {
-            if (required.equals(Optional.of(false))) {
-                return ClusterIdCheck.NOT_REQUIRED;
-            }
-            return required.isPresent() && id.known() ? ClusterIdCheck.MISSING : ClusterIdCheck.UNKNOWN;
-        }
-        String recorded = id.value().get();
-        Stream<String> earlier = ids.within(-1, id.offset()).stream().flatMap(step -> step.value().stream());
-        if (Stream.concat(earlier, cluster.clusterIds().stream()).anyMatch(other -> !other.equals(recorded))) {
-            return ClusterIdCheck.DIFFERS;
-        }
-        if (required.equals(Optional.of(false)) && !wasSupported(id)) {
-            return ClusterIdCheck.PREMATURE;
-        }
-        if (findings.stream().anyMatch(found -> found.ruleId().equals("M15") && found.severity() != Severity.NOTE)) {
-            return ClusterIdCheck.DIFFERS;
-        }
-        if (!UnnamedVoters.of(cluster).isEmpty()) {
-            return ClusterIdCheck.UNKNOWN;
-        }
-        return cluster.clusterIds().isEmpty() ? ClusterIdCheck.RECORDED : ClusterIdCheck.MATCHES;
-    }
-
-    /** A downgrade leaves the record in the log, which is not its fault. */
-    private boolean wasSupported(Step<String> id) {
-        long written = lastInBatch.getOrDefault(id.offset(), id.offset());
-        return levels.flatMap(steps -> steps.at(written).value()).orElse(0) >= firstLevel;
+        ClusterIdSpans.InForce then = clusterIds.at(highWatermark);
+        return new Facts(answer, then.level(), then.required(), then.id(), then.check(), report.analysis().profile());
     }
 
     private long begins(QuorumRow row) throws IOException {
@@ -262,7 +192,7 @@ public final class QuorumRows {
             long offset = finding.where().offset().getAsLong();
             OptionalInt epoch = finding.where().epoch();
             boolean onBranch = epoch.isEmpty() || !isHeld(offset) || epoch.equals(branch.held().epochAt(offset));
-            return onBranch ? OptionalLong.of(lastInBatch.getOrDefault(offset, offset) + 1) : OptionalLong.empty();
+            return onBranch ? OptionalLong.of(clusterIds.takesEffectAt(offset)) : OptionalLong.empty();
         }
         return cluster.copies().stream().flatMap(copy -> copy.checkpoints().stream())
             .filter(checkpoint -> finding.where().place().filter(place -> place.file().equals(checkpoint.file().name()))

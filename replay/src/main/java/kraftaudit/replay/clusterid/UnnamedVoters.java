@@ -1,4 +1,4 @@
-package kraftaudit.audit.watermarks;
+package kraftaudit.replay.clusterid;
 
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +17,14 @@ public final class UnnamedVoters {
     public static List<CopyHistory> of(CaptureHistory cluster) {
         return cluster.series().current().stream()
             .filter(copy -> copy.id().clusterId().isEmpty() && copy.scan().isFolder() && mayBeAVoter(cluster, copy)).toList();
+    }
+
+    /** Whether a copy is a voter's, and its meta.properties lacks the cluster id that its own log holds. */
+    public static boolean lacksRecordedId(CaptureHistory cluster, CopyHistory copy) {
+        boolean votes = cluster.main().flatMap(Branch::lastVoters)
+            .filter(voters -> copy.id().nodeId().stream().anyMatch(voters::hasId)).isPresent();
+        boolean recorded = copy.state().clusterId().at(Long.MAX_VALUE).value().isPresent();
+        return votes && recorded && copy.scan().metaProperties().isPresent() && copy.id().clusterId().isEmpty();
     }
 
     /** Without an id, a copy is only known to be no voter's if it was never formatted, or all voters have other copies. */

@@ -1,4 +1,4 @@
-package kraftaudit.audit.quorum.rows;
+package kraftaudit.replay.clusterid;
 
 /** What the log holds of KIP-1262's ClusterIdRecord in a stretch. */
 public enum ClusterIdCheck {
@@ -18,7 +18,16 @@ public enum ClusterIdCheck {
     UNKNOWN;
 
     public boolean fails() {
-        return this == MISSING || this == DIFFERS || this == PREMATURE;
+        return result() == Result.FAIL;
+    }
+
+    public Result result() {
+        return switch (this) {
+            case MISSING, DIFFERS, PREMATURE -> Result.FAIL;
+            case MATCHES, RECORDED -> Result.PASS;
+            case NOT_REQUIRED -> Result.NOT_APPLICABLE;
+            case UNKNOWN -> Result.UNDECIDED;
+        };
     }
 
     /** What the check comes to in a row, with the rules that are broken there. */

@@ -1,0 +1,190 @@
+package kraftaudit.replay.clusterid;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.RecordAt;
+import kraftaudit.reader.record.Profile;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.Steps;
+
+/**
+ * The cluster id check at every high watermark of one branch. As with the voters, what is in force at high watermark h was
+ * written at an offset below h.
+ */
+public final class ClusterIdSpans {
+    /** Confluent Server numbers its levels under this name, and they cannot be compared with Apache Kafka's. */
+    public static final String CONFLUENT_LEVEL = "confluent.metadata.version";
+
+    private final CaptureHistory cluster;
+    private final Branch branch;
+    private final ClusterIdRequirement requirement;
+    private final ClusterIdWrites writes;
+    private final Steps<Integer> levels;
+    private final Steps<String> ids;
+    /** A batch is committed as a whole, so a level and an id in one batch take effect together, after the later of the two. */
+    private final Map<Long, Long> lastInBatch = new HashMap<>();
+    private final NavigableSet<Long> borders = new TreeSet<>();
+
+    /**
+     * What was in force at a high watermark.
+     *
+     * @param level    the metadata.version; empty if it is unknown or none was set yet
+     * @param required whether that level requires the record; empty if the level is unknown, or only a guess says so
+     * @param id       the recorded cluster id
+     */
+    public record InForce(Optional<Integer> level, Optional<Boolean> required, Optional<String> id, ClusterIdCheck check) {
+    }
+
+    /**
+     * High watermarks at which the level supports the record and the log has none. Both bounds are inclusive.
+     *
+     * @param recordedAt the offset of the record that came too late
+     */
+    public record Missing(long from, long to, Optional<Long> recordedAt) {
+    }
+
+    public ClusterIdSpans(CaptureHistory cluster, Branch branch, Profile profile) {
+        this.cluster = cluster;
+        this.branch = branch;
+        requirement = ClusterIdRequirement.of(profile, cluster);
+        writes = new ClusterIdWrites(branch.state());
+        levels = writes.level();
+        ids = branch.state().clusterId();
+        branch.state().events().of(Event.ClusterId.class, Event.FeatureLevel.class).stream().map(LogState.Sourced::event)
+            .filter(event -> !(event instanceof Event.FeatureLevel level) || level.name().equals(LogState.METADATA_VERSION))
+            .map(Event::at).collect(Collectors.groupingBy(RecordAt::baseOffset)).values()
+            .forEach(batch -> batch.forEach(at -> lastInBatch.put(at.offset(), batch.get(batch.size() - 1).offset())));
+        Stream.concat(levels.steps().stream(), ids.steps().stream())
+            .forEach(step -> borders.addAll(List.of(step.offset() + 1, takesEffectAt(step.offset()))));
+    }
+
+    /** The check of a bootstrap file before any node has run. The first leader can still write a record that the file lacks. */
+    public static ClusterIdCheck asFormatted(CaptureHistory cluster, CheckpointFacts file, Profile profile) {
+        if (!ClusterIdRequirement.of(profile, cluster).isSupportedAt(file.features().get(LogState.METADATA_VERSION))) {
+            return ClusterIdCheck.NOT_REQUIRED;
+        }
+        boolean recorded = !file.clusterIds().isEmpty() && UnnamedVoters.of(cluster).isEmpty();
+        return recorded ? ClusterIdCheck.MATCHES : ClusterIdCheck.UNKNOWN;
+    }
+
+    public ClusterIdRequirement requirement() {
+        return requirement;
+    }
+
+    public ClusterIdWrites writes() {
+        return writes;
+    }
+
+    /** The high watermarks at which a span begins. */
+    public NavigableSet<Long> borders() {
+        return Collections.unmodifiableNavigableSet(borders);
+    }
+
+    /** The first high watermark at which the record at an offset counts. */
+    public long takesEffectAt(long offset) {
+        return lastInBatch.getOrDefault(offset, offset) + 1;
+    }
+
+    public InForce at(long highWatermark) {
+        long offset = lastInEffect(highWatermark);
+        Step<Integer> level = levels.at(offset);
+        boolean levelKnown = level.known() && !branch.state().features().containsKey(CONFLUENT_LEVEL);
+        Optional<Boolean> required = levelKnown ? requirement.isRequiredAt(level.value().orElse(0)) : Optional.empty();
+        return new InForce(level.value(), required, ids.at(offset).value(), check(required, offset));
+    }
+
+    /** The ranges of offsets in which the level supports the record. */
+    public List<ClusterIdWrites.Support> supported() {
+        return writes.supports(requirement.firstLevel(), branch.held().endOffset());
+    }
+
+    /** The first high watermarks of such a range that lack the record. */
+    public Optional<Missing> missingIn(ClusterIdWrites.Support range) {
+        NavigableSet<Long> inRange = borders.subSet(range.from().offset(), false, range.end(), true);
+        Optional<Long> from = inRange.stream().filter(first -> lacksRecord(lastInEffect(first))).findFirst();
+        if (from.isEmpty()) {
+            return Optional.empty();
+        }
+        for (long next : inRange.tailSet(from.get())) {
+            long offset = lastInEffect(next);
+            if (!lacksRecord(offset)) {
+                Step<String> id = ids.at(offset);
+                return Optional.of(new Missing(from.get(), next - 1, id.value().map(recorded -> id.record().offset())));
+            }
+        }
+        return Optional.of(new Missing(from.get(), range.end(), Optional.empty()));
+    }
+
+    /** Whether a ClusterIdRecord was written without a level that is known to support it. */
+    public boolean isPremature(RecordAt record) {
+        return !supports(writes.levelBeside(record));
+    }
+
+    /** A downgrade leaves the record in the log, so only the level at which it was written counts. */
+    private boolean isPremature(Step<String> id) {
+        if (id.record().kind() == Cause.Kind.RECORD) {
+            return isPremature(branch.state().events().from(id.record().offset()).get(0).event().at());
+        }
+        return !supports(levels.at(id.offset()));
+    }
+
+    private boolean supports(Step<Integer> level) {
+        return requirement.isSupportedAt(level.value().orElse(0));
+    }
+
+    private boolean lacksRecord(long offset) {
+        Step<String> id = ids.at(offset);
+        return supports(levels.at(offset)) && id.known() && id.value().isEmpty();
+    }
+
+    /** The last offset that counts at a high watermark. Part of a batch does not. */
+    private long lastInEffect(long highWatermark) {
+        long offset = highWatermark - 1;
+        while (lastInBatch.getOrDefault(lastChange(offset), -1L) > offset) {
+            offset = lastChange(offset) - 1;
+        }
+        return offset;
+    }
+
+    private long lastChange(long offset) {
+        return Math.max(ids.at(offset).offset(), levels.at(offset).offset());
+    }
+
+    private ClusterIdCheck check(Optional<Boolean> required, long offset) {
+        Step<String> id = ids.at(offset);
+        boolean notRequired = required.equals(Optional.of(false));
+        if (id.value().isEmpty() && notRequired) {
+            return ClusterIdCheck.NOT_REQUIRED;
+        }
+        if (id.value().isEmpty()) {
+            return required.isPresent() && lacksRecord(offset) ? ClusterIdCheck.MISSING : ClusterIdCheck.UNKNOWN;
+        }
+        Stream<String> earlier = ids.within(-1, id.offset()).stream().flatMap(step -> step.value().stream());
+        if (!Stream.concat(earlier, cluster.clusterIds().stream()).allMatch(id.value().get()::equals)) {
+            return ClusterIdCheck.DIFFERS;
+        }
+        if (notRequired && isPremature(id)) {
+            return ClusterIdCheck.PREMATURE;
+        }
+        if (cluster.copies().stream().anyMatch(copy -> UnnamedVoters.lacksRecordedId(cluster, copy))) {
+            return ClusterIdCheck.DIFFERS;
+        }
+        if (!UnnamedVoters.of(cluster).isEmpty()) {
+            return ClusterIdCheck.UNKNOWN;
+        }
+        return cluster.clusterIds().isEmpty() ? ClusterIdCheck.RECORDED : ClusterIdCheck.MATCHES;
+    }
+}
