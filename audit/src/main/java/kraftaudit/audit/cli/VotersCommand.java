@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.audit.Audit;
+import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
@@ -87,10 +87,11 @@ final class VotersCommand extends CaptureCommand {
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
         tellOfMissing(at.outside(capture.clusters()));
         tellOfMissing(at.beforeChange(capture.clusters()));
-        List<QuorumTable> tables = tables(capture);
+        AuditReport report = Rules.auditQuorum(capture);
+        List<QuorumTable> tables = tables(report);
         AskedFor asked = at.asked(capture.clusters(), high);
         List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(asked)),
-            Audit.audit(Rules.find("M16").stream().toList(), capture).findings().stream()));
+            report.sharedFindings().stream()));
         if (format.format() != FormatOption.Format.TEXT) {
             tellOfMissing(asked.then().stream().filter(AnswerThen::isOpen).map(QuorumWords::bounds).toList());
             tellOfMissing(QuorumText.whyItFails(failing));
@@ -134,9 +135,9 @@ final class VotersCommand extends CaptureCommand {
         return QuorumDocument.csv(rows, output().csvRaw());
     }
 
-    private static List<QuorumTable> tables(CaptureInput capture) throws IOException {
+    private static List<QuorumTable> tables(AuditReport report) throws IOException {
         List<QuorumTable> tables = new ArrayList<>();
-        for (ClusterReport cluster : Rules.checkQuorum(capture)) {
+        for (ClusterReport cluster : report.clusters()) {
             tables.add(QuorumTable.of(cluster));
         }
         return tables;

@@ -61,10 +61,20 @@ public final class Rules {
 
     /** Applies only the rules about the voters, a split and the cluster id, and those of {@link #checkStrains}. */
     public static List<ClusterReport> checkQuorum(CaptureInput capture) {
-        return Audit.audit(ALL.stream().filter(rule -> !rule.onCapture())
-            .filter(rule -> rule.family() == Family.V || rule.needs().contains(Need.PROFILE) || mayStrain(rule)
-                || Set.of("E12", "R01").contains(rule.id()))
-            .toList(), capture).clusters();
+        return auditQuorum(capture).clusters();
+    }
+
+    /** Like {@link #checkQuorum}, and also compares the cluster ids of all nodes in the capture. */
+    public static AuditReport auditQuorum(CaptureInput capture) {
+        return Audit.audit(ALL.stream().filter(Rules::isAboutQuorum).toList(), capture);
+    }
+
+    private static boolean isAboutQuorum(Rule rule) {
+        if (rule.onCapture()) {
+            return rule.id().equals("M16");
+        }
+        return rule.family() == Family.V || rule.needs().contains(Need.PROFILE) || mayStrain(rule)
+            || Set.of("E12", "R01").contains(rule.id());
     }
 
     /** Only a violation strains a proof. The rules that are left out never find one, and would replay every partition. */
