@@ -3,6 +3,7 @@ package kraftaudit.audit.quorum;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -21,6 +22,7 @@ import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
+import kraftaudit.audit.controllers.Controllers;
 import kraftaudit.audit.quorum.rows.CheckedLog;
 import kraftaudit.audit.quorum.rows.ClusterIdNow;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -252,5 +254,16 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             .collect(Collectors.toSet());
         return cluster.findings().stream().filter(finding -> inRows.contains(finding.ruleId()) || asked.highWatermark().isEmpty()
             && (finding.rule().family() == Family.V || finding.rule().needs().contains(Need.PROFILE)));
+    }
+
+    /**
+     * The state of each controller over the whole log. Only pictures need it, so it is computed on request.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public Controllers controllers() throws IOException {
+        return Controllers.of(cluster.analysis(), Split.all(cluster.cluster()).stream().map(split -> Map.entry(
+            split.other().branch(),
+            split.other().controllers().stream().filter(node -> !split.main().controllers().contains(node)).toList())).toList());
     }
 }

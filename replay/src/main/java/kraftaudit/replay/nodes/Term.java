@@ -61,7 +61,7 @@ public record Term(int leader, int epoch, long elected, long last, OptionalLong 
     }
 
     /** Whether the followers had to wait for their timeout. */
-    boolean brokeOff() {
+    public boolean brokeOff() {
         return paced && successor.isPresent() && successor.getAsLong() - last >= FETCH_TIMEOUT_MS;
     }
 }

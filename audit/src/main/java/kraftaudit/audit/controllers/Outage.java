@@ -1,0 +1,28 @@
+package kraftaudit.audit.controllers;
+
+import java.util.Optional;
+import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.nodes.CauseKind;
+
+/**
+ * A period in which a controller did not work, or may not have. Times are in milliseconds since 1970.
+ *
+ * @param until {@link #OPEN} if it is ongoing when the files end
+ * @param line  the line of a text log that shows it
+ */
+@SuppressWarnings("exports")
+public record Outage(Type type, long from, long until, CauseKind cause, Optional<LogLine> line) {
+    public static final long OPEN = Long.MAX_VALUE;
+
+    /** Where two overlap, the one that is listed first counts. */
+    public enum Type {
+        /** Its process had ended. */
+        DOWN,
+        /** It was frozen, or the others could not reach it. */
+        UNREACHABLE,
+        /** Its process ended at an unknown time in this period. */
+        WENT_DOWN,
+        /** Something suggests an outage, such as a copy that ends early. */
+        UNKNOWN
+    }
+}

@@ -1,0 +1,166 @@
+package kraftaudit.audit.controllers;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.controllers.Outage.Type;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.nodes.ClusterEnd;
+import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.nodes.Notice;
+
+/** Collects the outages of one controller from its processes, its faults and its state at the end. They can overlap. */
+final class Outages {
+    /** How far the clock of a text log and that of a leader may differ before they contradict each other. */
+    private static final long SKEW_MS = 2_500;
+    private static final Set<Notice.Type> RESTARTS = EnumSet.of(Notice.Type.NEW_CONTROLLER, Notice.Type.CONTROLLED_SHUTDOWN,
+        Notice.Type.FAILURE, Notice.Type.DOWN);
+
+    private final Analysis analysis;
+    private final int node;
+    private final NavigableSet<Long> alive;
+    private final List<KafkaProcess> processes;
+    private final List<Absence> faults;
+    private final Map<Ending, Absence> byEnding = new HashMap<>();
+    private final List<Outage> found = new ArrayList<>();
+
+    /** @param alive the times at which the metadata log shows it at work */
+    Outages(Analysis analysis, int node, NavigableSet<Long> alive) {
+        this.analysis = analysis;
+        this.node = node;
+        this.alive = alive;
+        processes = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.processes().stream())
+            .filter(process -> process.first().utc().isPresent() && process.last().utc().isPresent())
+            .sorted(Comparator.comparing(KafkaProcess::first)).toList();
+        faults = Histories.of(analysis).chronicle().faults().stream().filter(fault -> fault.node() == node).toList();
+        faults.forEach(fault -> fault.ending().ifPresent(ending -> byEnding.putIfAbsent(ending, fault)));
+    }
+
+    /** @param end the time at which the files end */
+    List<Outage> until(long end) {
+        betweenProcesses();
+        faults.forEach(this::unreachable);
+        Histories.of(analysis).node(node).absences().forEach(this::withoutTextLog);
+        ClusterEnd.of(analysis).nodes().stream().filter(state -> state.id() == node).forEach(state -> atEnd(state, end));
+        return found;
+    }
+
+    private void betweenProcesses() {
+        KafkaProcess latest = null;
+        for (KafkaProcess next : processes) {
+            if (latest != null && latest.ending().isPresent() && latest.last().compareTo(next.first()) < 0) {
+                between(latest, next);
+            }
+            // A start can fail beside a process that keeps running.
+            boolean failedBeside = latest != null && latest.ending().isEmpty() && next.ending().isPresent()
+                && next.ready().isEmpty();
+            if (latest == null || !failedBeside && latest.last().compareTo(next.last()) < 0) {
+                latest = next;
+            }
+        }
+    }
+
+    private void between(KafkaProcess ended, KafkaProcess next) {
+        Ending ending = ended.ending().orElseThrow();
+        long start = next.first().millis();
+        long lastLine = ended.last().millis();
+        Optional<Absence> fault = Optional.ofNullable(byEnding.get(ending));
+        boolean isLogged = ending.kind() != Ending.Kind.VANISHED && ending.kind() != Ending.Kind.SHUTDOWN_UNFINISHED;
+        long gone = isLogged ? lastLine : fault.map(Absence::from).orElse(start);
+        long lastSign = Math.max(lastLine, aliveBefore(start));
+        CauseKind cause = fault.map(Absence::cause).orElse(isLogged ? CauseKind.of(ending) : CauseKind.NOT_SHOWN);
+        if (!next.startSeen()) {
+            add(Type.UNKNOWN, lastSign, start, CauseKind.NOT_SHOWN, Optional.of(ending.line()));
+        } else if (lastSign - Math.max(gone, lastLine) > SKEW_MS) {
+            // It worked in between, so the lines of a whole process are missing.
+            down(lastSign, start, start, CauseKind.NOT_SHOWN, Optional.of(next.line()));
+        } else {
+            down(lastSign, Math.min(gone, start), start, cause, Optional.of(ending.line()));
+        }
+    }
+
+    private void unreachable(Absence fault) {
+        if (fault.cause() == CauseKind.FROZEN || fault.cause() == CauseKind.CUT_OFF) {
+            long until = fault.frozenFor().isPresent() ? fault.from() + fault.frozenFor().getAsLong()
+                : fault.notice().back().orElse(Outage.OPEN);
+            add(Type.UNREACHABLE, fault.from(), until, fault.cause(), line(fault));
+        }
+    }
+
+    /** The metadata log shows that a process was replaced or a broker fenced, but not for how long the controller was down. */
+    private void withoutTextLog(Absence absence) {
+        long noticed = absence.notice().at().timestamp();
+        boolean isLogged = absence.ending().isPresent()
+            || processes.stream().anyMatch(process -> process.first().millis() <= absence.workedUntil()
+                && absence.notice().back().orElse(noticed) <= process.last().millis());
+        if (isLogged || absence.lasts()) {
+            return;
+        }
+        long back = absence.notice().back().orElseThrow();
+        if (absence.lostTerm().isPresent()) {
+            // It can vote before it has registered again.
+            back = Math.min(back, Objects.requireNonNullElse(alive.higher(absence.from()), back));
+        }
+        if (RESTARTS.contains(absence.notice().type())) {
+            add(Type.UNKNOWN, absence.workedUntil(), back, CauseKind.NOT_SHOWN, Optional.empty());
+        }
+    }
+
+    private void atEnd(NodeEnd state, long end) {
+        long lastLine = processes.stream().mapToLong(process -> process.last().millis()).max().orElse(-1);
+        long lastSign = Math.max(lastLine, aliveBefore(Outage.OPEN));
+        long since = state.since() < 0 ? end : Math.min(state.since(), end);
+        Optional<LogLine> line = Histories.of(analysis).node(node).last().flatMap(Outages::line);
+        switch (state.state()) {
+            case DOWN, HALTED, FAILED_START -> down(Math.min(lastSign, end), since, Outage.OPEN, state.cause(), line);
+            case UNHEARD, UNANSWERED -> {
+                add(Type.UNKNOWN, lastSign, since, CauseKind.NOT_SHOWN, line);
+                add(Type.UNREACHABLE, since, Outage.OPEN, state.cause(), line);
+            }
+            case NOT_SHOWN -> { }
+            default -> {
+                boolean isCopied = analysis.replicas().states().signs(node).isPresent();
+                boolean endsEarly = isCopied && analysis.last().timestamp() - lastSign > Histories.OUTLIVED_MS;
+                if (endsEarly || state.isLostVote() && state.vote() != NodeEnd.Vote.OTHER_SIDE) {
+                    add(Type.UNKNOWN, Math.min(lastSign, end), Outage.OPEN, CauseKind.NOT_SHOWN, line);
+                }
+            }
+        }
+    }
+
+    /** @param gone the first time at which it is known to have been down */
+    private void down(long lastSign, long gone, long back, CauseKind cause, Optional<LogLine> line) {
+        add(Type.WENT_DOWN, lastSign, gone, cause, line);
+        found.add(new Outage(Type.DOWN, Math.max(lastSign, gone), back, cause, line));
+    }
+
+    private void add(Type type, long from, long until, CauseKind cause, Optional<LogLine> line) {
+        if (from < until) {
+            found.add(new Outage(type, from, until, cause, line));
+        }
+    }
+
+    private long aliveBefore(long time) {
+        return Objects.requireNonNullElse(alive.lower(time), -1L);
+    }
+
+    private static Optional<LogLine> line(Absence fault) {
+        return fault.ending().map(Ending::line).or(() -> fault.reported().map(LogEvent::line))
+            .or(() -> fault.calls().map(FailedCalls::line));
+    }
+}

@@ -1,0 +1,177 @@
+package kraftaudit.audit.controllers;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.controllers.ControllerState.Role;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.nodes.ClusterEnd;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.reconfiguration.Reconfigurations;
+import kraftaudit.reader.event.Event;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.nodes.NodeSigns;
+import kraftaudit.replay.nodes.Term;
+
+/** Finds the controllers of each side, with their terms and the other signs of life in the metadata log. */
+final class SideFinder {
+    private final Analysis analysis;
+    private final CaptureHistory cluster;
+    private final Map<Branch, List<Leadership>> leaders = new IdentityHashMap<>();
+    private final Map<Integer, NavigableMap<Long, Long>> terms = new HashMap<>();
+    private final Map<Integer, NavigableSet<Long>> alive = new HashMap<>();
+    private final Set<Integer> controllers = new TreeSet<>();
+    private final LongSummaryStatistics recorded = new LongSummaryStatistics();
+
+    SideFinder(Analysis analysis) throws IOException {
+        this.analysis = analysis;
+        cluster = analysis.cluster();
+        for (Branch branch : cluster.branches()) {
+            leaders.put(branch, Leadership.of(cluster, branch));
+            leaders.get(branch).forEach(term -> led(term, term.until()));
+            branch.state().events().only(Event.LeaderChange.class).forEach(election -> election.grantingVoters()
+                .forEach(voter -> alive(voter.id()).add(election.at().timestamp())));
+            branch.state().events().only(Event.RegisterController.class).forEach(registration -> {
+                controllers.add(registration.controllerId());
+                alive(registration.controllerId()).add(registration.at().timestamp());
+            });
+        }
+        List<Term> onMain = analysis.absences().terms();
+        for (int i = 1; i < onMain.size(); i++) {
+            // A new leader continues its own log, so it had fetched the last surviving record of its predecessor.
+            if (onMain.get(i - 1).brokeOff()) {
+                alive(onMain.get(i).leader()).add(onMain.get(i - 1).last());
+            }
+        }
+        Reconfigurations.of(analysis).all().forEach(this::attempted);
+        controllers.addAll(Nodes.of(analysis).controllers());
+    }
+
+    private void led(Leadership term, long until) {
+        recorded.accept(term.from());
+        recorded.accept(until);
+        term.leader().ifPresent(leader -> {
+            controllers.add(leader);
+            terms(leader).merge(term.from(), until, Math::max);
+            alive(leader).addAll(List.of(term.from(), until));
+        });
+    }
+
+    /** A leader that wrote a lost change led for longer than the surviving records show. */
+    private void attempted(Reconfiguration change) {
+        change.voterId().ifPresent(controllers::add);
+        if (change.outcome() != Reconfiguration.Outcome.LOST || change.timestamp().isEmpty()) {
+            return;
+        }
+        long written = change.timestamp().getAsLong();
+        for (Leadership term : leaders.get(cluster.main().orElseThrow())) {
+            if (change.epoch().equals(OptionalInt.of(term.epoch())) && written > term.until()
+                && written - term.until() <= Histories.OUTLIVED_MS) {
+                led(term, written);
+            }
+        }
+    }
+
+    List<Controllers.Side> sides(List<Map.Entry<Branch, List<Integer>>> apart) throws IOException {
+        Branch main = cluster.main().orElseThrow();
+        Roles ofMain = new Roles(cluster, main);
+        controllers.addAll(ofMain.votersEver());
+        List<Controllers.Side> sides = new ArrayList<>();
+        for (Map.Entry<Branch, List<Integer>> other : apart) {
+            List<Integer> own = other.getValue().stream().filter(controllers::contains).toList();
+            own.forEach(controllers::remove);
+            sides.add(side(other.getKey(), new Roles(cluster, other.getKey()), own));
+        }
+        sides.add(0, side(main, ofMain, List.copyOf(controllers)));
+        return List.copyOf(sides);
+    }
+
+    private Controllers.Side side(Branch branch, Roles roles, List<Integer> nodes) {
+        long end = end();
+        SortedMap<Integer, List<ControllerState>> states = new TreeMap<>();
+        nodes.forEach(node -> states.put(node, recorded.getCount() == 0 ? List.of() : states(node, roles.of(node), end)));
+        List<Leadership> all = new ArrayList<>(leaders.get(branch));
+        if (!all.isEmpty() && !cluster.conflict() && !ClusterEnd.of(analysis).mayHaveLeader()) {
+            Leadership last = all.get(all.size() - 1);
+            // A leader that writes nothing when idle can have led for long after its last record.
+            boolean paced = analysis.absences().terms().stream().anyMatch(Term::paced);
+            boolean certain = ClusterEnd.of(analysis).voters().stream()
+                .noneMatch(voter -> voter.state() == NodeEnd.State.PERHAPS_DOWN);
+            all.add(new Leadership(paced ? last.until() : end, end, OptionalInt.empty(), last.epoch(), certain));
+        }
+        return new Controllers.Side(branch, List.copyOf(all), Collections.unmodifiableSortedMap(states));
+    }
+
+    /** Roles can change after the copied log ends, unless the quorum has no leader. Only then do later lines count. */
+    private long end() {
+        if (ClusterEnd.of(analysis).mayHaveLeader()) {
+            return recorded.getMax();
+        }
+        return analysis.textLogs().nodes().stream().filter(log -> log.nodeId().isPresent())
+            .flatMapToLong(log -> log.last().utc().stream()).filter(Controllers::isTime).reduce(recorded.getMax(), Math::max);
+    }
+
+    private List<ControllerState> states(int node, NavigableMap<Long, Role> roles, long end) {
+        Optional<NodeSigns> copy = analysis.replicas().states().signs(node);
+        copy.map(NodeSigns::lastRecord).filter(Controllers::isTime).ifPresent(alive(node)::add);
+        List<Outage> outages = new ArrayList<>(new Outages(analysis, node, alive(node)).until(end));
+        long first = Math.max(start(outages), appeared(node, roles));
+        // Text logs can reach back further than the metadata log, which alone gives the roles.
+        roles.put(recorded.getMin(), roles.floorEntry(recorded.getMin()).getValue());
+        roles.headMap(recorded.getMin()).replaceAll((time, role) -> Role.UNKNOWN);
+        if (copy.isEmpty() && roles.lastEntry().getValue() == Role.OBSERVER) {
+            // Nothing records that an observer was switched off.
+            long lastSign = alive(node).isEmpty() ? first : alive(node).last();
+            outages.add(new Outage(Outage.Type.UNKNOWN, Math.max(lastSign, removed(roles)), Outage.OPEN, CauseKind.NOT_SHOWN,
+                Optional.empty()));
+        }
+        return first > end ? List.of() : new StateSweep(node, roles, terms(node)).between(first, end, outages);
+    }
+
+    /** The first record, or an earlier outage or voter change in the text logs. */
+    private long start(List<Outage> outages) {
+        return LongStream.concat(outages.stream().filter(outage -> outage.line().isPresent()).mapToLong(Outage::from),
+                Reconfigurations.of(analysis).all().stream().flatMapToLong(change -> change.timestamp().stream()))
+            .filter(Controllers::isTime).reduce(recorded.getMin(), Math::min);
+    }
+
+    /** The first time at which a controller is known to have existed. */
+    private long appeared(int node, NavigableMap<Long, Role> roles) {
+        LongStream voting = roles.entrySet().stream().filter(role -> role.getValue() == Role.VOTER).mapToLong(Map.Entry::getKey);
+        LongStream started = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.processes().stream())
+            .flatMapToLong(process -> process.first().utc().stream());
+        return LongStream.concat(voting, started).reduce(alive(node).isEmpty() ? Long.MAX_VALUE : alive(node).first(), Math::min);
+    }
+
+    private static long removed(NavigableMap<Long, Role> roles) {
+        return roles.descendingMap().entrySet().stream().takeWhile(role -> role.getValue() == Role.OBSERVER)
+            .mapToLong(Map.Entry::getKey).min().orElseThrow();
+    }
+
+    private NavigableSet<Long> alive(int node) {
+        return alive.computeIfAbsent(node, any -> new TreeSet<>());
+    }
+
+    private NavigableMap<Long, Long> terms(int node) {
+        return terms.computeIfAbsent(node, any -> new TreeMap<>());
+    }
+}
