@@ -31,8 +31,10 @@ module kraftaudit.audit {
 
     exports kraftaudit.audit.access to kraftaudit.gui;
     exports kraftaudit.audit.advice to kraftaudit.gui;
+    exports kraftaudit.audit.controllers to kraftaudit.gui;
     exports kraftaudit.audit.diagnosis to kraftaudit.gui;
     exports kraftaudit.audit.explore to kraftaudit.gui;
+    exports kraftaudit.audit.figures to kraftaudit.gui;
     exports kraftaudit.audit.logs to kraftaudit.gui;
     exports kraftaudit.audit.nodes to kraftaudit.gui;
     exports kraftaudit.audit.quorum to kraftaudit.gui;

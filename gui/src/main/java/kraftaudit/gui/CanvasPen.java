@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,13 +20,15 @@ import javafx.scene.text.FontWeight;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextAlignment;
 import kraftaudit.audit.Rule;
+import kraftaudit.audit.figures.Ink;
+import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.timeline.Pen;
 
 /** Draws on a canvas. Colours, patterns and fonts are created once. */
-final class CanvasPen implements Pen {
+final class CanvasPen implements Pen, Ink {
     private static final int PATTERN = 6;
     private static final double NARROW = 8;
     private static final Set<Look> TROUBLE = EnumSet.of(Look.LEADERLESS, Look.UNDER_MIN_ISR, Look.FENCED, Look.LOST, Look.DAMAGE);
@@ -34,6 +37,8 @@ final class CanvasPen implements Pen {
     private static final double BELOW = 5;
     private static final String FAMILY = Font.getDefault().getFamily();
     private static final Map<Type, Font> FONTS = fonts();
+
+    private static final Map<String, Paint> HATCHES = new HashMap<>();
 
     private final GraphicsContext gc;
     private final Palette palette;
@@ -278,6 +283,62 @@ final class CanvasPen implements Pen {
         Text measured = new Text(text);
         measured.setFont(FONTS.get(type));
         return measured.getLayoutBounds().getWidth();
+    }
+
+    @Override
+    public boolean isDark() {
+        return palette == Palette.DARK;
+    }
+
+    @Override
+    public void fill(double x, double y, double width, double height, String colour) {
+        gc.setFill(color(colour));
+        box(x, y, x + width, y + height);
+    }
+
+    @Override
+    public void hatch(double x, double y, double width, double height, String colour) {
+        gc.setFill(HATCHES.computeIfAbsent(colour, CanvasPen::stripes));
+        box(x, y, x + width, y + height);
+    }
+
+    private static Paint stripes(String colour) {
+        int size = PATTERN * 2;
+        WritableImage image = new WritableImage(size, size);
+        for (int y = 0; y < size; y++) {
+            for (int x = 0; x < size; x++) {
+                image.getPixelWriter().setColor(x, y, (x + y) % size < 4 ? color(colour) : Color.TRANSPARENT);
+            }
+        }
+        return new ImagePattern(image, 0, 0, PATTERN, PATTERN, false);
+    }
+
+    @Override
+    public void disc(double x, double y, double radius, String colour) {
+        gc.setFill(color(colour));
+        gc.fillOval(x - radius, y - radius, 2 * radius, 2 * radius);
+        if (radius > Symbol.MARK / 2) {
+            // The cursor passes behind a mark, as it does behind a text.
+            written.add(new Written(x, y + BELOW, "O", Type.LABEL, Align.MIDDLE));
+        }
+    }
+
+    @Override
+    public void stroke(String colour, double... points) {
+        gc.setStroke(color(colour));
+        gc.setLineWidth(1.6);
+        for (int i = 2; i < points.length; i += 2) {
+            gc.strokeLine(points[i - 2], points[i - 1], points[i], points[i + 1]);
+        }
+    }
+
+    @Override
+    public void caption(double x, double baseline, String text, String colour) {
+        gc.setFont(FONTS.get(Type.LABEL));
+        gc.setTextAlign(TextAlignment.LEFT);
+        gc.setFill(color(colour));
+        gc.fillText(printable(text), x, Math.rint(baseline));
+        written.add(new Written(x, baseline, text, Type.LABEL, Align.LEFT));
     }
 
     /** Begins a frame. */

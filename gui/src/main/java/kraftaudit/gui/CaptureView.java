@@ -53,7 +53,7 @@ import org.kordamp.ikonli.feather.Feather;
 /** The view of one cluster: the diagnoses and the details on the left, the timeline and the tables on the right. */
 final class CaptureView extends BorderPane implements Links {
     /** The part of the right side that the timeline takes: usually, and while the tables are large. */
-    private static final double TIMELINE = 0.66;
+    private static final double TIMELINE = 0.68;
     private static final double SMALL_TIMELINE = 0.2;
     /** The part of the width for the diagnoses. On a small display, it leaves more than half of the window to the lanes. */
     private static final double DIAGNOSES = 0.23;
@@ -112,7 +112,7 @@ final class CaptureView extends BorderPane implements Links {
         summary = new SummaryPane(new Summaries(exploration, answers, ofCluster, stories, this), exploration);
         tables = new Tables(exploration, services, this);
         moment = new MomentPane(model, this::showRecord);
-        drawer = new Drawer(new CursorStrip(explorer, model, button(Feather.TERMINAL, Action.DESCRIBE, run),
+        drawer = new Drawer(new CursorStrip(exploration, button(Feather.TERMINAL, Action.DESCRIBE, run),
             button(Feather.EDIT_3, Action.NOTE, run), button(Feather.MAP_PIN, Action.PIN, run),
             button(Feather.CHEVRONS_UP, Action.ENLARGE, run)), pages(ofCluster));
         model.selected().addListener((of, old, now) -> now.ifPresentOrElse(
@@ -123,11 +123,12 @@ final class CaptureView extends BorderPane implements Links {
             }
         });
         exploration.story().addListener((of, old, now) -> openTableOf(now));
-        timeline.incidents(exploration.excerpt().get().incidents());
-        legend.incidents(exploration.excerpt().get().incidents());
+        model.selected().addListener((of, old, now) -> {
+            if (drawer.section().follows() && now.flatMap(explorer.quorumMarks()::change).isPresent()) {
+                drawer.open(Drawer.Section.VOTERS);
+            }
+        });
         exploration.excerpt().addListener((of, old, now) -> {
-            timeline.incidents(now.incidents());
-            legend.incidents(now.incidents());
             if (!now.scope().isAll() && !now.scope().equals(old.scope()) && drawer.section().follows()) {
                 boolean troubled = !now.episodes().isEmpty() || !now.diagnoses().isEmpty();
                 drawer.open(troubled ? Drawer.Section.PARTITIONS : Drawer.Section.CHANGES);
@@ -185,13 +186,19 @@ final class CaptureView extends BorderPane implements Links {
             Diagnosis diagnosis = story.diagnosis().get();
             if (!diagnosis.partitions().isEmpty()) {
                 drawer.open(Drawer.Section.PARTITIONS);
-            } else if (diagnosis.findings().stream().limit(1).anyMatch(CaptureView::isAboutVoters)) {
+            } else if (diagnosis.findings().stream().limit(1).anyMatch(CaptureView::isAboutVoters)
+                || exploration.explorer().quorumMarks().changeOf(diagnosis).isPresent() || isOnlyAboutControllers(story)) {
                 drawer.open(Drawer.Section.VOTERS);
             } else {
                 boolean logged = !exploration.landmarks().linesOf(diagnosis).isEmpty();
                 drawer.open(logged ? Drawer.Section.LOGS : Drawer.Section.CHANGES);
             }
         }
+    }
+
+    private boolean isOnlyAboutControllers(Story story) {
+        return story.incident().filter(incident -> incident.brokers().isEmpty()).isPresent()
+            && exploration.explorer().quorumMarks().outageOf(story).isPresent();
     }
 
     private static boolean isAboutVoters(Finding finding) {

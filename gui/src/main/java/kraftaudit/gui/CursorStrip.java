@@ -8,9 +8,9 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import kraftaudit.audit.English;
-import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
@@ -20,14 +20,14 @@ import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /** One line below the timeline: where the cursor is, and the committed voters and the check of the cluster id there. */
 final class CursorStrip extends HBox {
-    private final Explorer explorer;
+    private final Exploration exploration;
     private final ClusterViewModel model;
     private final FlowPane facts = new FlowPane(18, 0);
 
     /** @param buttons actions for the moment under the cursor */
-    CursorStrip(Explorer explorer, ClusterViewModel model, Button... buttons) {
-        this.explorer = explorer;
-        this.model = model;
+    CursorStrip(Exploration exploration, Button... buttons) {
+        this.exploration = exploration;
+        model = exploration.model();
         setId("cursor");
         getStyleClass().add("cursor-strip");
         setMinHeight(USE_PREF_SIZE);
@@ -37,10 +37,17 @@ final class CursorStrip extends HBox {
         getChildren().addAll(buttons);
         model.cursor().addListener((of, old, now) -> fill());
         model.selected().addListener((of, old, now) -> fill());
+        model.askedTime().addListener((of, old, now) -> fill());
+        exploration.then().addListener((of, old, now) -> fill());
         fill();
     }
 
     private void fill() {
+        if (model.askedTime().get().isPresent()) {
+            facts.getChildren().setAll(FactGrid.text(Digits.clock(model), "answer"));
+            exploration.then().get().filter(then -> then.time() == model.cursorTime()).ifPresent(then -> atTime(then.answers()));
+            return;
+        }
         long h = model.cursor().get();
         boolean lost = model.statusAtCursor().equals(Optional.of(Status.LOST));
         facts.getChildren().setAll(FactGrid.text(place(h, lost), "answer"));
@@ -57,7 +64,27 @@ final class CursorStrip extends HBox {
         if (answers.isEmpty()) {
             fact("Committed voters", "unknown", false);
         }
-        Optional<QuorumRow> row = explorer.quorumAt(highWatermark).stream().findFirst();
+        check(highWatermark);
+    }
+
+    /** Kafka does not store when its high watermark moved, so a time only has bounds. */
+    private void atTime(List<AnswerThen> answers) {
+        if (answers.isEmpty()) {
+            fact("Committed voters", "unknown, because no copy covers this time", false);
+            return;
+        }
+        List<VoterAnswer> latest = answers.stream().map(AnswerThen::latest).toList();
+        for (AnswerThen then : answers) {
+            String least = then.atLeast() > 0 ? "between " + Names.number(then.atLeast()) + " and " : "at most ";
+            fact("High watermark", least + Names.number(then.atMost()), false);
+            fact("Committed voters" + StatePane.whose(model, latest, then.latest()), QuorumWords.answer(then),
+                then.latest().disputed());
+        }
+        check(answers.get(0).atMost());
+    }
+
+    private void check(long highWatermark) {
+        Optional<QuorumRow> row = exploration.explorer().quorumAt(highWatermark).stream().findFirst();
         fact("Cluster id check", row.map(QuorumWords::check).orElse("not examined"),
             row.filter(its -> its.clusterIdResult() == ClusterIdCheck.Result.FAIL).isPresent());
     }

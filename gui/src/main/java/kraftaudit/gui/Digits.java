@@ -1,7 +1,10 @@
 package kraftaudit.gui;
 
+import java.time.Instant;
+import java.time.LocalDate;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.audit.words.Zone;
 import kraftaudit.gui.model.ClusterViewModel;
 
 /** Formats times. */
@@ -11,8 +14,15 @@ final class Digits {
 
     /** The time at the cursor, such as {@code 20:06:59Z}, or {@code about 20:06:59Z} if it is estimated. */
     static String clock(ClusterViewModel model) {
-        String clock = clock(model.cursorTime());
+        // With the date if the timeline spans several days.
+        long time = model.cursorTime();
+        boolean oneDay = date(model.whole().timeFrom()).equals(date(model.whole().timeTo()));
+        String clock = oneDay || !TimeWords.isTime(time) ? clock(time) : TimeWords.second(time);
         return clock.isEmpty() || model.isCursorTimeKnown() ? clock : "about " + clock;
+    }
+
+    private static LocalDate date(long timestamp) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(timestamp), Zone.current());
     }
 
     /** The time of day, such as {@code 20:06:59Z}; empty for an unknown time. */

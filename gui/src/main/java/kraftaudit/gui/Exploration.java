@@ -1,7 +1,9 @@
 package kraftaudit.gui;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import javafx.application.Platform;
@@ -14,6 +16,8 @@ import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.capture.SystemReason;
 
@@ -30,10 +34,13 @@ final class Exploration {
     private final ReadOnlyObjectWrapper<Excerpt> excerpt = new ReadOnlyObjectWrapper<>();
     private final ReadOnlyObjectWrapper<Story> story = new ReadOnlyObjectWrapper<>(Story.NONE);
     private final ReadOnlyObjectWrapper<Focus> focus = new ReadOnlyObjectWrapper<>(new Focus.Selection());
+    private final ReadOnlyObjectWrapper<Optional<Then>> then = new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<ChangeIndex> index = Optional.empty();
     private Optional<String> unreadable = Optional.empty();
     /** Set while this class selects a mark itself, which must not count as a choice of the user. */
     private boolean leading;
+    /** Set while it corrects the estimated cursor for a time, which must not ask for that time again. */
+    private boolean leadingCursor;
     private volatile boolean closed;
 
     /** @param queries runs quick work outside the window's thread, in order */
@@ -44,6 +51,47 @@ final class Exploration {
         landmarks = new Landmarks(explorer, model);
         excerpt.set(explorer.excerpt(Scope.ALL, index));
         model.selected().addListener((of, old, now) -> marked(now));
+        model.askedTime().addListener((of, old, now) -> now.ifPresent(this::readAt));
+    }
+
+    /** What {@code voters --at} answers for a time. No branch has an answer for a time outside the log. */
+    record Then(long time, List<AnswerThen> answers) {
+    }
+
+    /** The answer for the last time that the cursor was put at. It follows the cursor a moment later. */
+    ReadOnlyObjectProperty<Optional<Then>> then() {
+        return then.getReadOnlyProperty();
+    }
+
+    private void readAt(long time) {
+        if (leadingCursor) {
+            return;
+        }
+        queries.execute(() -> {
+            List<AnswerThen> answers = answersAt(time);
+            Platform.runLater(() -> answered(new Then(time, answers)));
+        });
+    }
+
+    private List<AnswerThen> answersAt(long time) {
+        try {
+            return Watermarks.atTime(explorer.report().cluster(), time);
+        } catch (IOException gone) {
+            // The cursor then says that the voters are unknown.
+            return List.of();
+        }
+    }
+
+    private void answered(Then answer) {
+        OptionalLong asked = OptionalLong.of(answer.time());
+        if (model.askedTime().get().equals(asked)) {
+            leadingCursor = true;
+            answer.answers().stream().filter(one -> one.latest().branch() == model.branchAtCursor().orElse(null)).findFirst()
+                .ifPresent(one -> model.cursor().set(one.atMost()));
+            model.askedTime().set(asked);
+            leadingCursor = false;
+            then.set(Optional.of(answer));
+        }
     }
 
     Explorer explorer() {

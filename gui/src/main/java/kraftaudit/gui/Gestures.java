@@ -144,6 +144,9 @@ final class Gestures {
         long h = hit.map(on -> model.highWatermarkAt(in, on.lane(), on.item())).orElseGet(() -> model.highWatermarkAt(in));
         if (item.isPresent() && item.get().kind().isMark()) {
             model.show(item.get());
+        } else if (model.viewport().get().axis() == Axis.TIME && in <= pane.plotWidth()
+            && hit.filter(on -> !on.lane().hasFigures()).isEmpty()) {
+            model.goToTime((long) model.viewport().get().place(in), item);
         } else {
             // On a bar the cursor goes to the clicked place, not to the start of the bar.
             model.cursor().set(h);

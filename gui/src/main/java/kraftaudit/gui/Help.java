@@ -9,6 +9,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.timeline.TimelineSvg;
@@ -76,6 +77,13 @@ final class Help {
     private static GridPane signs(Palette palette) {
         GridPane grid = grid("Signs");
         int count = 0;
+        for (Symbol symbol : Symbol.values()) {
+            if (!symbol.words().isEmpty()) {
+                grid.add(Controls.row(8, Icons.sign(symbol, palette), new Label(symbol.words())), count % SIGNS_IN_A_ROW,
+                    1 + count / SIGNS_IN_A_ROW);
+                count++;
+            }
+        }
         for (Look look : Look.values()) {
             if (look.form() != Look.Form.HIDDEN && !Set.of(Look.NEXT_EPOCH, Look.CREATED, Look.DELETED).contains(look)) {
                 HBox line = Controls.row(8, Icons.sign(look, palette), new Label(TimelineSvg.words(look)));

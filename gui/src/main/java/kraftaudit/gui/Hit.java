@@ -2,6 +2,8 @@ package kraftaudit.gui;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kraftaudit.audit.explore.Explorer;
@@ -23,7 +25,11 @@ record Hit(String text, Consumer<CaptureView> show) {
             .map(scope -> new Hit("Show only " + scope.words(), view -> view.exploration().choose(scope))).toList();
         int first = Math.min(FIRST_NAMES, names.size());
         List<Hit> hits = new ArrayList<>();
-        results.stream().filter(result -> result.item().isEmpty()).map(Hit::of).forEach(hits::add);
+        explorer.references().named(text).forEach(entry -> hits.add(new Hit(entry.row().line() + ": " + entry.row().summary(),
+            view -> view.exploration().inspect(new Focus.OfLog(entry)))));
+        OptionalLong time = Search.timeIn(explorer.timeline(), text);
+        results.stream().filter(result -> result.item().isEmpty()).map(result -> time.isEmpty() ? of(result)
+            : new Hit(result.text(), view -> view.model().goToTime(time.getAsLong(), Optional.empty()))).forEach(hits::add);
         hits.addAll(names.subList(0, first));
         results.stream().filter(result -> result.item().isPresent()).map(Hit::of).forEach(hits::add);
         hits.addAll(names.subList(first, names.size()));

@@ -1,34 +1,31 @@
 package kraftaudit.gui;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.Label;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.report.Glossary;
-import kraftaudit.audit.timeline.Fact;
+import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Picture;
-import kraftaudit.audit.words.TimeWords;
-import kraftaudit.replay.Status;
 
 /** The card at the pointer that describes the item under it. */
 final class HoverCard extends VBox {
     private static final double AWAY = 16;
+    private static final int LONGEST = 70;
 
     private final Label title = FactGrid.text("", "strong");
-    private final Label when = Controls.label("", "mono");
-    private final Label where = FactGrid.text("", "small");
-    private final Label meaning = FactGrid.text("", "small");
-    private final Label hint = Controls.label("Click: select · Double click: zoom in · Right click: menu", "hint");
+    private final GridPane fields = new GridPane();
 
     HoverCard() {
         getStyleClass().add("card");
         setId("card");
         title.setMaxWidth(340);
-        where.setMaxWidth(340);
-        meaning.setMaxWidth(340);
-        meaning.managedProperty().bind(meaning.textProperty().isNotEmpty());
-        getChildren().addAll(title, when, where, meaning, hint);
+        fields.setHgap(10);
+        fields.setVgap(2);
+        getChildren().addAll(title, fields);
         setManaged(false);
         setMouseTransparent(true);
         setVisible(false);
@@ -42,12 +39,12 @@ final class HoverCard extends VBox {
      */
     void show(Picture.Hit hit, Optional<Measure> time, boolean atEnd, double x, double y) {
         Item item = hit.item();
-        String label = item.label().isEmpty() ? item.kind().words() : item.label();
-        title.setText(CanvasPen.printable(item.kind() == Kind.VOTERS ? "Voters " + label : label));
-        String place = item.isPlaced() ? hit.lane().where(item) : "";
-        when.setText(time.map(its -> times(item, its, atEnd) + "\n").orElse("") + place);
-        where.setText(CanvasPen.printable(hit.row().name() + item.status().map(status -> " · " + status).orElse("")));
-        meaning.setText(term(item).flatMap(Glossary::find).map(text -> text.replaceFirst("(?s)(?<=\\.) .*", "")).orElse(""));
+        Optional<Figure> figure = hit.lane().figure(item);
+        title.setText(shortened(figure.map(Figure::title).orElseGet(() -> title(item))));
+        fields.getChildren().clear();
+        for (Figure.Field field : figure.map(Figure::fields).orElseGet(() -> fields(hit, time, atEnd))) {
+            fields.addRow(fields.getRowCount(), Controls.label(field.name(), "small"), new Label(shortened(field.value())));
+        }
         setVisible(true);
         applyCss();
         autosize();
@@ -57,23 +54,26 @@ final class HoverCard extends VBox {
             below > getParent().getLayoutBounds().getHeight() ? Math.max(0, y - AWAY - getHeight()) : y + AWAY);
     }
 
-    private static String times(Item item, Measure time, boolean atEnd) {
-        String from = TimeWords.second((long) time.from());
-        if (item.kind().isMark()) {
-            return from;
-        }
-        return "from    " + from + "\nuntil   " + TimeWords.second((long) time.to()) + (atEnd ? ", where the log ends" : "")
-            + "\nlength  " + (atEnd ? "at least " : "") + TimeWords.lasted(time.length());
+    private static String title(Item item) {
+        String label = item.label().isEmpty() ? item.kind().words() : item.label();
+        return item.kind() == Kind.VOTERS ? "Voters " + label : label;
     }
 
-    /** The word that a newcomer may not know. */
-    private static Optional<String> term(Item item) {
-        return switch (item.kind()) {
-            case FENCED -> item.fact() instanceof Fact.Phase broker ? Optional.of(broker.phase().name()) : Optional.empty();
-            case LEADERLESS -> Optional.of("partition leaders");
-            case SILENCE -> Optional.of("silence");
-            case UNCLEAN_LEADER -> Optional.of(item.kind().words());
-            default -> item.status().filter(status -> status != Status.PROVEN).map(Status::name);
-        };
+    /** The details pane has the whole text. */
+    private static String shortened(String text) {
+        String clause = text.split("; ", 2)[0];
+        return CanvasPen.printable(clause.length() > LONGEST ? clause.substring(0, LONGEST) + "…" : clause);
+    }
+
+    private static List<Figure.Field> fields(Picture.Hit hit, Optional<Measure> time, boolean atEnd) {
+        Item item = hit.item();
+        List<Figure.Field> fields = new ArrayList<>();
+        time.ifPresent(its -> fields.addAll(Figure.Field.period((long) its.from(),
+            (long) (item.kind().isMark() ? its.from() : its.to()), atEnd)));
+        if (item.isPlaced() && !item.locator().isEmpty()) {
+            fields.add(new Figure.Field("In the log", hit.lane().where(item)));
+        }
+        item.status().ifPresent(status -> fields.add(new Figure.Field("Status", EntryWords.word(status))));
+        return fields;
     }
 }

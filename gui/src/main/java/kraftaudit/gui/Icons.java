@@ -5,9 +5,7 @@ import javafx.scene.Node;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.VBox;
-import javafx.scene.paint.Color;
-import javafx.scene.shape.Rectangle;
+import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
@@ -41,10 +39,10 @@ final class Icons {
         }, palette);
     }
 
-    /** The band of an incident, with its upper edge. */
-    static Node band(Look look, Palette palette) {
-        return new VBox(new Rectangle(SIZE, 3, Color.web(palette.stroke(look))),
-            new Rectangle(SIZE, SIZE - 3, Overlay.band(palette, look, true)));
+    static Node sign(Symbol symbol, Palette palette) {
+        Canvas canvas = new Canvas(SIZE + 4, SIZE + 2);
+        symbol.draw(new CanvasPen(canvas.getGraphicsContext2D(), palette), 0, 2, SIZE + 4, SIZE - 2);
+        return canvas;
     }
 
     /** A look as the timeline draws it. */

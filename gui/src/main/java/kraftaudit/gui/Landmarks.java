@@ -1,7 +1,9 @@
 package kraftaudit.gui;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -20,6 +22,7 @@ import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.LogEntry;
 import kraftaudit.audit.explore.Story;
+import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.FindingItems;
@@ -53,8 +56,16 @@ final class Landmarks {
         this.explorer = explorer;
         this.model = model;
         transitions = Transitions.of(model.report().cluster());
-        findingMarks = FindingItems.of(model.report());
+        // The timeline gives a place to the findings that have only a time.
+        Map<List<Object>, Item> drawn = new HashMap<>();
+        model.whole().lanes().stream().filter(lane -> lane.subject().is(Subject.Type.FINDINGS))
+            .forEach(lane -> lane.items().forEach(mark -> drawn.put(identity(mark), mark)));
+        findingMarks = FindingItems.of(model.report()).stream().map(mark -> drawn.getOrDefault(identity(mark), mark)).toList();
         model.placeCursorBy(this::holdsAt);
+    }
+
+    private static List<Object> identity(Item finding) {
+        return List.of(finding.label(), finding.locator(), finding.timestampFrom());
     }
 
     /**
@@ -124,6 +135,14 @@ final class Landmarks {
 
     /** The diagnosis or incident that a mark is part of. */
     Story storyOf(Item mark) {
+        if (isSplit(mark)) {
+            return told(diagnosis -> diagnosis.rules().contains(SPLIT)).orElse(Story.NONE);
+        }
+        if (mark.kind() != Kind.DAMAGE && explorer.quorumMarks().figure(mark).isPresent()) {
+            return Stream.concat(explorer.diagnoses().stream().map(Story::of),
+                    explorer.analysis().incidents().stream().map(Story::of))
+                .filter(story -> explorer.quorumMarks().isPartOf(story, mark)).findFirst().orElse(Story.NONE);
+        }
         Optional<Story> story = switch (mark.kind()) {
             case VIOLATION, IRREGULAR, NOTE -> findingOf(mark).flatMap(finding -> told(one -> one.findings().contains(finding)));
             case STARTED, STOPPED, LOGGED_ERROR -> lineOf(mark)
@@ -139,14 +158,11 @@ final class Landmarks {
         return story.orElse(Story.NONE);
     }
 
-    /** Whether a red bar is that of a diagnosis: on one of its nodes, on the cluster id check, or on a side of the split. */
+    /** Whether a red bar is that of a diagnosis: on one of its nodes, or on the cluster id check. */
     private boolean isMarkOf(Diagnosis diagnosis, Item bar) {
         Optional<Subject> subject = model.lane(bar).map(Lane::subject);
         if (subject.filter(its -> its.is(Subject.Type.CLUSTER_ID)).isPresent()) {
             return diagnosis.findings().stream().anyMatch(Landmarks::isAboutClusterId);
-        }
-        if (subject.filter(its -> its.is(Subject.Type.FINDINGS)).isPresent()) {
-            return diagnosis.rules().contains(SPLIT);
         }
         return explorer.marksOnNodes(diagnosis).stream().anyMatch(own -> own == bar);
     }
@@ -155,8 +171,12 @@ final class Landmarks {
         if (!diagnosis.rules().contains(SPLIT)) {
             return explorer.marksOnNodes(diagnosis).stream().findFirst();
         }
-        return model.whole().lanes().stream().filter(lane -> lane.subject().is(Subject.Type.FINDINGS))
-            .flatMap(lane -> lane.items().stream()).filter(item -> item.kind() == Kind.DAMAGE).findFirst();
+        return model.whole().lanes().stream().filter(Lane::hasFigures).flatMap(lane -> lane.items().stream())
+            .filter(this::isSplit).min(Comparator.comparingLong(Item::timestampFrom));
+    }
+
+    private boolean isSplit(Item bar) {
+        return explorer.quorumMarks().figure(bar).filter(figure -> figure.symbol() == Symbol.SPLIT).isPresent();
     }
 
     private Optional<Story> told(Predicate<Diagnosis> tells) {
@@ -183,7 +203,11 @@ final class Landmarks {
         Optional<Transition> change = diagnosis.flatMap(this::changeOf);
         Optional<Item> bar = diagnosis.filter(its -> linesOf(its).isEmpty() || its.urgency() == Urgency.ACT_NOW)
             .flatMap(this::barOf);
-        if (change.isPresent()) {
+        Optional<Item> attempt = diagnosis.flatMap(explorer.quorumMarks()::changeOf);
+        if (attempt.isPresent()) {
+            model.show(attempt.get());
+            showWholeAxis();
+        } else if (change.isPresent()) {
             show(change.get());
             showWholeAxis();
         } else if (bar.isPresent()) {
@@ -192,7 +216,9 @@ final class Landmarks {
         } else if (story.incident().isPresent() && diagnosis.equals(story.diagnosis())) {
             show(story.incident().get());
         } else if (diagnosis.isPresent()) {
-            linesOf(diagnosis.get()).stream().flatMap(entry -> entry.mark().stream()).findFirst()
+            Optional<Item> logged = linesOf(diagnosis.get()).stream().flatMap(entry -> entry.mark().stream()).findFirst();
+            logged.filter(mark -> mark.kind() == Kind.LOGGED_ERROR).or(() -> explorer.quorumMarks().outageOf(story))
+                .or(() -> logged)
                 .or(() -> diagnosis.get().findings().stream().flatMap(finding -> markOf(finding).stream()).findFirst())
                 .ifPresentOrElse(model::show, () -> model.selected().set(Optional.empty()));
             showWholeAxis();
@@ -226,12 +252,17 @@ final class Landmarks {
         if (entry.mark().isPresent()) {
             model.show(entry.mark().get());
         } else if (time.isPresent() && model.whole().hasTimes()) {
-            model.go((long) model.whole().clock().offsetAt(time.getAsLong()) + 1);
+            model.goToTime(time.getAsLong(), Optional.empty());
         }
     }
 
-    /** Selects its item in the lane of voter sets or levels of its branch. */
+    /** Selects its mark, or else its item in the lane of voter sets or levels of its branch. */
     private void show(Transition change) {
+        Optional<Item> mark = explorer.quorumMarks().markAt(change.offset(), change.appended().epoch());
+        if (mark.isPresent()) {
+            model.show(mark.get());
+            return;
+        }
         boolean voters = change.change() instanceof Transition.Voters;
         model.whole().lanes().stream()
             .filter(lane -> lane.subject().is(voters ? Subject.Type.VOTER_SETS : Subject.Type.KRAFT_VERSION))
@@ -262,12 +293,13 @@ final class Landmarks {
     /** Zooms to it, with the cursor where it was worst. */
     private void show(Incident incident) {
         Optional<Item> worst = worst(incident);
-        worst.ifPresentOrElse(model::show, () -> model.go(incident.from().offset() + 1));
+        worst.or(() -> explorer.quorumMarks().outageOf(Story.of(incident)))
+            .ifPresentOrElse(model::show, () -> model.go(incident.from().offset() + 1));
         worst.filter(item -> !item.kind().isMark()).ifPresent(item -> model.cursor().set(middle(incident, item)));
         Origin first = incident.before().stream().limit(1).map(Change::at).findFirst().orElse(incident.from());
         Viewport now = model.viewport().get();
         boolean byTime = now.axis() == Axis.TIME;
-        double from = byTime ? first.timestamp() : first.offset();
+        double from = byTime ? Math.min(first.timestamp(), incident.began()) : first.offset();
         double to = byTime ? incident.until().timestamp() : incident.until().offset();
         double margin = Math.max((to - from) / 4, byTime ? MARGIN_MS : MARGIN_RECORDS);
         model.viewport().set(now.between(now.x(from - margin), now.x(to + margin), model.limits()));

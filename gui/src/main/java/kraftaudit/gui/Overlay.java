@@ -1,13 +1,13 @@
 package kraftaudit.gui;
 
-import java.util.List;
 import java.util.Optional;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.paint.Color;
 import javafx.scene.text.Font;
 import javafx.scene.text.FontWeight;
 import javafx.scene.text.TextAlignment;
-import kraftaudit.audit.timeline.Axis;
+import kraftaudit.audit.figures.Figure;
+import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Layout;
@@ -18,77 +18,18 @@ import kraftaudit.audit.timeline.Picture;
 import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
-import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.state.Origin;
 
 /**
  * Draws the cursor, the pin, the selection and the notes over the lanes.
  *
  * @param pen has drawn the lanes
  * @param layout the lines in view
- * @param incidents those that get a band
  */
-record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palette palette, Layout layout,
-               List<Incident> incidents) {
+record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palette palette, Layout layout) {
     private static final double TOP = TimelinePane.RULER;
-    /** The least width of an incident, in pixels. */
-    private static final double LEAST_BAND = 10;
     /** Narrower bars, in pixels, are easily missed. */
     private static final double SEEN = 24;
     private static final Font BADGE = Font.font(Font.getDefault().getFamily(), FontWeight.BOLD, 10.5);
-
-    /** A band behind the lanes for each incident, so that trouble can be seen at every zoom. */
-    void incidents(double bottom) {
-        // The colours are opaque, so that bands that overlap do not add up. The narrow ones are stronger, and on top.
-        for (boolean narrow : new boolean[] {false, true}) {
-            eachIncident((look, x, width) -> {
-                if (width <= SEEN == narrow) {
-                    gc.setFill(band(palette, look, narrow));
-                    gc.fillRect(x, TimelinePane.RULER, width, bottom - TimelinePane.RULER);
-                }
-            });
-        }
-    }
-
-    static Color band(Palette palette, Look look, boolean narrow) {
-        return Color.web(palette.background()).interpolate(Color.web(palette.stroke(look)), narrow ? 0.25 : 0.07);
-    }
-
-    static Look look(Incident incident) {
-        return !incident.offline().isEmpty() || incident.mayLoseData() ? Look.LEADERLESS : Look.IRREGULAR;
-    }
-
-    /** The upper edges of the bands, on the ruler. */
-    void incidentCaps() {
-        eachIncident((look, x, width) -> {
-            gc.setFill(Color.web(palette.stroke(look)));
-            gc.fillRect(x, TimelinePane.RULER - 4, width, 5);
-        });
-    }
-
-    private interface Band {
-        void draw(Look look, double x, double width);
-    }
-
-    private void eachIncident(Band band) {
-        Viewport viewport = model.viewport().get();
-        // The worst comes first in the list, and is drawn last.
-        for (int i = incidents.size() - 1; i >= 0; i--) {
-            Incident incident = incidents.get(i);
-            double from = viewport.x(place(incident.from()));
-            double to = viewport.x(place(incident.until()));
-            if (to >= 0 && from <= viewport.width()) {
-                double left = Math.max(0, Math.min(from - 2, viewport.width() - LEAST_BAND));
-                double right = Math.min(viewport.width(), Math.max(to, left + LEAST_BAND));
-                band.draw(look(incident), TimelinePane.GUTTER + left, right - left);
-            }
-        }
-    }
-
-    private double place(Origin at) {
-        Axis axis = model.viewport().get().axis();
-        return axis == Axis.TIME && at.timestamp() >= 0 ? at.timestamp() : model.whole().place(axis, at.offset());
-    }
 
     /** The background of the row that the keys act on. */
     void currentRow(Layout.Line current, double width) {
@@ -114,6 +55,7 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
             return;
         }
         Viewport viewport = picture.viewport();
+        Optional<Figure> figure = lane.get().figure(item.get());
         for (Layout.Line line : picture.layout().lines()) {
             if (line.row().isPresent() && line.row().get().lanes().contains(lane.get())) {
                 double from = item.get().isPlaced() ? viewport.x(lane.get().from(item.get(), viewport.axis())) : 0;
@@ -122,21 +64,29 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
                 Optional<double[]> atTheEnd = picture.ending().place(line.row().get(), item.get())
                     .filter(place -> to - from < SEEN);
                 if (atTheEnd.isPresent()) {
-                    frame(viewport.width() + atTheEnd.get()[0] - 2, atTheEnd.get()[1] + 4, line);
+                    frame(viewport.width() + atTheEnd.get()[0] - 2, atTheEnd.get()[1] + 4, line, figure);
                 } else if (item.get().isPlaced() && to >= 0 && from <= viewport.width()) {
                     double around = item.get().kind().isMark() ? 8 : 2;
                     double left = Math.max(-8, from);
-                    frame(left - around, Math.max(4, Math.min(viewport.width() + 8, to) - left) + 2 * around, line);
+                    frame(left - around, Math.max(4, Math.min(viewport.width() + 8, to) - left) + 2 * around, line, figure);
                 }
             }
         }
     }
 
     /** @param x from the beginning of the axis */
-    private void frame(double x, double width, Layout.Line line) {
+    private void frame(double x, double width, Layout.Line line, Optional<Figure> figure) {
+        double top = TOP + line.y();
         gc.setStroke(Color.web(palette.text()));
         gc.setLineWidth(2);
-        gc.strokeRoundRect(TimelinePane.GUTTER + x, TOP + line.y() + 2, width, line.height() - 4, 6, 6);
+        if (figure.isEmpty()) {
+            gc.strokeRoundRect(TimelinePane.GUTTER + x, top + 2, width, line.height() - 4, 6, 6);
+        } else if (figure.get().symbol().isMark()) {
+            gc.strokeOval(TimelinePane.GUTTER + x - 1, top - 1, Symbol.MARK + 4, Symbol.MARK + 4);
+        } else {
+            double height = Math.min(line.height(), Symbol.BAR + 2);
+            gc.strokeRoundRect(TimelinePane.GUTTER + x + 1, top + line.height() - height - 1, width - 3, height, 3, 3);
+        }
         gc.setLineWidth(1);
     }
 

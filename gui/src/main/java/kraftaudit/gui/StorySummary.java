@@ -82,7 +82,7 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
         }
         if (!why.isEmpty()) {
             out.heading("Why");
-            why.forEach(out::text);
+            why.forEach(sentence -> cited(out, sentence));
         }
         plan(out);
     }
@@ -127,7 +127,7 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
     }
 
     private void course(Paragraphs out, List<CourseWords.Step> steps) {
-        out.heading("Course");
+        out.heading("Timeline");
         out.list(steps, (list, step) -> {
             list.link(TimeWords.second(step.at().timestamp()), () -> exploration.goTo(step.at().offset()));
             list.text(IncidentWords.sentence(step.words()));
@@ -137,7 +137,7 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
     private void extent(Paragraphs out, Incident incident) {
         changes(out, "Lost changes", incident.lost(), true);
         changes(out, "Changed before", incident.before(), false);
-        out.heading("Extent");
+        out.heading("Impact");
         Incident withoutChanges = new Incident(incident.type(), incident.episodes(), incident.until(), incident.lasts(),
             incident.status(), incident.offline(), incident.belowMinIsr(), incident.unclean(), incident.alreadyDown(), List.of());
         IncidentFactSheet.of(withoutChanges, exploration.explorer().analysis().replicas(), NAMED)
@@ -167,7 +167,7 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
             .filter(entry -> lines.contains(entry) || entry.mark().isPresent()
                 && lines.stream().anyMatch(line -> line.node() == entry.node())).toList();
         if (!course.isEmpty()) {
-            out.heading("Course");
+            out.heading("Timeline");
             out.list(course, (list, entry) -> {
                 list.link(entry.time() + ", " + entry.nodeName(), () -> exploration.inspect(new Focus.OfLog(entry)));
                 list.text(IncidentWords.sentence(entry.row().summary()));
@@ -202,14 +202,29 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
             Optional<Runnable> open = Locator.parse(place).filter(locator -> !locator.isEmpty())
                 .<Runnable>map(locator -> () -> links.record(locator))
                 .or(() -> lines.stream().filter(entry -> entry.row().line().toString().equals(place)).findFirst()
+                    .or(() -> exploration.explorer().references().citedIn(place).stream().findFirst())
                     .map(entry -> () -> exploration.inspect(new Focus.OfLog(entry))));
             open.ifPresentOrElse(action -> list.link(place, action), () -> list.text(place));
         });
         out.list(diagnosis.findings(), this::finding);
     }
 
+    /** A text, followed by a link for each line of a text log that it cites. */
+    void cited(Paragraphs out, String text) {
+        out.text(text);
+        links(out, text);
+    }
+
+    void links(Paragraphs out, String text) {
+        for (LogEntry entry : exploration.explorer().references().citedIn(text)) {
+            String line = entry.row().line().toString();
+            out.link("Open " + line.substring(line.lastIndexOf('/') + 1) + " of " + entry.nodeName(),
+                () -> exploration.inspect(new Focus.OfLog(entry)));
+        }
+    }
+
     void finding(Paragraphs out, Finding finding) {
-        out.text(EntryWords.capital(finding.message()) + ".");
+        cited(out, EntryWords.capital(finding.message()) + ".");
         out.link("Rule " + finding.ruleId() + " expects: " + finding.rule().title(), () -> links.rule(finding.rule()));
     }
 }

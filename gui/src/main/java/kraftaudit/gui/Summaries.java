@@ -18,6 +18,10 @@ import kraftaudit.audit.explore.LogEntry;
 import kraftaudit.audit.explore.PartitionEntry;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
+import kraftaudit.audit.figures.ChangeFigure;
+import kraftaudit.audit.figures.Figure;
+import kraftaudit.audit.figures.StateFigure;
+import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.audit.report.VoterChangesText;
 import kraftaudit.audit.timeline.Axis;
@@ -146,7 +150,7 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
             : "Affected by " + Names.count(incidents.size(), "incident") + period + ".", "strong");
         out.list(incidents, this::impact);
         if (!incidents.isEmpty()) {
-            out.text("These are the times in the metadata log. The trouble can have begun some seconds earlier.", "small");
+            out.text("These are the times in the metadata log. The problem may have begun some seconds earlier.", "small");
         }
         CoverageWords.sentence(coverage).ifPresent(sentence -> out.text(sentence, "small"));
         if (!byPlanned.get(true).isEmpty()) {
@@ -165,7 +169,27 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
 
     // ---- marks and rows ----
 
+    private void figure(Paragraphs out, Figure figure) {
+        out.text(figure.title(), "title");
+        figure.fields().forEach(field -> out.fact(field.name(), field.value()));
+        if (figure instanceof ChangeFigure mark) {
+            out.heading("Evidence for the outcome");
+            stories.cited(out, IncidentWords.sentence(mark.change().evidence()));
+        } else {
+            figure.line().ifPresent(line -> stories.links(out, line.toString()));
+        }
+        if (figure instanceof StateFigure bar && bar.state().outage().isEmpty() && figure.symbol() != Symbol.LEADER) {
+            out.text("This is its role in the metadata log. It does not prove that the process was running.", "small");
+        }
+    }
+
     private void mark(Paragraphs out, Item item) {
+        Optional<Figure> figure = exploration.explorer().quorumMarks().figure(item);
+        if (figure.isPresent()) {
+            figure(out, figure.get());
+            recordLink(out, item.locator());
+            return;
+        }
         Optional<LogEntry> line = exploration.landmarks().lineOf(item);
         Optional<Finding> finding = exploration.landmarks().findingOf(item);
         if (line.isPresent()) {
@@ -241,6 +265,8 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         out.fact("Time", entry.time() + (row.count() > 1 ? ", " + row.count() + " times until " + entry.lastTime() : ""));
         out.fact("Level", row.level().name());
         out.fact("Where", row.line().toString());
+        exploration.explorer().references().named(row.line().toString()).stream().filter(other -> other.row() != row)
+            .forEach(other -> out.fact("Also", other.row().summary()));
         row.event().flatMap(LogEvent::known).ifPresent(known -> {
             out.fact("Means", known.means());
             out.fact("Advice", known.advice());

@@ -1,6 +1,5 @@
 package kraftaudit.gui;
 
-import java.util.List;
 import java.util.Optional;
 import javafx.beans.Observable;
 import javafx.geometry.Orientation;
@@ -22,7 +21,6 @@ import kraftaudit.audit.timeline.Picture;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
-import kraftaudit.replay.health.Incident;
 
 /** Draws lanes, ruler, cursor and selection on one canvas. {@link Gestures} handles the mouse and the keys. */
 final class TimelinePane extends Region {
@@ -43,7 +41,6 @@ final class TimelinePane extends Region {
     private Optional<Measure> measure = Optional.empty();
     private int currentRow = -1;
     private Ending ending;
-    private List<Incident> incidents = List.of();
     /** Whether the selection still has to be scrolled into view, because the pane had no size or other lanes. */
     private boolean revealing;
 
@@ -61,8 +58,7 @@ final class TimelinePane extends Region {
             + "shows all keys.");
         pen = new CanvasPen(canvas.getGraphicsContext2D(), palette);
         for (Observable of : new Observable[] {model.viewport(), model.layout(), model.timeline(), model.cursor(), model.pin(),
-            model.selected(),
-            model.notes(), scroll.valueProperty(), focusedProperty()}) {
+            model.selected(), model.askedTime(), model.notes(), scroll.valueProperty(), focusedProperty()}) {
             of.addListener(any -> redraw.ask());
         }
         model.layout().addListener((of, old, now) -> requestLayout());
@@ -93,12 +89,6 @@ final class TimelinePane extends Region {
     void theme(Palette next) {
         palette = next;
         pen = new CanvasPen(canvas.getGraphicsContext2D(), palette);
-        redraw.ask();
-    }
-
-    /** Sets the incidents that get a band behind the lanes. */
-    void incidents(List<Incident> shown) {
-        incidents = shown;
         redraw.ask();
     }
 
@@ -251,18 +241,16 @@ final class TimelinePane extends Region {
         pen.begin();
         gc.save();
         gc.beginPath();
-        gc.rect(0, RULER, width, height - RULER);
+        gc.rect(0, RULER - 3, width, height - RULER + 3);
         gc.clip();
-        Overlay overlay = new Overlay(gc, pen, model, palette, picture.layout(), incidents);
+        Overlay overlay = new Overlay(gc, pen, model, palette, picture.layout());
         double lanesEnd = RULER + picture.layout().height();
         currentLine().filter(line -> isFocused()).ifPresent(line -> overlay.currentRow(line, width));
-        overlay.incidents(lanesEnd);
         picture.rows(pen, RULER, RULER, height);
         overlay.openers();
         overlay.selection(picture);
         gc.restore();
         picture.ruler(pen, RULER);
-        overlay.incidentCaps();
         overlay.notes();
         overlay.cursor(model.pin().get(), model.x(model.pin().get()), "pin", palette.stroke(Look.PENDING), true, lanesEnd);
         String clock = model.viewport().get().axis() == Axis.TIME ? Digits.clock(model) : "";

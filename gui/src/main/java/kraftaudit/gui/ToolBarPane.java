@@ -36,7 +36,7 @@ import org.kordamp.ikonli.feather.Feather;
  */
 final class ToolBarPane extends StackPane {
     private final MainWindow window;
-    private final MenuButton open = Icons.button(new MenuButton("Open"), Feather.FOLDER, "Open a capture");
+    private final MenuButton open = Icons.button(new MenuButton(), Feather.FOLDER, "Open a capture");
     private final Menu recent = new Menu("Recent");
     private final Button reload = button(Action.RELOAD, Feather.REFRESH_CW);
     private final Button back = button(Action.BACK, Feather.ARROW_LEFT);

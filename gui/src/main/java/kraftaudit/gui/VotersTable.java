@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.explore.QuorumMarks;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -39,17 +40,22 @@ final class VotersTable {
         }
         RowTable<QuorumLine> table = new RowTable<>("voters", "row", columns, services.queries(), services.saver());
         List<Transition> lost = quorum.map(QuorumTable::lost).orElse(List.of());
-        Consumer<QuorumLine> go = line -> record(line, lost).ifPresentOrElse(
-            change -> exploration.inspect(new Focus.OfTransition(change)),
+        QuorumMarks marks = exploration.explorer().quorumMarks();
+        Consumer<QuorumLine> go = line -> line.cause().flatMap(marks::markOf).ifPresentOrElse(exploration.model()::show,
             () -> first(line).ifPresent(first -> exploration.goTo(first - 1)));
-        table.onRow(go, go, QuorumLine::isTrouble);
+        Consumer<QuorumLine> open = line -> line.cause().flatMap(Reconfiguration::line).stream()
+            .flatMap(cited -> exploration.explorer().references().citedIn(cited.toString()).stream()).findFirst()
+            .ifPresentOrElse(entry -> exploration.inspect(new Focus.OfLog(entry)), () -> go.accept(line));
+        table.onRow(go, open, QuorumLine::isTrouble);
 
         ClusterViewModel model = exploration.model();
         List<QuorumLine> lines = quorum.map(QuorumLines::ofVoters).orElse(List.of());
         String proven = model.report().cluster().main().map(QuorumWords::provenUpTo).orElse("")
             + quorum.flatMap(QuorumTable::blindSpot).map(sentence -> " " + sentence).orElse("");
         table.show(() -> new RowTable.Rows<>(lines, "in the whole capture. " + proven));
-        Runnable follow = () -> table.follow(atCursor(lines, lost, model));
+        Runnable follow = () -> table.follow(model.selected().get().flatMap(marks::change)
+            .flatMap(change -> lines.stream().filter(line -> line.cause().equals(Optional.of(change))).findFirst())
+            .or(() -> atCursor(lines, lost, model)));
         model.cursor().addListener((of, old, now) -> follow.run());
         model.selected().addListener((of, old, now) -> follow.run());
         return table;

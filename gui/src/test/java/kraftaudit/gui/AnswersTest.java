@@ -18,6 +18,7 @@ import javafx.stage.Stage;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Group;
+import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Layout;
@@ -74,10 +75,11 @@ class AnswersTest {
     @Test
     void theAnswersAreOnTopAndTheTableFollowsTheCursor() {
         opened.open("cluster-id-at-upgrade");
-        assertEquals(List.of("committed voters", "metadata.version", "cluster id check"),
+        assertEquals(List.of("committed voters", "cluster id check", "leader"),
             rowsInView().stream().limit(3).map(Row::title).toList());
-        assertEquals(List.of("high watermarks 0 to 25: not applicable", "high watermarks 26 to 122: passes"),
-            spans("cluster id check"));
+        assertEquals(List.of("high watermarks 0 to 11: not applicable", "high watermarks 12 to 25: not applicable",
+            "high watermarks 26 to 27: passes", "high watermarks 28 to 38: passes", "high watermarks 39 to 122: passes"),
+            spans("cluster id check"), "a bar for each metadata.version");
         opened.run(() -> opened.window().view().orElseThrow().model().go(27));
         selects("26 to 122");
         TableView<?> table = table();
@@ -91,6 +93,7 @@ class AnswersTest {
         assertTrue(opened.words("verdict").contains("FAILS at high watermarks 9 to 11"), opened.words("verdict"));
         assertTrue(opened.words("cursor").matches("(?s)High watermark 9,.*FAILS: missing.*"), opened.words("cursor"));
         assertEquals(List.of("cluster id check: FAILS: missing"), redBars());
+        assertTrue(opened.words("legend").contains("check failed"), opened.words("legend"));
         selects("9 to 11");
     }
 
@@ -104,7 +107,9 @@ class AnswersTest {
     @Test
     void aSplitIsDrawnOnBothSides() {
         opened.open("split-quorum");
-        assertEquals(List.of("split: controllers 1 and 2", "split: controllers 3, 4 and 5"), redBars());
+        assertEquals(List.of("Leader: controller 3 (split)", "Leader: controller 1 (split)"), rowsInView().stream()
+            .flatMap(row -> row.lanes().get(0).items().stream()).map(Item::label)
+            .filter(label -> label.contains("split")).toList());
         assertEquals(List.of(Look.VOTERS),
             opened.lane("voters, only on node1 and node2").items().stream().map(item -> Look.of(item, 0)).toList());
         assertTrue(spans("silences").toString().contains("no records for 31 s"), spans("silences").toString());

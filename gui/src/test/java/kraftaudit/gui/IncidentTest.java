@@ -76,7 +76,7 @@ class IncidentTest {
         opened.run(() -> opened.view().exploration().tell(Story.of(incidents.get(1))));
         assertEquals("21 partitions without a leader", besideTheAxis("partitions without leader"));
         assertEquals("shut down", besideTheAxis("broker 11"));
-        assertEquals("epoch 4 · leader 3", besideTheAxis("epochs"), "its only record is the last one of the log");
+        assertEquals("Leader: controller 3", besideTheAxis("leader"), "its only record is the last one of the log");
         assertTrue(opened.words("drawer")
             .startsWith("High watermark 480, 09:12:33Z\nCommitted voters\n1, 2, 3 (if it was reached)"), opened.words("drawer"));
         assertTrue(opened.state().contains("Not serving\nbrokers 11, 12 and 13\n11 and 12 shut down, 13 fenced\n"),
@@ -120,7 +120,7 @@ class IncidentTest {
     void aFindingAboutAFileHasAMarkToo() {
         opened.open("lost-voter-change");
         assertTrue(besideTheAxis("findings").startsWith("E09 "), "epoch 2 is only in quorum-state");
-        assertEquals("", besideTheAxis("epochs"));
+        assertEquals("", besideTheAxis("leader"));
     }
 
     @Test

@@ -61,10 +61,10 @@ class LanesTest extends LostVoterChange {
         robot.clickOn(name("node2, node3"));
         opened.settle();
         assertFalse(lines().contains("node2"));
-        assertTrue(lines().contains("voter 1") && lines().contains("voter 4"), "open, because the voters changed");
+        assertFalse(lines().contains("voter 1"), "the controllers' lanes replace it");
         robot.clickOn(name("committed voters"));
         opened.settle();
-        assertFalse(lines().contains("voter 1"), lines().toString());
+        assertTrue(lines().contains("voter 1") && lines().contains("voter 4"), lines().toString());
     }
 
     /** Shows the rows that others stand for. */
@@ -91,12 +91,12 @@ class LanesTest extends LostVoterChange {
         opened.settle();
         robot.clickOn("Keep the lane at the top (K)");
         opened.settle();
-        assertEquals("voter 2", lines().get(3), "right below the three answers");
+        assertEquals("voter 2", lines().get(2), "right below the two answers");
         robot.rightClickOn(name("voter 2"));
         opened.settle();
         robot.clickOn("Show all lanes in their usual order (L)");
         opened.settle();
-        assertTrue(lines().indexOf("voter 2") > 3, "in its place, as at first");
+        assertFalse(lines().contains("voter 2"), "closed, as at first");
         openAll();
         assertTrue(lines().indexOf("voter 1") < lines().indexOf("voter 2"), lines().toString());
     }
@@ -124,8 +124,8 @@ class LanesTest extends LostVoterChange {
         assertEquals("node2", opened.get(() -> model().layout().get().lines().get(copies - 1).row().orElseThrow().name()));
         robot.push(KeyCode.K);
         opened.settle();
-        assertEquals("node2", opened.get(() -> model().layout().get().lines().get(3).row().orElseThrow().name()));
-        opened.run(() -> pane.currentRow(3));
+        assertEquals("node2", opened.get(() -> model().layout().get().lines().get(2).row().orElseThrow().name()));
+        opened.run(() -> pane.currentRow(2));
         robot.push(KeyCode.H);
         opened.settle();
         assertTrue(opened.get(() -> model().choice().get().hidden().contains("COPIES/node2")));
@@ -219,7 +219,7 @@ class LanesTest extends LostVoterChange {
         robot.doubleClickOn(opened.get(() -> opened.window().lookup("#findings .badge")));
         opened.settle();
         Viewport view = model().viewport().get();
-        assertTrue(view.from() > 50 && view.from() < 54 && view.to() > 58 && view.to() < 62, "offsets 54 to 57: " + view);
+        assertTrue(view.from() > 50 && view.from() < 54 && view.to() > 55 && view.to() < 59, "offset 54: " + view);
     }
 
     @Test

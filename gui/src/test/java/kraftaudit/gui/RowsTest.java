@@ -20,7 +20,6 @@ import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Row;
-import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
@@ -29,8 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which rows are there at first sight. */
 class RowsTest {
     private static ClusterViewModel model(Path capture) throws Exception {
-        ClusterReport report = Rules.check(Pipe.load(List.of(capture), Pipe.Settings.defaults())).clusters().get(0);
-        return new ClusterViewModel(report, Timeline.of(report));
+        CaptureInput input = Pipe.load(List.of(capture), Pipe.Settings.defaults());
+        ClusterReport report = Rules.check(input).clusters().get(0);
+        return new ClusterViewModel(report, ClusterLanes.of(input, report));
     }
 
     private static List<String> rows(ClusterViewModel model, Group group) {
@@ -61,24 +61,23 @@ class RowsTest {
     }
 
     @Test
-    void singleVotersAreShownOnlyIfTheyChanged() throws Exception {
-        assertEquals(List.of("committed voters"), rows(model(Samples.folder("static-3.9")), Group.VOTERS));
-        assertEquals(List.of("committed voters", "voters", "voter 1", "voter 2", "voter 3", "voter 4"),
+    void theControllersReplaceTheSingleVoters() throws Exception {
+        assertEquals(List.of("committed voters", "controller 1", "controller 2", "controller 3", "controller 4"),
             rows(model(Samples.folder("lost-voter-change")), Group.VOTERS));
     }
 
     @Test
-    void lostEpochsAreClosedBecauseTheirCopiesShowThem() throws Exception {
-        assertEquals(List.of("epochs"), rows(model(Samples.folder("lost-voter-change")), Group.QUORUM));
+    void eachQuorumHasOneLaneForItsLeader() throws Exception {
+        assertEquals(List.of("leader"), rows(model(Samples.folder("lost-voter-change")), Group.QUORUM));
         // Here two quorums committed different records, so neither branch was lost.
-        assertEquals(List.of("epochs", "epochs"), rows(model(Samples.folder("split-quorum")), Group.QUORUM));
+        assertEquals(List.of("leader", "leader"), rows(model(Samples.folder("split-quorum")), Group.QUORUM));
     }
 
     @Test
     void whatIsSelectedIsOpened() throws Exception {
         ClusterViewModel model = model(Samples.folder("lost-voter-change"));
-        assertEquals(List.of("metadata.version", "cluster id"), rows(model, Group.LEVELS));
-        for (Lane lane : model.whole().lanes()) {
+        assertEquals(List.of("cluster id check"), rows(model, Group.LEVELS));
+        for (Lane lane : Row.of(model.whole()).stream().flatMap(row -> row.lanes().stream()).toList()) {
             lane.items().stream().filter(Item::isPlaced).findFirst().ifPresent(item -> {
                 model.arrangeAsUsual();
                 model.show(item);

@@ -23,7 +23,7 @@ import kraftaudit.audit.timeline.Palette;
  * tests, it needs no display.
  */
 public final class Screenshots {
-    private static final List<Dimension2D> SIZES = List.of(new Dimension2D(1366, 768), new Dimension2D(1920, 1080));
+    private static final List<Dimension2D> SIZES = List.of(new Dimension2D(1280, 720), new Dimension2D(1920, 1080));
 
     private Screenshots() {
     }

@@ -19,7 +19,6 @@ import javafx.stage.Stage;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
@@ -147,13 +146,13 @@ class SmallDisplayTest {
     @Test
     void theCardOfASpanHasItsEndAndLength() {
         opened.open("lost-voter-change");
-        Item first = opened.lane("epochs").items().stream().filter(item -> item.kind() == Kind.EPOCH).findFirst().orElseThrow();
+        Item first = opened.lane("leader").items().get(0);
         TimelinePane pane = opened.view().timeline();
         opened.run(() -> {
             pane.model().axis(Axis.OFFSET);
             pane.model().fit();
             Layout.Line line = pane.picture().layout().lines().stream()
-                .filter(any -> any.row().filter(row -> row.name().equals("epochs")).isPresent()).findFirst().orElseThrow();
+                .filter(any -> any.row().filter(row -> row.name().equals("leader")).isPresent()).findFirst().orElseThrow();
             pane.showCard(TimelinePane.GUTTER + pane.model().x(20), TimelinePane.RULER + line.y() + line.height() / 2);
         });
         String card = opened.words("card");

@@ -25,12 +25,12 @@ import picocli.CommandLine.Option;
 /** The history as lanes over the log. */
 @Command(addMethodSubcommands = false, name = "timeline", header = "elections, voters and other events in the order of the log",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit timeline [options] PATH...",
-    description = {"", "Epochs, voters, copies, levels and findings as lanes over the log, as text, CSV, JSON or SVG.",
+    description = {"", "Leaders, controllers, voter changes, copies and findings as lanes, as text, CSV, JSON or SVG.",
         "At high watermark h, what is shown at offset h - 1 is in force.",
         "--at 02:13 shows what happened then: elections, voters, brokers, partitions, topics and settings.", ""},
     footer = {"", "Examples:", "  kraft-audit timeline /captures/incident-42",
     "  kraft-audit timeline --at 02:13 /captures/incident-42",
-        "  kraft-audit timeline --format svg --axis time node1 node2 node3 > timeline.svg"})
+        "  kraft-audit timeline --format svg node1 node2 node3 > timeline.svg"})
 final class TimelineCommand extends CaptureCommand {
     private static final int LEAST_WIDTH = 400;
     private static final int MOST_WIDTH = 20_000;
@@ -66,8 +66,8 @@ final class TimelineCommand extends CaptureCommand {
         description = "${COMPLETION-CANDIDATES} (default text)")
     private Format format;
 
-    @Option(names = "--axis", paramLabel = "AXIS", defaultValue = "offset",
-        description = "text and SVG: ${COMPLETION-CANDIDATES} (default offset)")
+    @Option(names = "--axis", paramLabel = "AXIS",
+        description = "text and SVG: ${COMPLETION-CANDIDATES} (default offset for text, time for SVG)")
     private Over over;
 
     @Option(names = "--theme", paramLabel = "THEME", defaultValue = "light",
@@ -103,7 +103,7 @@ final class TimelineCommand extends CaptureCommand {
         for (int i = 0; i < parts.size(); i++) {
             timelines.set(i, whole.get(i).within(parts.get(i)));
         }
-        Axis axis = over == Over.TIME ? Axis.TIME : Axis.OFFSET;
+        Axis axis = over == Over.TIME || over == null && format == Format.SVG ? Axis.TIME : Axis.OFFSET;
         print(switch (format) {
             case TEXT -> TimelineText.render(whole, parts, axis, output().style());
             case CSV -> TimelineCsv.render(timelines, output().csvRaw());

@@ -2,6 +2,7 @@ package kraftaudit.audit.explore;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -22,11 +23,13 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.figures.IncidentFigure;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.audit.partitions.PartitionsText;
-import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
@@ -39,6 +42,7 @@ import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.StateFold;
@@ -57,6 +61,8 @@ public final class Explorer {
     private final Set<Integer> brokers;
     private final Timeline timeline;
     private final Directory directory;
+    private final QuorumMarks quorumMarks;
+    private final LogReferences references;
     private final Optional<QuorumTable> table;
     private final List<Emergencies.Mark> emergencies;
 
@@ -74,7 +80,11 @@ public final class Explorer {
             analysis().replicas().outlooks().forEach(outlook -> folders.putIfAbsent(outlook.name(), outlook));
         }
         Timeline plain = ClusterLanes.of(capture, report);
-        logs = LogEntry.all(report.textLogs()).stream().map(entry -> LogEntry.of(entry.node(), entry.row(), plain)).toList();
+        Map<LogLine, Absence> faults = new HashMap<>();
+        Histories.of(analysis()).chronicle().faults()
+            .forEach(fault -> fault.ending().ifPresent(ending -> faults.put(ending.line(), fault)));
+        logs = LogEntry.all(report.textLogs()).stream().map(entry -> entry.marked(plain, faults)).toList();
+        references = new LogReferences(report.textLogs(), logs);
         Map<Branch, List<Change>> aside = changesAside();
         table = table(report);
         emergencies = Emergencies.of(report, diagnoses);
@@ -82,6 +92,7 @@ public final class Explorer {
         emergencies.forEach(mark -> onNodes.put(row(mark.node()), mark.item()));
         Timeline withLogs = WindowLanes.with(plain, report.cluster(), marks(), aside);
         timeline = table.map(known -> WindowLanes.withAnswers(withLogs, known, onNodes)).orElse(withLogs);
+        quorumMarks = new QuorumMarks(timeline);
         directory = new Directory(analysis(), aside.values().stream().flatMap(List::stream).toList(), logs, folders.keySet());
     }
 
@@ -158,6 +169,14 @@ public final class Explorer {
     /** All lanes, those of the text logs included. */
     public Timeline timeline() {
         return timeline;
+    }
+
+    public QuorumMarks quorumMarks() {
+        return quorumMarks;
+    }
+
+    public LogReferences references() {
+        return references;
     }
 
     public Directory directory() {
@@ -239,9 +258,12 @@ public final class Explorer {
             }
         }
         Set<String> rows = Set.of("broker " + scope.name(), "node " + scope.name());
+        Set<Incident> affecting = Collections.newSetFromMap(new IdentityHashMap<>());
+        episodes.forEach(episode -> incidentOf(episode).ifPresent(affecting::add));
         Timeline narrowed = WindowLanes.narrowed(timeline, analysis(), episodes, marks,
             row -> scope.broker().isEmpty() || rows.contains(row),
-            mark -> logged.contains(mark) || aside.contains(mark.locator()));
+            mark -> logged.contains(mark) || aside.contains(mark.locator())
+                || quorumMarks.figure(mark).orElse(null) instanceof IncidentFigure band && affecting.contains(band.incident()));
         return new Excerpt(this, scope, narrowed, episodes, changes, chosen);
     }
 }

@@ -2,8 +2,8 @@ package kraftaudit.audit.explore;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.audit.logs.trouble.LogWords;
@@ -11,8 +11,11 @@ import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.replay.cluster.LogLevel;
+import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.CauseKind;
 
 /**
  * A row of {@code logs} with its node.
@@ -27,14 +30,23 @@ public record LogEntry(NodeLog node, LogRow row, Optional<Item> mark) {
             .sorted(Comparator.comparing(entry -> entry.row().first())).toList();
     }
 
-    static LogEntry of(NodeLog node, LogRow row, Timeline timeline) {
-        OptionalLong time = row.first().utc();
-        if (time.isEmpty() || timeline.clock().isEmpty()) {
-            return new LogEntry(node, row, Optional.empty());
+    /**
+     * A process that was killed ran on after its last line, so its mark stands at the time that {@code incidents} gives.
+     *
+     * @param faults by the line with which their process ends
+     */
+    LogEntry marked(Timeline timeline, Map<LogLine, Absence> faults) {
+        if (row.first().utc().isEmpty() || timeline.clock().isEmpty()) {
+            return this;
         }
-        long offset = (long) timeline.clock().offsetAt(time.getAsLong());
-        return new LogEntry(node, row, kind(row).map(kind -> new Item(kind, offset, offset + 1, time.getAsLong(),
-            time.getAsLong(), Optional.empty(), LogWords.node(node) + ": " + row.summary(), Locator.offset("", -1))));
+        Optional<Absence> kill = Optional.ofNullable(row.kind().equals(LogRow.END) ? faults.get(row.line()) : null)
+            .filter(fault -> CauseKind.of(fault.ending().orElseThrow()) == CauseKind.KILLED)
+            .filter(fault -> fault.from() > row.first().millis());
+        long time = kill.map(Absence::from).orElse(row.first().millis());
+        String label = nodeName() + ": " + (kill.isPresent() ? "down by this time" : row.summary());
+        long offset = (long) timeline.clock().offsetAt(time);
+        return new LogEntry(node, row, kind(row)
+            .map(kind -> new Item(kind, offset, offset + 1, time, time, Optional.empty(), label, Locator.offset("", -1))));
     }
 
     private static Optional<Kind> kind(LogRow row) {

@@ -65,11 +65,21 @@ public record PartitionEntry(String name, Optional<Urgency> urgency, boolean rou
 
     /** Such as {@code offline 11 min, below min ISR 20 s (ongoing)}. */
     public String trouble() {
-        return types(episodes).stream().map(type -> {
-            boolean lasts = Episode.only(type, episodes).stream().anyMatch(Episode::lasts);
-            boolean isEvent = type == Episode.Type.UNCLEAN_ELECTION || type == Episode.Type.LAST_LEADER_RETURNED;
-            return words(type) + (isEvent ? "" : " " + TimeWords.lasted(milliseconds(type)) + (lasts ? " (ongoing)" : ""));
-        }).collect(Collectors.joining(", "));
+        return types(episodes).stream().map(type -> words(type) + duration(type)).collect(Collectors.joining(", "));
+    }
+
+    private String duration(Episode.Type type) {
+        if (type == Episode.Type.UNCLEAN_ELECTION || type == Episode.Type.LAST_LEADER_RETURNED) {
+            return "";
+        }
+        List<Episode> all = Episode.only(type, episodes);
+        Optional<Episode> ongoing = all.stream().filter(Episode::lasts).findFirst();
+        String total = TimeWords.lasted(milliseconds(type));
+        if (all.size() == 1) {
+            return " " + total + (ongoing.isPresent() ? " (ongoing)" : "");
+        }
+        return " " + all.size() + " times for a total of " + total
+            + ongoing.map(last -> " (ongoing for " + TimeWords.lasted(last.milliseconds(end)) + ")").orElse("");
     }
 
     /** Their kinds of trouble. That the last leader returned is only how an outage ended. */

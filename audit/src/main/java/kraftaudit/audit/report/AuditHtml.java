@@ -117,8 +117,8 @@ public final class AuditHtml {
 
     private void timeline(List<Timeline> timelines) {
         List<Timeline> shown = timelines.stream().map(whole -> new Timeline(whole.clusterId(),
-            whole.lanes().stream().filter(lane -> LANES.contains(lane.subject().type())).toList(), whole.offsetFrom(),
-            whole.offsetTo(), whole.timeFrom(), whole.timeTo(), whole.clock(), whole.curve())).toList();
+            whole.lanes().stream().filter(lane -> lane.hasFigures() || LANES.contains(lane.subject().type())).toList(),
+            whole.offsetFrom(), whole.offsetTo(), whole.timeFrom(), whole.timeTo(), whole.clock(), whole.curve())).toList();
         page.section("timeline", "Timeline");
         page.open("figure").raw(TimelineSvg.svg(shown, Axis.TIME, TIMELINE_WIDTH, Palette.LIGHT)).close("figure");
         page.close("section");

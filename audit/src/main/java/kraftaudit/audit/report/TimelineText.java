@@ -80,7 +80,7 @@ public final class TimelineText {
         Group group = Group.FINDINGS;
         boolean hasBorders = false;
         for (Row row : BrokerLanes.foldedRows(timeline)) {
-            if (row.group() == Group.RECORDS || isConstantFeature(row)) {
+            if (row.group() == Group.RECORDS || isConstantFeature(row) || row.lanes().get(0).hasFigures()) {
                 continue;
             }
             String strip = Strip.of(row, viewport, used);
@@ -156,7 +156,7 @@ public final class TimelineText {
             // Single voters and the other features are on the lanes and in the CSV.
             boolean each = switch (lane.subject().type()) {
                 case VOTER, FEATURE -> false;
-                default -> true;
+                default -> !lane.hasFigures();
             };
             for (Item item : lane.items()) {
                 if (each && EVENTS.contains(item.kind())

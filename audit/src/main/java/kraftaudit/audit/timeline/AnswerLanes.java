@@ -1,20 +1,22 @@
 package kraftaudit.audit.timeline;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.MetadataVersions;
-import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.figures.CheckFigure;
+import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
-import kraftaudit.audit.quorum.Split;
-import kraftaudit.replay.Branch;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.LogState;
 
-/** The lanes that show the central table and a split. They have the same high watermarks as {@code voters}. */
+/** The lanes that show the central table. They have the same high watermarks as {@code voters}. */
 final class AnswerLanes {
     private final Timeline timeline;
     private final QuorumTable table;
@@ -41,12 +43,31 @@ final class AnswerLanes {
     }
 
     Lane clusterIdCheck() {
-        return lane(Subject.Type.CLUSTER_ID, "cluster id check", row -> Optional.of(new Shown(switch (row.clusterIdResult()) {
+        List<CheckFigure> bars = new ArrayList<>();
+        for (QuorumRow row : table.rows()) {
+            if (row.place() == QuorumRow.Place.IN_LOG || row.place() == QuorumRow.Place.GAP) {
+                CheckFigure next = new CheckFigure(row, row);
+                boolean continues = !bars.isEmpty() && bars.get(bars.size() - 1).captions().equals(next.captions());
+                bars.add(continues ? new CheckFigure(bars.remove(bars.size() - 1).first(), row) : next);
+            }
+        }
+        Map<Item, Figure> figures = new LinkedHashMap<>();
+        bars.forEach(bar -> figures.put(item(bar), bar));
+        return new Lane(Subject.of(Subject.Type.CLUSTER_ID), "cluster id check", "cluster id check", "", timeline.clock(),
+            figures);
+    }
+
+    private Item item(CheckFigure bar) {
+        Kind kind = switch (bar.first().clusterIdResult()) {
             case PASS -> Kind.CLUSTER_ID;
             case FAIL -> Kind.DAMAGE;
             case NOT_APPLICABLE -> Kind.LEVEL;
             case UNDECIDED -> Kind.UNKNOWN;
-        }, QuorumWords.check(row))));
+        };
+        long from = Math.max(0, bar.first().first().orElseThrow() - 1);
+        String copy = cluster.main().flatMap(main -> main.copies().stream().findFirst()).orElse("");
+        return new Item(kind, from, bar.last().last().orElseThrow(), bar.first().from(), bar.last().until(),
+            Optional.empty(), QuorumWords.check(bar.first()), Locator.offset(copy, from));
     }
 
     private Lane lane(Subject.Type type, String name, Function<QuorumRow, Optional<Shown>> view) {
@@ -66,28 +87,5 @@ final class AnswerLanes {
             previous = shown;
         }
         return new Lane(Subject.of(type), name, name, "", "", timeline.clock(), items);
-    }
-
-    /** A lane for each side, from the moment at which the first of them went its own way. */
-    List<Lane> splits() {
-        List<Lane> lanes = new ArrayList<>();
-        Clocks clocks = new Clocks(cluster);
-        for (Split split : Split.all(cluster)) {
-            List<Split.Side> sides = List.of(split.other(), split.main());
-            long began = (long) sides.stream().mapToDouble(side -> clocks.of(side.branch()).timeAt(split.offset())).min()
-                .orElseThrow();
-            for (Split.Side side : sides) {
-                Branch branch = side.branch();
-                String name = "split, " + side.name();
-                Item span = new Item(Kind.DAMAGE, split.offset(), Math.max(split.offset(), branch.held().endOffset()), began,
-                    timeline.timeTo(), Optional.empty(), side.name(),
-                    Locator.offset(branch.holders().stream().findFirst().orElse(""), split.offset()));
-                if (lanes.stream().noneMatch(lane -> lane.row().equals(name))) {
-                    lanes.add(new Lane(Subject.of(Subject.Type.FINDINGS, branch), name, name, side.name(), "", clocks.of(branch),
-                        List.of(span)));
-                }
-            }
-        }
-        return lanes;
     }
 }

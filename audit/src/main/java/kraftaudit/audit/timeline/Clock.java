@@ -1,6 +1,7 @@
 package kraftaudit.audit.timeline;
 
 import java.util.Arrays;
+import kraftaudit.audit.controllers.Controllers;
 import kraftaudit.reader.batch.Sorted;
 
 /**
@@ -10,10 +11,6 @@ import kraftaudit.reader.batch.Sorted;
  */
 public final class Clock {
     private static final Clock NONE = new Clock(new long[0], new long[0]);
-    /** Timestamps before 2000 and after 2199 would squeeze everything else into one pixel. */
-    private static final long EARLIEST = 946_684_800_000L;
-    private static final long LATEST = 7_258_118_400_000L;
-
     private final long[] offsets;
     private final long[] times;
 
@@ -24,7 +21,7 @@ public final class Clock {
 
     /** Whether a timestamp can be shown on an axis: false if it is missing or absurd. */
     static boolean isUsable(long timestamp) {
-        return timestamp >= EARLIEST && timestamp <= LATEST;
+        return Controllers.isTime(timestamp);
     }
 
     /** Whether no record has a usable timestamp. */

@@ -49,7 +49,7 @@ public final class ClusterLanes implements Change.Listener {
     public static Timeline of(CaptureInput capture, ClusterReport cluster) {
         Timeline timeline = Timeline.of(cluster);
         try {
-            return with(timeline, capture, cluster.cluster());
+            return FigureLanes.addTo(with(timeline, capture, cluster.cluster()), cluster);
         } catch (IOException gone) {
             return timeline.with(List.of(lane("not examined", timeline.clock(),
                 List.of(new Item(Kind.UNKNOWN, timeline.offsetFrom(),

@@ -8,6 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.figures.ChangeFigure;
+import kraftaudit.audit.figures.Figure;
+import kraftaudit.audit.figures.Ink;
+import kraftaudit.audit.figures.LeaderFigure;
+import kraftaudit.audit.figures.StateFigure;
+import kraftaudit.audit.figures.Symbol;
 
 /**
  * A column to the right of the axis with the trouble that still lasts when the log ends, and with a leader who took over just
@@ -50,9 +56,12 @@ public record Ending(Map<String, List<Last>> byRow) {
 
     private static List<Item> last(Timeline timeline, Lane lane, long end) {
         List<Item> items = lane.items();
+        if (lane.hasFigures()) {
+            return lastFigure(timeline, lane);
+        }
         return switch (lane.group()) {
             case FINDINGS -> items.stream()
-                .filter(item -> !item.isPlaced() || item.kind() == Kind.DAMAGE && isShort(timeline, lane, item))
+                .filter(item -> !item.isPlaced())
                 .sorted(Comparator.comparingInt(Item::weight).reversed()).toList();
             case CLUSTER -> items.subList(Math.max(0, items.size() - 1), items.size()).stream().filter(item -> lasts(item, end))
                 .toList();
@@ -61,6 +70,21 @@ public record Ending(Map<String, List<Last>> byRow) {
             case LEVELS -> items.stream().filter(item -> lasts(item, end) && isShort(timeline, lane, item)).toList();
             default -> List.of();
         };
+    }
+
+    /** A voter change without a time and an offset has no other place. */
+    private static List<Item> lastFigure(Timeline timeline, Lane lane) {
+        if (lane.shows(ChangeFigure.class)) {
+            return lane.items().stream().filter(item -> !item.isPlaced()).toList();
+        }
+        return lane.items().stream().reduce((one, next) -> one.timestampFrom() > next.timestampFrom() ? one : next)
+            .filter(item -> isShort(timeline, lane, item))
+            .filter(item -> matters(lane.figure(item).orElseThrow())).stream().toList();
+    }
+
+    private static boolean matters(Figure last) {
+        return last instanceof LeaderFigure || last.symbol().isAlarm()
+            || last instanceof StateFigure bar && bar.state().outage().isPresent();
     }
 
     private static boolean isShort(Timeline timeline, Lane lane, Item item) {
@@ -83,7 +107,7 @@ public record Ending(Map<String, List<Last>> byRow) {
 
     private static double wanted(List<Last> lasts) {
         Item first = lasts.get(0).item();
-        String words = first.kind().isFinding() ? English.count(lasts.size(), "finding") : words(first);
+        String words = first.kind().isFinding() ? English.count(lasts.size(), "finding") : words(lasts.get(0));
         return Math.ceil(left(lasts, Math.min(MARKS, lasts.size())) + Widths.of(words, Picture.LABEL_SIZE) + 2 * GAP);
     }
 
@@ -109,6 +133,15 @@ public record Ending(Map<String, List<Last>> byRow) {
                 break;
             }
             double high = mark ? Math.min(MARK, height - 2) : Math.min(BAR, height - 2);
+            Optional<Symbol> symbol = lasts.get(i).lane().figure(item).map(Figure::symbol);
+            if (symbol.isPresent() && pen instanceof Ink ink) {
+                symbol.get().draw(ink, axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : width() - GAP, high);
+                if (!mark && !folded) {
+                    String words = words(lasts.get(i));
+                    symbol.get().caption(ink, axisEnd + GAP + 6, baseline - 1, words, Widths.of(words, Picture.LABEL_SIZE));
+                }
+                continue;
+            }
             pen.shape(axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : width() - GAP, high, look, item, 1);
             if (!mark && !folded) {
                 pen.text(axisEnd + GAP + 6, baseline, words(item), look.isDotted() ? Pen.Type.LABEL_ON_DOTS : Pen.Type.LABEL,
@@ -119,6 +152,11 @@ public record Ending(Map<String, List<Last>> byRow) {
             pen.text(axisEnd + left(lasts, Math.min(MARKS, lasts.size())) + 2, baseline, English.count(lasts.size(), "finding"),
                 Pen.Type.LABEL, Pen.Align.LEFT);
         }
+    }
+
+    private static String words(Last last) {
+        return last.lane().figure(last.item()).stream().flatMap(figure -> figure.captions().stream())
+            .filter(caption -> caption.length() <= MOST_LETTERS).findFirst().orElseGet(() -> words(last.item()));
     }
 
     /** Such as {@code 21 without leader}, {@code shut down} or {@code leader 3}. */

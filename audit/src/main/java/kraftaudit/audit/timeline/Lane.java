@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.Status;
@@ -26,6 +28,7 @@ public final class Lane {
     private final String copy;
     private final Clock clock;
     private final List<Item> items;
+    private final Map<Item, Figure> figures;
     private final Order byOffset;
     private final Order byTime;
 
@@ -37,6 +40,17 @@ public final class Lane {
      * @param clock  for items without a timestamp
      */
     Lane(Subject subject, String row, String name, String detail, String copy, Clock clock, List<Item> items) {
+        this(subject, row, name, detail, copy, clock, items, Map.of());
+    }
+
+    /** A lane whose items all have a figure of the same type. */
+    Lane(Subject subject, String row, String name, String detail, Clock clock, Map<Item, Figure> figures) {
+        this(subject, row, name, detail, "", clock, List.copyOf(figures.keySet()), figures);
+    }
+
+    private Lane(Subject subject, String row, String name, String detail, String copy, Clock clock, List<Item> items,
+                 Map<Item, Figure> figures) {
+        this.figures = figures;
         this.subject = subject;
         this.row = row;
         this.name = name;
@@ -53,7 +67,7 @@ public final class Lane {
     }
 
     Lane with(Clock other) {
-        return new Lane(subject, row, name, detail, copy, other, items);
+        return new Lane(subject, row, name, detail, copy, other, items, figures);
     }
 
     Lane mapped(UnaryOperator<Item> change) {
@@ -62,7 +76,22 @@ public final class Lane {
 
     Lane filtered(Predicate<Item> wanted) {
         List<Item> kept = items.stream().filter(wanted).toList();
-        return kept.size() == items.size() ? this : new Lane(subject, row, name, detail, copy, clock, kept);
+        return kept.size() == items.size() ? this : new Lane(subject, row, name, detail, copy, clock, kept, figures);
+    }
+
+    /** Whether it is a lane of the leader, a controller, the voter changes, the cluster id check or the incidents. */
+    public boolean hasFigures() {
+        return !figures.isEmpty();
+    }
+
+    /** The value behind an item of such a lane. */
+    @SuppressWarnings("exports")
+    public Optional<Figure> figure(Item item) {
+        return hasFigures() ? Optional.ofNullable(figures.get(item)) : Optional.empty();
+    }
+
+    boolean shows(Class<? extends Figure> type) {
+        return hasFigures() && type.isInstance(figures.values().iterator().next());
     }
 
     /** The heading above it. */

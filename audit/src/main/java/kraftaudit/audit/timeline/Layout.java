@@ -1,6 +1,7 @@
 package kraftaudit.audit.timeline;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -109,6 +110,12 @@ public record Layout(List<Line> lines, double height) {
             }
         }
         return new Layout(lines, y);
+    }
+
+    /** The same without the sign of a pin on some rows: it is only for those that the user has pinned. */
+    public Layout withoutPins(Collection<String> keys) {
+        return new Layout(lines.stream().map(line -> line.row().filter(row -> keys.contains(row.key())).isEmpty() ? line
+            : new Line(line.group, line.row, line.left, line.right, line.y, line.height, line.folded, false)).toList(), height);
     }
 
     private static int rank(Choice choice, Row row) {

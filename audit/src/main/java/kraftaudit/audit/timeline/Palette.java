@@ -11,9 +11,9 @@ public enum Palette {
     DARK("#0d1117", "#e6edf3", "#bcc5cd", "#79828c", "#1b2128", "#39424c");
 
     /** For sets of voters, in turn. None is red or orange. */
-    private static final List<String> PALE = List.of("#c5ddf5", "#c3e8c9", "#dfd0f7", "#f0e9ae", "#b3e8e8", "#f3cdea", "#c9cdf9",
+    private static final List<String> PALE = List.of("#dfd0f7", "#c3e8c9", "#b3e8e8", "#f0e9ae", "#c5ddf5", "#f3cdea", "#c9cdf9",
         "#d9ecac");
-    private static final List<String> DEEP = List.of("#1f4e7c", "#1f5c33", "#553a8a", "#5e5612", "#135e62", "#71306a", "#383f96",
+    private static final List<String> DEEP = List.of("#553a8a", "#1f5c33", "#135e62", "#5e5612", "#1f4e7c", "#71306a", "#383f96",
         "#44601a");
 
     private final String background;

@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import kraftaudit.audit.figures.IncidentFigure;
+import kraftaudit.audit.figures.Ink;
 import kraftaudit.audit.words.Zone;
 
 /**
@@ -69,12 +72,22 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
      */
     public void rows(Pen pen, double top, double from, double to) {
         double last = Math.min(to, top + layout.height());
+        if (pen instanceof Ink ink && last > top) {
+            timeline.lanes().stream().filter(lane -> lane.shows(IncidentFigure.class))
+                .forEach(lane -> new FigureBrush(ink, lane, viewport, gutter).bands(top, last));
+        }
         for (Ticks.Tick tick : ticks()) {
             double x = gutter + viewport.x(tick.place());
             pen.line(x, Math.max(from, top), x, last, Pen.Rule.GRID);
         }
+        boolean amongControllers = false;
         for (Layout.Line line : layout.lines()) {
             double y = top + line.y();
+            boolean isController = line.row().filter(Row::isOfController).isPresent();
+            if (isController != amongControllers) {
+                pen.line(12, y, gutter + viewport.width(), y, Pen.Rule.BORDER);
+            }
+            amongControllers = isController;
             if (y + line.height() < from || y > to) {
                 continue;
             }
@@ -112,7 +125,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         pen.open(row.name(), y, line.height());
         if (!line.folded()) {
             double room = gutter - 24;
-            double baseline = y + line.height() / 2 + 4;
+            double baseline = y + line.height() - barRow(row, line) / 2 + 4;
             String name = Widths.fitted((line.pinned() ? "• " : "") + row.title(), 12, room);
             pen.text(14, baseline, name, Pen.Type.NAME, Pen.Align.LEFT);
             double left = Widths.of(name, 12) + 12;
@@ -130,7 +143,9 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         if (chart.isPresent()) {
             chart.get().columns(pen, planned);
         } else {
-            pen.line(gutter, middle, gutter + viewport.width(), middle, Pen.Rule.BASE);
+            if (!row.isOfController()) {
+                pen.line(gutter, middle, gutter + viewport.width(), middle, Pen.Rule.BASE);
+            }
             row.lanes().forEach(lane -> lane(pen, words, lane, y, line.height(), line.folded()));
         }
         if (row.hasCurve() && !line.folded()) {
@@ -141,8 +156,14 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         words.forEach(its -> pen.text(its.x(), its.y(), its.text(), its.type(), its.align()));
         chart.ifPresent(its -> its.numbers(pen));
         pen.unclip();
-        ending.draw(pen, row, planned, gutter + viewport.width(), y, line.height(), line.folded());
+        double bars = barRow(row, line);
+        ending.draw(pen, row, planned, gutter + viewport.width(), y + line.height() - bars, bars, line.folded());
         pen.close();
+    }
+
+    /** The height of a row without the marks above its bars. */
+    private static double barRow(Row row, Layout.Line line) {
+        return row.isOfController() ? Math.min(FigureBrush.BAR_ROW, line.height()) : line.height();
     }
 
     /** Covers the part that nothing proves, so that no bar there looks like a fact. */
@@ -162,6 +183,10 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
 
     private void lane(Pen pen, List<Words> words, Lane lane, double y, double height, boolean folded) {
         if (lane.items().isEmpty()) {
+            return;
+        }
+        if (lane.hasFigures() && pen instanceof Ink ink) {
+            new FigureBrush(ink, lane, viewport, gutter).row(y, height);
             return;
         }
         boolean marks = lane.items().get(0).kind().isMark() || lane.items().get(lane.items().size() - 1).kind().isMark();
@@ -294,7 +319,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             double left = Math.max(x1, gutter) + 5;
             double room = Math.min(x2, gutter + viewport.width()) - left - 4;
             double baseline = top + bar / 2 + 4;
-            String text = item.label();
+            String text = item.kind() == Kind.VOTERS ? item.label().replace("{", "").replace("}", "") : item.label();
             if (look == Look.LOST || look == Look.DAMAGE || look == Look.DEAD_BRANCH) {
                 loud(text, left, room, baseline, nextLeft);
                 return;
@@ -317,9 +342,16 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             if (item.fact() instanceof Fact.Epoch epoch) {
                 return Optional.of(Integer.toString(epoch.epoch()));
             } else if (item.fact() instanceof Fact.Voters voters) {
-                return Optional.of(voters.ids().stream().map(String::valueOf).collect(Collectors.joining(",")));
+                return Optional.of(ids(voters.ids()));
             }
             return item.kind() == Kind.SILENCE ? Optional.of(item.kind().words()) : Optional.empty();
+        }
+
+        /** Such as {@code 1,2,4}, or {@code 1–4} for many consecutive ids. */
+        private static String ids(List<Integer> ids) {
+            boolean consecutive = ids.size() > 3 && IntStream.range(1, ids.size()).allMatch(i -> ids.get(i) == ids.get(0) + i);
+            return consecutive ? ids.get(0) + "–" + ids.get(ids.size() - 1)
+                : ids.stream().map(String::valueOf).collect(Collectors.joining(","));
         }
 
         private void write(double x, double baseline, String text, Pen.Type type, Pen.Align align) {
@@ -377,6 +409,9 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     }
 
     private Optional<Hit> hit(Row row, Lane lane, double x) {
+        if (lane.hasFigures()) {
+            return FigureBrush.at(lane, viewport, x).map(item -> new Hit(row, lane, item));
+        }
         Lane.Order order = lane.order(viewport.axis());
         Item best = null;
         double slack = MARK / 2 * viewport.grain();

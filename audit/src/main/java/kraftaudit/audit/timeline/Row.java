@@ -6,6 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import kraftaudit.audit.figures.ChangeFigure;
+import kraftaudit.audit.figures.Figure;
+import kraftaudit.audit.figures.IncidentFigure;
+import kraftaudit.audit.figures.LeaderFigure;
+import kraftaudit.audit.figures.StateFigure;
 
 /**
  * Lanes that are drawn over each other on one line of the picture.
@@ -21,7 +26,10 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
     public static List<Row> of(Timeline timeline) {
         Map<String, List<Lane>> byRow = new LinkedHashMap<>();
         for (Lane lane : timeline.lanes()) {
-            byRow.computeIfAbsent(lane.group() + "/" + lane.row(), key -> new ArrayList<>()).add(lane);
+            // Incidents are drawn behind all rows.
+            if (!lane.shows(IncidentFigure.class)) {
+                byRow.computeIfAbsent(lane.group() + "/" + lane.row(), key -> new ArrayList<>()).add(lane);
+            }
         }
         return byRow.values().stream().map(
             lanes -> new Row(lanes.get(0).group(), lanes.get(0).row(), lanes.get(0).detail(), lanes)).toList();
@@ -64,11 +72,23 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
 
     /** Whether it is about the main branch. Copies and findings say themselves what is proven. */
     boolean isOfMain() {
-        return group != Group.FINDINGS && group != Group.COPIES && onlyOn().isEmpty();
+        return group != Group.FINDINGS && group != Group.COPIES && onlyOn().isEmpty() && !isOfController()
+            && !shows(LeaderFigure.class);
+    }
+
+    boolean shows(Class<? extends Figure> type) {
+        return lanes.stream().anyMatch(lane -> lane.shows(type));
+    }
+
+    boolean isOfController() {
+        return shows(StateFigure.class) || shows(ChangeFigure.class);
     }
 
     /** Height in pixels. */
     double height() {
+        if (lanes.stream().anyMatch(Lane::hasFigures)) {
+            return FigureBrush.BAR_ROW + (shows(ChangeFigure.class) && shows(StateFigure.class) ? FigureBrush.MARK_ROW : 0);
+        }
         if (lanes.stream().anyMatch(CountChart::draws)) {
             return CountChart.HEIGHT;
         }

@@ -2,15 +2,20 @@ package kraftaudit.audit.timeline;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.Supplier;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.figures.Ink;
 
 /** Writes SVG elements. The same calls always give the same bytes. */
-final class SvgPen implements Pen {
+final class SvgPen implements Pen, Ink {
     private final StringBuilder out;
     private final Palette palette;
     private final Deque<Integer> opened = new ArrayDeque<>();
+    private final Set<String> hatches = new HashSet<>();
     private int clips;
 
     SvgPen(StringBuilder out, Palette palette) {
@@ -174,6 +179,52 @@ final class SvgPen implements Pen {
 
     @Override
     public void unclip() {
+        out.append("</g>\n");
+    }
+
+    @Override
+    public boolean isDark() {
+        return palette == Palette.DARK;
+    }
+
+    @Override
+    public void fill(double x, double y, double width, double height, String colour) {
+        out.append("<rect x=\"" + number(x) + "\" y=\"" + number(y) + "\" width=\"" + number(width) + "\" height=\""
+            + number(height) + "\" fill=\"" + colour + "\"/>\n");
+    }
+
+    @Override
+    public void hatch(double x, double y, double width, double height, String colour) {
+        String id = "hatch-" + colour.substring(1);
+        if (hatches.add(id)) {
+            out.append("<pattern id=\"" + id + "\" width=\"5\" height=\"5\" patternUnits=\"userSpaceOnUse\" "
+                + "patternTransform=\"rotate(45)\"><rect width=\"1.6\" height=\"5\" fill=\"" + colour + "\"/></pattern>\n");
+        }
+        fill(x, y, width, height, "url(#" + id + ")");
+    }
+
+    @Override
+    public void disc(double x, double y, double radius, String colour) {
+        out.append("<circle cx=\"" + number(x) + "\" cy=\"" + number(y) + "\" r=\"" + number(radius) + "\" fill=\"" + colour
+            + "\"/>\n");
+    }
+
+    @Override
+    public void stroke(String colour, double... points) {
+        out.append("<polyline points=\"" + points(points) + "\" fill=\"none\" stroke=\"" + colour
+            + "\" stroke-width=\"1.7\" stroke-linecap=\"round\"/>\n");
+    }
+
+    @Override
+    public void caption(double x, double baseline, String text, String colour) {
+        out.append("<text x=\"" + number(x) + "\" y=\"" + number(baseline) + "\" font-size=\"11\" fill=\"" + colour + "\">"
+            + escaped(text) + "</text>\n");
+    }
+
+    @Override
+    public void titled(Supplier<String> title, Runnable drawing) {
+        out.append("<g><title>").append(escaped(title.get())).append("</title>\n");
+        drawing.run();
         out.append("</g>\n");
     }
 

@@ -112,6 +112,11 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
         return of(clusterId, all, finer, curve);
     }
 
+    /** The same axis with other lanes. */
+    Timeline withLanes(List<Lane> others) {
+        return new Timeline(clusterId, others, offsetFrom, offsetTo, timeFrom, timeTo, clock, curve);
+    }
+
     /** The same axis with only the items that match. Lanes are kept even if they become empty. */
     public Timeline filtered(Predicate<Item> wanted) {
         List<Lane> kept = lanes.stream().map(lane -> lane.filtered(wanted)).toList();

@@ -1,11 +1,15 @@
 package kraftaudit.audit.timeline;
 
-import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.figures.ChangeFigure;
+import kraftaudit.audit.figures.StateFigure;
 
 /**
  * Draws timelines as one SVG document. It needs no script, font or other file, and the same timeline always gives the same
@@ -15,7 +19,7 @@ public final class TimelineSvg {
     private static final double GUTTER = 190;
     private static final double MARGIN = 24;
     private static final double HEADER = 58;
-    private static final double LEGEND_CELL = 176;
+    private static final double LEGEND_LINE = 22;
     private static final double LEAST_WIDTH = 400;
     private static final double LEAST_PLOT = 120;
 
@@ -33,14 +37,37 @@ public final class TimelineSvg {
         return document(timelines.stream().map(timeline -> whole(timeline, axis, all)).toList(), palette);
     }
 
-    private static Picture whole(Timeline timeline, Axis axis, double width) {
-        long end = timeline.mainEnd();
+    private static Picture whole(Timeline all, Axis axis, double width) {
+        long end = all.mainEnd();
+        Timeline timeline = shown(all, axis);
         // A part of the log says nothing about what lasts when the log ends.
-        Ending ending = end > timeline.offsetTo() ? Ending.NONE : Ending.of(timeline, end);
+        Ending ending = end > all.offsetTo() || all.timeTo() < all.clock().last() ? Ending.NONE : Ending.of(timeline, end);
         double plot = Math.max(LEAST_PLOT, width - GUTTER - ending.width() - MARGIN);
-        return new Picture(timeline, Layout.of(BrokerLanes.foldedRows(timeline), new Layout.Choice(List.of(), List.of(), Set.of(),
-            Set.of())),
-            Viewport.all(timeline, timeline.hasTimes() ? axis : Axis.OFFSET, plot), GUTTER, ending, Planned.of(timeline, end));
+        List<Row> rows = BrokerLanes.foldedRows(timeline);
+        List<String> top = QuorumView.top(rows).stream().map(Row::key).toList();
+        Layout layout = Layout.of(rows, new Layout.Choice(top, List.of(), Set.of(), Set.of())).withoutPins(top);
+        return new Picture(all, layout, Viewport.all(timeline, timeline.hasTimes() ? axis : Axis.OFFSET, plot), GUTTER, ending,
+            Planned.of(all, end));
+    }
+
+    /** Over time, the picture shows the quorum and the cluster. The lanes about the log itself belong to the offsets. */
+    private static Timeline shown(Timeline all, Axis axis) {
+        if (axis == Axis.OFFSET || all.lanes().stream().noneMatch(lane -> lane.shows(StateFigure.class))) {
+            return all;
+        }
+        List<Lane> top = QuorumView.top(Row.of(all)).stream().flatMap(row -> row.lanes().stream()).toList();
+        List<Lane> lanes = all.lanes().stream()
+            .filter(lane -> top.contains(lane) || lane.group() == Group.CLUSTER || lane.group() == Group.FINDINGS).toList();
+        boolean isPart = all.timeFrom() > all.clock().first() || all.timeTo() < all.clock().last();
+        if (isPart) {
+            return all.withLanes(lanes);
+        }
+        // Text logs can show earlier voter changes and later outages. Their earlier restarts would squeeze the picture.
+        long from = top.stream().filter(lane -> lane.shows(ChangeFigure.class)).flatMap(lane -> lane.items().stream())
+            .mapToLong(Item::timestampFrom).filter(Clock::isUsable).reduce(all.timeFrom(), Math::min);
+        long to = top.stream().flatMap(lane -> lane.items().stream()).mapToLong(Item::timestampTo).filter(Clock::isUsable)
+            .reduce(all.timeTo(), Math::max);
+        return new Timeline(all.clusterId(), lanes, all.offsetFrom(), all.offsetTo(), from, to, all.clock(), all.curve());
     }
 
     /** A picture with its own layout and viewport. */
@@ -77,16 +104,12 @@ public final class TimelineSvg {
         return picture.gutter() + picture.viewport().width() + picture.ending().width() + MARGIN;
     }
 
-    private static int columns(Picture picture) {
-        return Math.max(1, (int) ((width(picture) - 24) / LEGEND_CELL));
-    }
-
     private static double legendTop(Picture picture) {
         return HEADER + Picture.RULER + picture.layout().height() + 20;
     }
 
     private static double height(Picture picture) {
-        return legendTop(picture) + 22 * ((looks(picture).size() + columns(picture) - 1) / columns(picture)) + 16;
+        return legendTop(picture) + legend(new SvgPen(new StringBuilder(), Palette.LIGHT), picture, 0) + 8;
     }
 
     private static void draw(SvgPen pen, Picture picture, double top) {
@@ -95,7 +118,7 @@ public final class TimelineSvg {
         pen.text(12, top + 43, range(picture), Pen.Type.TICK, Pen.Align.LEFT);
         picture.ruler(pen, rows);
         picture.rows(pen, rows, rows, rows + picture.layout().height());
-        legend(pen, looks(picture), columns(picture), top + legendTop(picture));
+        legend(pen, picture, top + legendTop(picture));
     }
 
     private static String title(Timeline timeline) {
@@ -115,7 +138,7 @@ public final class TimelineSvg {
     private static String description(Picture picture) {
         StringBuilder text = new StringBuilder(range(picture)).append(". ");
         for (Lane lane : picture.timeline().lanes()) {
-            if (lane.group() == Group.FINDINGS || lane.subject().is(Subject.Type.VOTER_SETS)) {
+            if (lane.group() == Group.FINDINGS || lane.subject().is(Subject.Type.VOTER_SETS) || lane.shows(ChangeFigure.class)) {
                 text.append(lane.name()).append(": ");
                 lane.items().stream().limit(20).forEach(item -> text.append(item.text()).append("; "));
                 if (lane.items().size() > 20) {
@@ -133,7 +156,7 @@ public final class TimelineSvg {
         Set<Look> looks = EnumSet.noneOf(Look.class);
         for (Layout.Line line : picture.layout().lines()) {
             for (Lane lane : line.row().map(Row::lanes).orElse(List.of())) {
-                for (Item item : lane.items()) {
+                for (Item item : lane.hasFigures() ? List.<Item>of() : lane.items()) {
                     looks.add(picture.planned().look(item, 0));
                 }
             }
@@ -142,24 +165,43 @@ public final class TimelineSvg {
         return looks;
     }
 
-    private static void legend(SvgPen pen, Set<Look> looks, int columns, double top) {
+    /** Returns its height. Over the offsets, where all lanes are shown, it explains every look. */
+    private static double legend(SvgPen pen, Picture picture, double top) {
+        Map<String, BiConsumer<Double, Double>> entries = new LinkedHashMap<>();
+        QuorumView.symbols(picture.timeline(), picture.layout())
+            .forEach(symbol -> entries.put(symbol.words(), (x, y) -> symbol.draw(pen, x, y, 20, 14)));
+        if (entries.isEmpty() || picture.viewport().axis() == Axis.OFFSET) {
+            looks(picture).forEach(look -> entries.put(words(look) + (entries.containsKey(words(look)) ? " records" : ""),
+                (x, y) -> sample(pen, look, x, y)));
+        } else {
+            QuorumView.looks(picture.timeline(), picture.layout(), picture.planned())
+                .forEach((look, words) -> entries.put(words, (x, y) -> sample(pen, look, x, y)));
+        }
         pen.open("Legend", top, 0);
-        List<Look> shown = new ArrayList<>(looks);
-        for (int i = 0; i < shown.size(); i++) {
-            Look look = shown.get(i);
-            double x = 12 + i % columns * LEGEND_CELL;
-            double y = top + 22 * (i / columns);
-            String words = words(look);
-            Item sample = new Item(Kind.NOTE, -1, -1, -1, -1, Optional.empty(), words, Locator.offset("", -1));
-            if (look.form().isMark() && look.form() != Look.Form.TICK) {
-                pen.shape(x + 8, y + 2, 10, 10, look, sample, 1);
-            } else {
-                double height = look.form() == Look.Form.THIN ? 3 : look.form() == Look.Form.ENDS ? 5 : 12;
-                pen.shape(x, y + 7 - height / 2, look.form() == Look.Form.TICK ? 2 : 26, height, look, sample, 1);
+        double x = 14;
+        double y = top;
+        for (Map.Entry<String, BiConsumer<Double, Double>> entry : entries.entrySet()) {
+            double width = 42 + Widths.of(entry.getKey(), Picture.LABEL_SIZE);
+            if (x + width > width(picture)) {
+                x = 14;
+                y += LEGEND_LINE;
             }
-            pen.text(x + 32, y + 11, words, Pen.Type.TICK, Pen.Align.LEFT);
+            entry.getValue().accept(x, y);
+            pen.text(x + 25, y + 11, entry.getKey(), Pen.Type.TICK, Pen.Align.LEFT);
+            x += width;
         }
         pen.close();
+        return y + LEGEND_LINE - top;
+    }
+
+    private static void sample(SvgPen pen, Look look, double x, double y) {
+        Item sample = new Item(Kind.NOTE, -1, -1, -1, -1, Optional.empty(), words(look), Locator.offset("", -1));
+        if (look.form().isMark() && look.form() != Look.Form.TICK) {
+            pen.shape(x + 8, y + 2, 10, 10, look, sample, 1);
+        } else {
+            double height = look.form() == Look.Form.THIN ? 3 : look.form() == Look.Form.ENDS ? 5 : 12;
+            pen.shape(x, y + 7 - height / 2, look.form() == Look.Form.TICK ? 2 : 20, height, look, sample, 1);
+        }
     }
 
     /** What a look means. */

@@ -14,6 +14,8 @@ import java.util.function.Predicate;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.figures.CheckFigure;
+import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.replay.Branch;
@@ -54,11 +56,11 @@ public final class WindowLanes {
     @SuppressWarnings("exports")
     public static Timeline withAnswers(Timeline timeline, QuorumTable table, Map<String, Item> emergencies) {
         AnswerLanes answers = new AnswerLanes(timeline, table);
-        List<Lane> lanes = new ArrayList<>(answers.splits());
+        List<Lane> lanes = new ArrayList<>();
         for (Lane lane : timeline.lanes()) {
             if (lane.subject().isMain(Subject.Type.METADATA_VERSION)) {
                 lanes.add(answers.metadataVersion());
-            } else {
+            } else if (!lane.shows(CheckFigure.class)) {
                 lanes.add(lane.subject().isMain(Subject.Type.CLUSTER_ID) ? answers.clusterIdCheck() : lane);
             }
         }
@@ -114,6 +116,8 @@ public final class WindowLanes {
             Subject subject = lane.subject();
             if (lane.group() != Group.CLUSTER || subject.is(Subject.Type.BROKER) && rows.test(lane.row())) {
                 lanes.add(lane);
+            } else if (lane.shows(IncidentFigure.class)) {
+                lanes.add(lane.filtered(kept));
             } else if (subject.onlyOn().isPresent() || subject.is(Subject.Type.TEXT_LOG) && rows.test(lane.row())) {
                 lanes.add(lane.filtered(kept));
             }

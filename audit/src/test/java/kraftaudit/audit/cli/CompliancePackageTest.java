@@ -99,7 +99,7 @@ class CompliancePackageTest {
             "report.sarif", new String[] {"audit", "--format", "sarif", sample}, "voters.csv",
             new String[] {"voters", "--format", "csv", sample}, "timeline.csv",
             new String[] {"timeline", "--format", "csv", sample}, "timeline.svg",
-            new String[] {"timeline", "--format", "svg", sample});
+            new String[] {"timeline", "--format", "svg", "--axis", "offset", sample});
         for (var command : commands.entrySet()) {
             assertEquals(Ran.run(command.getValue()).out().replace(" " + sample, " COPIES"),
                 new String(written.get(command.getKey()), StandardCharsets.UTF_8)

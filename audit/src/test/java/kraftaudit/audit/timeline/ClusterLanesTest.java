@@ -98,8 +98,9 @@ class ClusterLanesTest {
     @Test
     void wordsUnderALaterBarAreNotWritten() throws Exception {
         CaptureInput capture = Pipe.load(List.of(Path.of("..", "samples", "wrong-checkpoint")), Pipe.Settings.defaults());
-        String svg = TimelineSvg.svg(ClusterLanes.of(capture, Rules.check(capture).clusters().get(0)), Axis.TIME, 1400,
-            Palette.LIGHT);
+        ClusterReport report = Rules.check(capture).clusters().get(0);
+        Timeline withEpochs = ClusterLanes.with(Timeline.of(report), capture, report.cluster());
+        String svg = TimelineSvg.svg(withEpochs, Axis.TIME, 1400, Palette.LIGHT);
         assertTrue(svg.contains(">no records for 23 s<") && svg.contains(">epoch 2 · leader 2<"));
         assertFalse(svg.contains(">epoch 3 · leader 3<"));
     }

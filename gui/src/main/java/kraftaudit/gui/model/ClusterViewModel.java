@@ -20,6 +20,7 @@ import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Clock;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Planned;
@@ -39,7 +40,7 @@ public final class ClusterViewModel {
     private static final double FIRST_WIDTH = 1000;
 
     /** A view that the user can go back to. */
-    private record Place(Viewport viewport, long cursor, Optional<Item> selected) {
+    private record Place(Viewport viewport, long cursor, Optional<Item> selected, OptionalLong time) {
     }
 
     private final ClusterReport report;
@@ -48,6 +49,7 @@ public final class ClusterViewModel {
     private Timeline base;
     private Function<Item, OptionalLong> cursorOf =
         item -> item.isPlaced() ? OptionalLong.of(item.offsetFrom() + 1) : OptionalLong.empty();
+    private final ObjectProperty<OptionalLong> askedTime = new SimpleObjectProperty<>(OptionalLong.empty());
     private final Rows rows;
     private final Planned planned;
     private final ReadOnlyObjectWrapper<Timeline> timeline;
@@ -73,6 +75,8 @@ public final class ClusterViewModel {
         choice = new SimpleObjectProperty<>(rows.usual());
         viewport = new SimpleObjectProperty<>(Viewport.all(whole, whole.hasTimes() ? Axis.TIME : Axis.OFFSET, FIRST_WIDTH));
         choice.addListener((of, old, now) -> lay());
+        cursor.addListener((of, old, now) -> askedTime.set(OptionalLong.empty()));
+        selected.addListener((of, old, now) -> askedTime.set(OptionalLong.empty()));
         filter.addListener((of, old, now) -> narrow(base));
         lay();
     }
@@ -129,7 +133,7 @@ public final class ClusterViewModel {
         return rows.opens(row);
     }
 
-    /** Whether a row is one of those that are always on top: the voters, the metadata.version and the cluster id check. */
+    /** Whether a row is one of those that are always on top: the voters and the cluster id check. */
     public boolean isAnswer(Row row) {
         return rows.isAnswer(row);
     }
@@ -151,6 +155,14 @@ public final class ClusterViewModel {
     /** High watermark under the cursor, or {@link #NONE}. */
     public LongProperty cursor() {
         return cursor;
+    }
+
+    /**
+     * The time of the cursor, if it was put at a time and not at a record. The high watermark was then at most that of the
+     * cursor. Moving the cursor or the selection clears it.
+     */
+    public ObjectProperty<OptionalLong> askedTime() {
+        return askedTime;
     }
 
     /** High watermark of the pinned moment, or {@link #NONE}. */
@@ -224,7 +236,25 @@ public final class ClusterViewModel {
         }
         double place = lane(item).map(lane -> lane.from(item, viewport.get().axis()))
             .orElse(whole.place(viewport.get().axis(), item.offsetFrom()));
-        jump(viewport.get().showing(place, limits()), h, Optional.of(item));
+        Viewport view = viewport.get().showing(place, limits());
+        boolean hasOnlyTime = item.locator().isEmpty() && item.timestampFrom() >= 0 && item.kind() != Kind.DAMAGE;
+        if (hasOnlyTime) {
+            jump(at(view, item.timestampFrom(), Optional.of(item)));
+        } else {
+            jump(new Place(view, h, Optional.of(item), OptionalLong.empty()));
+        }
+    }
+
+    /** Moves the cursor to a time, in milliseconds since 1970, and scrolls to it. */
+    public void goToTime(long time, Optional<Item> selection) {
+        Viewport view = viewport.get();
+        jump(at(view.showing(view.axis() == Axis.TIME ? time : whole.clock().offsetAt(time), limits()), time, selection));
+    }
+
+    /** The cursor is an estimate until the log has been read at that time. */
+    private Place at(Viewport view, long time, Optional<Item> selection) {
+        Clock clock = selection.flatMap(this::lane).map(Lane::clock).orElse(whole.clock());
+        return new Place(view, clamped((long) clock.offsetAt(time) + 1), selection, OptionalLong.of(time));
     }
 
     /** Moves the cursor to a high watermark and scrolls to it. */
@@ -240,7 +270,10 @@ public final class ClusterViewModel {
         // On another branch the selected item goes along, since without it the cursor belongs to the main branch.
         boolean stays = selected.get().filter(item -> item.offsetFrom() < next && next <= item.offsetTo()).flatMap(this::lane)
             .filter(lane -> lane.clock() != whole.clock()).isPresent();
-        if (!stays) {
+        boolean onOtherBranch = branchAtCursor().filter(branch -> !branch.isMain())
+            .filter(branch -> branch.forkOffset().orElse(0) < next && next <= branch.held().endOffset()).isPresent();
+        boolean fromMark = selected.get().filter(item -> item.kind().isMark()).isPresent();
+        if (!stays && !(fromMark && onOtherBranch)) {
             selected.set(Optional.empty());
         }
         cursor.set(next);
@@ -285,13 +318,24 @@ public final class ClusterViewModel {
     }
 
     private double timeAtCursor() {
+        if (askedTime.get().isPresent()) {
+            return askedTime.get().getAsLong();
+        }
         long h = cursor.get();
         Optional<Item> item = selected.get().filter(Item::isPlaced);
         Optional<Lane> lane = item.flatMap(this::lane);
         if (lane.isPresent() && item.get().offsetFrom() + 1 == h) {
             return lane.get().from(item.get(), Axis.TIME);
         }
-        return lane.map(Lane::clock).filter(clock -> !clock.isEmpty()).orElse(whole.clock()).timeAt(h - 1);
+        return clockAtCursor().timeAt(h - 1);
+    }
+
+    /** The marks of a controller's lane can belong to any branch. */
+    private Clock clockAtCursor() {
+        Optional<List<String>> aside = branchAtCursor().filter(branch -> !branch.isMain()).map(Branch::copies);
+        return whole.lanes().stream().filter(lane -> aside.isPresent() && lane.subject().onlyOn().equals(aside)).findFirst()
+            .or(() -> selected.get().filter(Item::isPlaced).flatMap(this::lane)).map(Lane::clock)
+            .filter(clock -> !clock.isEmpty()).orElse(whole.clock());
     }
 
     /** Time of the last record below the cursor in milliseconds since 1970; -1 if unknown. */
@@ -315,15 +359,22 @@ public final class ClusterViewModel {
 
     /** Whether the log has exactly this time at the cursor. Between records whose times are known it is estimated. */
     public boolean isCursorTimeKnown() {
+        if (askedTime.get().isPresent()) {
+            return true;
+        }
         long offset = cursor.get() - 1;
         Optional<Item> item = selected.get().filter(Item::isPlaced);
-        Clock clock = item.flatMap(this::lane).map(Lane::clock).filter(its -> !its.isEmpty()).orElse(whole.clock());
+        Clock clock = clockAtCursor();
         return item.filter(its -> its.offsetFrom() == offset && its.timestampFrom() >= 0).isPresent() || clock.isKnown(offset);
     }
 
     private void jump(Viewport to, long h, Optional<Item> item) {
+        boolean stays = h == cursor.get() && item.equals(selected.get());
+        jump(new Place(to, h, item, stays ? askedTime.get() : OptionalLong.empty()));
+    }
+
+    private void jump(Place next) {
         Place now = here();
-        Place next = new Place(to, h, item);
         // The first view has no previous one.
         if (!now.equals(next) && now.cursor() != NONE) {
             trail.leave(now);
@@ -332,13 +383,14 @@ public final class ClusterViewModel {
     }
 
     private Place here() {
-        return new Place(viewport.get(), cursor.get(), selected.get());
+        return new Place(viewport.get(), cursor.get(), selected.get(), askedTime.get());
     }
 
     private void set(Place place) {
         viewport.set(place.viewport().over(viewport.get().width()));
         cursor.set(place.cursor());
         selected.set(place.selected());
+        askedTime.set(place.time());
         hasBack.set(trail.hasBack());
         hasForward.set(trail.hasForward());
     }

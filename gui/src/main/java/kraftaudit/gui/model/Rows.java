@@ -15,12 +15,12 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.timeline.BrokerLanes;
-import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Layout;
+import kraftaudit.audit.timeline.QuorumView;
 import kraftaudit.audit.timeline.Row;
 import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
@@ -29,15 +29,12 @@ import kraftaudit.replay.Status;
 
 /**
  * The rows of the window. They are those of the timeline, arranged so that nothing is told twice at first sight: one row stands
- * for all copies with the same history, the set of voters for the single voters, and the epochs for those that were lost, which
- * the copies show too. All of them can be opened.
+ * for all copies with the same history, the set of voters for the single voters, and the leader for the epochs.
+ * All of them can be opened.
  */
 final class Rows {
     /** Rules about the files of a single copy. */
     private static final Set<Family> OWN = EnumSet.of(Family.F, Family.C, Family.I);
-    /** The rows that are always on top and open, in their order. */
-    private static final List<Subject.Type> ANSWERS = List.of(Subject.Type.VOTER_SETS, Subject.Type.METADATA_VERSION,
-        Subject.Type.CLUSTER_ID);
     /** Names with more letters than this do not fit beside the timeline. */
     private static final int LONGEST = 24;
 
@@ -50,6 +47,9 @@ final class Rows {
     }
 
     private final List<Summary> summaries;
+    /** Keys of the rows about the quorum, which come first. */
+    private final List<String> top;
+    /** Those of them that never scroll and cannot be hidden. */
     private final List<String> answers;
     /** Key of the row with the curve of proofs, which is for those who know it. */
     private final String curve;
@@ -59,9 +59,11 @@ final class Rows {
         List<Row> rows = Row.of(whole);
         curve = rows.stream().filter(Row::hasCurve).map(Row::key).findFirst().orElse("");
         summaries = new ArrayList<>(copies(report, rows));
-        Optional<Summary> voters = voters(rows);
-        voters.ifPresent(summaries::add);
-        lostEpochs(rows).ifPresent(summaries::add);
+        List<Row> quorum = QuorumView.top(rows);
+        top = quorum.stream().map(Row::key).toList();
+        answers = quorum.stream().takeWhile(row -> isOfSets(row) || row.has(Subject.Type.CLUSTER_ID)).map(Row::key).toList();
+        voters(rows, quorum).ifPresent(summaries::add);
+        epochs(rows, quorum).ifPresent(summaries::add);
         BrokerLanes.others(whole).ifPresent(others -> summaries.add(new Summary(new Row(Group.CLUSTER, others.lane().row(), "",
             List.of(others.lane())),
             others.parts().stream().map(lane -> Group.CLUSTER + "/" + lane.row()).toList())));
@@ -69,14 +71,6 @@ final class Rows {
         summaries.stream().filter(summary -> rows.stream()
             .anyMatch(row -> summary.parts().contains(row.key()) && hasEmergency(row)))
             .forEach(summary -> folded.remove(summary.row().key()));
-        // The lanes of single voters show who came and who went, but must not push an emergency out of view.
-        boolean changed = rows.stream().flatMap(row -> row.lanes().stream()).flatMap(lane -> lane.items().stream())
-            .anyMatch(item -> item.fact() instanceof Fact.Voters set && set.number() > 0);
-        if (changed && rows.stream().noneMatch(Rows::hasEmergency)) {
-            voters.ifPresent(summary -> folded.remove(summary.row().key()));
-        }
-        answers = ANSWERS.stream().flatMap(type -> rows.stream()
-            .filter(row -> row.lanes().get(0).subject().isMain(type)).limit(1)).map(Row::key).toList();
     }
 
     private static boolean hasEmergency(Row row) {
@@ -93,17 +87,24 @@ final class Rows {
         return row.has(Subject.Type.VOTER_SETS);
     }
 
-    private static Optional<Summary> voters(List<Row> rows) {
-        return rows.stream().filter(Rows::isOfSets).findFirst().map(sets -> new Summary(sets, rows.stream()
-            .filter(row -> row.group() == Group.VOTERS && !isOfSets(row)).map(Row::key).toList()));
+    /** The controllers' lanes replace those of single voters, and those of their text logs unless these show an error. */
+    private static Optional<Summary> voters(List<Row> rows, List<Row> quorum) {
+        Set<String> logs = quorum.stream().flatMapToInt(row -> row.voter().stream()).mapToObj(id -> "node " + id)
+            .collect(Collectors.toSet());
+        List<String> parts = rows.stream().filter(row -> !quorum.contains(row))
+            .filter(row -> row.group() == Group.VOTERS || logs.contains(row.name()) && hasOnlyStartsAndStops(row))
+            .map(Row::key).toList();
+        return rows.stream().filter(Rows::isOfSets).findFirst().map(sets -> new Summary(sets, parts));
     }
 
-    private static Optional<Summary> lostEpochs(List<Row> rows) {
-        List<String> lost = rows.stream().filter(row -> row.has(Subject.Type.EPOCHS) && row.onlyOn().isPresent()
-            && row.lanes().stream().flatMap(lane -> lane.items().stream())
-            .allMatch(item -> item.status().equals(Optional.of(Status.LOST)))).map(Row::key).toList();
-        return rows.stream().filter(row -> row.has(Subject.Type.EPOCHS) && row.onlyOn().isEmpty() && !lost.isEmpty()).findFirst()
-            .map(epochs -> new Summary(epochs, lost));
+    private static boolean hasOnlyStartsAndStops(Row row) {
+        return row.lanes().stream().flatMap(lane -> lane.items().stream())
+            .allMatch(item -> item.kind() == Kind.STARTED || item.kind() == Kind.STOPPED);
+    }
+
+    private static Optional<Summary> epochs(List<Row> rows, List<Row> quorum) {
+        List<String> epochs = rows.stream().filter(row -> row.has(Subject.Type.EPOCHS)).map(Row::key).toList();
+        return quorum.stream().filter(row -> row.group() == Group.QUORUM).findFirst().map(leader -> new Summary(leader, epochs));
     }
 
     /** The usual arrangement: closed is what another row says too. */
@@ -115,12 +116,12 @@ final class Rows {
     Layout.Choice showing(Lane lane, Layout.Choice choice) {
         Set<String> closed = new HashSet<>(choice.folded());
         String key = lane.group() + "/" + lane.row();
-        if (answers.contains(key)) {
+        if (top.contains(key)) {
             return choice;
         }
         closed.remove((key.equals(curve) ? Group.LEVELS : lane.group()).name());
         summaries.stream().filter(summary -> summary.parts().contains(key))
-            .filter(summary -> summary.row().lanes().stream().noneMatch(shown -> shown.subject().equals(lane.subject())
+            .filter(summary -> summary.row().lanes().stream().noneMatch(shown -> shown.name().equals(lane.name())
             && shown.copy().equals(lane.copy()))).forEach(summary -> closed.remove(summary.row().key()));
         return closed.size() == choice.folded().size() ? choice
             : new Layout.Choice(choice.pinned(), choice.order(), closed, choice.hidden());
@@ -141,7 +142,8 @@ final class Rows {
         List<Row> all = Row.of(timeline);
         Set<String> keys = all.stream().map(Row::key).collect(Collectors.toSet());
         // A timeline of one broker has none of the others that a row would stand for.
-        List<Summary> whole = summaries.stream().filter(summary -> keys.containsAll(summary.parts())).toList();
+        List<Summary> whole = summaries.stream()
+            .filter(summary -> top.contains(summary.row().key()) || keys.containsAll(summary.parts())).toList();
         for (Row row : all) {
             Optional<Summary> its = whole.stream().filter(summary -> summary.parts().contains(row.key())).findFirst();
             if ((row.group() == Group.COPIES || row.group() == Group.CLUSTER)
@@ -168,14 +170,11 @@ final class Rows {
         // In a layout a folded row is a narrow strip, but a closed row that stands for others has its full height.
         Set<String> strips = choice.folded().stream().filter(key -> !opens(key) && !answers.contains(key))
             .collect(Collectors.toSet());
-        List<String> onTop = Stream.concat(answers.stream(), choice.pinned().stream()).distinct().toList();
+        List<String> quorum = top.stream().filter(key -> !choice.hidden().contains(key) && !choice.pinned().contains(key)).toList();
+        List<String> onTop = Stream.of(answers, choice.pinned(), quorum).flatMap(List::stream).distinct().toList();
         Layout layout = Layout.of(of(timeline, choice).stream().filter(filter::test).toList(),
             new Layout.Choice(onTop, choice.order(), strips, choice.hidden()));
-        // Only what the user has pinned is marked as pinned.
-        return new Layout(layout.lines().stream().map(line -> line.row().filter(this::isAnswer).isEmpty() ? line
-            : new Layout.Line(line.group(), line.row(), line.left(), line.right(), line.y(), line.height(), false, false))
-            .toList(),
-            layout.height());
+        return layout.withoutPins(answers).withoutPins(quorum);
     }
 
     // ---- copies with the same history ----

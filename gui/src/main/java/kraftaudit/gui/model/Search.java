@@ -16,10 +16,13 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.audit.words.Zone;
 
 /** Finds places by offset, time, locator, or words of an item or its lane. */
@@ -75,7 +78,7 @@ public final class Search {
                 if (results.size() >= MOST || stop.getAsBoolean()) {
                     return results;
                 }
-                if (named || begins(item.label(), text)) {
+                if (named || begins(item.label(), text) || hasOutcome(lane, item, text)) {
                     results.add(result(lane, item));
                 } else if (rest.size() < MOST && matches(lane, item, words)) {
                     rest.add(result(lane, item));
@@ -86,7 +89,15 @@ public final class Search {
         return results;
     }
 
+    private static boolean hasOutcome(Lane lane, Item item, String text) {
+        return lane.figure(item).filter(figure -> figure.symbol().isMark() && begins(figure.symbol().words(), text)).isPresent();
+    }
+
     private static Result result(Lane lane, Item item) {
+        Optional<Figure> figure = lane.figure(item);
+        if (figure.isPresent()) {
+            return Result.of(figure.get().title() + ", " + TimeWords.second(item.timestampFrom()), item);
+        }
         return Result.of(lane.name() + ": " + (item.label().isEmpty() ? item.kind().words() : item.label())
             + (item.isPlaced() ? ", " + lane.where(item) : "") + item.status().map(status -> ", " + status).orElse(""), item);
     }
@@ -119,15 +130,17 @@ public final class Search {
     }
 
     private static Optional<Result> time(Timeline timeline, String text) {
-        if (!timeline.hasTimes() || text.indexOf(':') < 0) {
-            return Optional.empty();
-        }
-        OptionalLong at = instant(timeline, text);
+        OptionalLong at = timeIn(timeline, text);
         if (at.isEmpty()) {
             return Optional.empty();
         }
         long h = (long) Math.floor(timeline.clock().offsetAt(at.getAsLong())) + 1;
-        return Optional.of(Result.at("go to " + Instant.ofEpochMilli(at.getAsLong()) + ", high watermark " + h, h));
+        return Optional.of(Result.at("go to " + Instant.ofEpochMilli(at.getAsLong()) + ", near high watermark " + h, h));
+    }
+
+    /** The time that a text names, in milliseconds since 1970. */
+    public static OptionalLong timeIn(Timeline timeline, String text) {
+        return timeline.hasTimes() && text.contains(":") ? instant(timeline, text.strip()) : OptionalLong.empty();
     }
 
     /** A full time, or a time of the first day of the timeline. Without a final Z it is in the zone of the window. */
@@ -172,6 +185,9 @@ public final class Search {
      * their own type.
      */
     private static String recordTypes(Lane lane, Item item) {
+        if (lane.hasFigures() && item.kind() != Kind.CLUSTER_ID) {
+            return "";
+        }
         return switch (item.kind()) {
             case EPOCH -> "LeaderChangeMessage LeaderChangeRecord";
             case VOTERS, COMMITTED, PENDING, PENDING_REMOVAL, LOST, LOST_REMOVAL -> "KRaftVotersRecord VotersRecord";

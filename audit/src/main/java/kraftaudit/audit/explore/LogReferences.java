@@ -1,0 +1,72 @@
+package kraftaudit.audit.explore;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.logs.LogRow;
+import kraftaudit.replay.cluster.LogLevel;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.traces.RaftMessage;
+
+/** Finds the parsed events behind a reference such as {@code server.log:574}. */
+public final class LogReferences {
+    private static final Pattern NUMBER = Pattern.compile(":([0-9]{1,18})\\b");
+
+    private final Map<Long, List<LogEntry>> byNumber = new HashMap<>();
+
+    /** The evidence for a voter change also cites lines of the Raft client, which are not rows of {@code logs}. */
+    LogReferences(TextLogs logs, List<LogEntry> rows) {
+        for (NodeLog node : logs.nodes()) {
+            for (NodeLog.RaftLine line : node.raftLines()) {
+                summary(line.message()).ifPresent(summary -> add(new LogEntry(node, new LogRow(line.time(), line.time(), 1,
+                    LogLevel.INFO, "RAFT", summary, line.line(), Optional.empty(), Optional.empty(), true), Optional.empty())));
+            }
+        }
+        rows.forEach(this::add);
+    }
+
+    private void add(LogEntry entry) {
+        byNumber.computeIfAbsent(entry.row().line().number(), any -> new ArrayList<>()).add(entry);
+    }
+
+    /** The events that a text cites with the whole name of their file, one for each line. */
+    public List<LogEntry> citedIn(String text) {
+        return NUMBER.matcher(text).results().flatMap(number -> at(number)
+            .filter(entry -> text.substring(0, number.start()).endsWith(entry.row().line().file())).limit(1)).distinct().toList();
+    }
+
+    /** The events for what a user typed, which may leave out the folders. */
+    public List<LogEntry> named(String typed) {
+        return NUMBER.matcher(typed).results().flatMap(this::at)
+            .filter(entry -> ("/" + entry.row().line()).endsWith("/" + typed.strip())).toList();
+    }
+
+    private Stream<LogEntry> at(MatchResult number) {
+        return byNumber.getOrDefault(Long.parseLong(number.group(1)), List.of()).stream();
+    }
+
+    private static Optional<String> summary(RaftMessage message) {
+        if (message instanceof RaftMessage.Voters voters) {
+            return Optional.of("read the voters " + English.list(List.copyOf(voters.voters().ids())) + " at offset "
+                + voters.offset());
+        } else if (message instanceof RaftMessage.Truncated truncated) {
+            return Optional.of("truncated its metadata log to offset " + truncated.endOffset());
+        } else if (message instanceof RaftMessage.Committed committed) {
+            return Optional.of("saw the high watermark " + committed.endOffset() + " in epoch " + committed.epoch());
+        } else if (message instanceof RaftMessage.Entered entered) {
+            return Optional.of("became " + (entered.leads() ? "the leader" : "a follower") + " in epoch " + entered.epoch());
+        } else if (message instanceof RaftMessage.Aborted aborted) {
+            return Optional.of("aborted adding controller " + aborted.voter());
+        } else if (message instanceof RaftMessage.WentBack back) {
+            return Optional.of("saw node " + back.node() + " come back with a shorter log");
+        }
+        return Optional.empty();
+    }
+}

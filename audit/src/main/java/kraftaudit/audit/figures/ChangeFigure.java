@@ -1,0 +1,66 @@
+package kraftaudit.audit.figures;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.English;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.cluster.LogLine;
+
+/** The mark of a row of {@code voters --changes}. */
+public record ChangeFigure(Reconfiguration change) implements Figure {
+    @Override
+    public Symbol symbol() {
+        return switch (change.outcome()) {
+            case COMMITTED -> Symbol.COMMITTED;
+            case LOST -> Symbol.LOST;
+            case ABORTED -> Symbol.ABORTED;
+            case UNDECIDED -> Symbol.UNDECIDED;
+        };
+    }
+
+    @Override
+    public List<String> captions() {
+        boolean done = change.outcome() == Reconfiguration.Outcome.COMMITTED;
+        String what = switch (change.kind()) {
+            case ADD -> done ? "added" : "add";
+            case REMOVE -> done ? "removed" : "remove";
+            case NEW_DISK -> "new disk";
+            case NEW_ADDRESS -> "new address";
+            case NEW_VERSIONS -> "new versions";
+            case STATIC_LIST -> "new static list";
+            case TO_DYNAMIC -> "to dynamic";
+            case OTHER -> "new voters";
+        };
+        return done ? List.of(what) : List.of(what + ": " + symbol().words(), symbol().words());
+    }
+
+    @Override
+    public String title() {
+        return English.sentences(List.of(change.summary())) + ": " + symbol().words();
+    }
+
+    @Override
+    public List<Figure.Field> fields() {
+        List<Figure.Field> fields = new ArrayList<>();
+        fields.add(new Figure.Field("Time", TimeWords.second(change.timestamp().orElse(-1))));
+        String bound = change.source() == Reconfiguration.Source.CHECKPOINT ? "at most " : "";
+        change.offset().ifPresent(offset -> fields.add(new Figure.Field("Offset", bound + Names.number(offset))));
+        fields.add(new Figure.Field("Voters", ids(change.before()) + " → " + ids(change.after())));
+        if (!change.reason().isEmpty()) {
+            fields.add(new Figure.Field("Why", change.reason()));
+        }
+        return fields;
+    }
+
+    @Override
+    public Optional<LogLine> line() {
+        return change.line();
+    }
+
+    private static String ids(List<Integer> voters) {
+        return voters.isEmpty() ? "unknown" : English.list(voters);
+    }
+}

@@ -1,0 +1,52 @@
+package kraftaudit.audit.figures;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.MetadataVersions;
+import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.words.Names;
+
+/** A bar for consecutive rows of {@code voters} with the same cluster id check and metadata.version. */
+public record CheckFigure(QuorumRow first, QuorumRow last) implements Figure {
+    @Override
+    public Symbol symbol() {
+        return switch (first.clusterIdResult()) {
+            case PASS -> Symbol.PASSED;
+            case FAIL -> Symbol.FAILED;
+            case NOT_APPLICABLE -> Symbol.PLAIN;
+            case UNDECIDED -> Symbol.UNKNOWN;
+        };
+    }
+
+    @Override
+    public List<String> captions() {
+        String check = QuorumWords.check(first);
+        return List.of(check + level().map(level -> ", at metadata.version " + level).orElse(""), check, result());
+    }
+
+    @Override
+    public String title() {
+        return "Cluster id check: " + result();
+    }
+
+    @Override
+    public List<Figure.Field> fields() {
+        return List.of(new Figure.Field("Result", QuorumWords.check(first)),
+            new Figure.Field("High watermarks", Names.range(first.first().orElseThrow(), last.last().orElseThrow())),
+            new Figure.Field("metadata.version", level().orElse("unknown")));
+    }
+
+    private String result() {
+        return switch (first.clusterIdResult()) {
+            case PASS -> "passed";
+            case FAIL -> "failed";
+            case NOT_APPLICABLE -> "not applicable";
+            case UNDECIDED -> "undecided";
+        };
+    }
+
+    private Optional<String> level() {
+        return first.facts().flatMap(QuorumRow.Facts::level).map(MetadataVersions::shown);
+    }
+}

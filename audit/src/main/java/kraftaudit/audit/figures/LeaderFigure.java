@@ -1,0 +1,52 @@
+package kraftaudit.audit.figures;
+
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.audit.controllers.Leadership;
+import kraftaudit.audit.words.TimeWords;
+
+/**
+ * A bar on the lane of the leader.
+ *
+ * @param isSplit whether it wrote records after the quorum had split
+ */
+public record LeaderFigure(Leadership period, boolean isLast, boolean isSplit) implements Figure {
+    @Override
+    public Symbol symbol() {
+        if (period.stalled()) {
+            return Symbol.DOWN;
+        }
+        if (isSplit) {
+            return Symbol.SPLIT;
+        }
+        return period.leader().isPresent() ? Symbol.PLAIN : Symbol.UNKNOWN;
+    }
+
+    @Override
+    public List<String> captions() {
+        if (period.leader().isPresent()) {
+            String id = Integer.toString(period.leader().getAsInt());
+            String split = isSplit ? " (split)" : "";
+            return List.of("controller " + id + split, id + split, id);
+        }
+        if (!period.stalled()) {
+            return List.of("unknown");
+        }
+        String duration = isLast ? "" : " for " + TimeWords.lasted(period.until() - period.from());
+        return List.of("no working leader" + duration, "no leader" + duration, "no leader", "none");
+    }
+
+    @Override
+    public String title() {
+        return "Leader: " + (period.stalled() ? "none" : captions().get(0));
+    }
+
+    @Override
+    public List<Figure.Field> fields() {
+        List<Figure.Field> fields = new ArrayList<>(Figure.Field.period(period.from(), period.until(), isLast));
+        if (period.leader().isPresent()) {
+            fields.add(new Figure.Field("Epoch", Integer.toString(period.epoch())));
+        }
+        return fields;
+    }
+}

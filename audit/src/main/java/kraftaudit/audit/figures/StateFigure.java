@@ -1,0 +1,85 @@
+package kraftaudit.audit.figures;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import kraftaudit.audit.controllers.ControllerState;
+import kraftaudit.audit.controllers.Outage;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.nodes.CauseKind;
+
+/** A bar on a controller's lane. */
+public record StateFigure(ControllerState state, boolean isLast) implements Figure {
+    @Override
+    public Symbol symbol() {
+        if (state.outage().isPresent()) {
+            return switch (state.outage().get().type()) {
+                case DOWN, UNREACHABLE -> Symbol.DOWN;
+                case WENT_DOWN -> Symbol.WENT_DOWN;
+                case UNKNOWN -> Symbol.UNKNOWN;
+            };
+        }
+        return switch (state.role()) {
+            case LEADER -> Symbol.LEADER;
+            case VOTER -> Symbol.VOTER;
+            case OBSERVER -> Symbol.OBSERVER;
+            case UNKNOWN -> Symbol.UNKNOWN;
+        };
+    }
+
+    @Override
+    public List<String> captions() {
+        if (state.is(Outage.Type.WENT_DOWN)) {
+            String time = TimeWords.second(state.outage().orElseThrow().until(), state.from());
+            return List.of("went down by " + time, "went down");
+        }
+        return names();
+    }
+
+    private List<String> names() {
+        String role = state.role() == ControllerState.Role.UNKNOWN ? "role unknown" : words(state.role());
+        if (state.outage().isEmpty()) {
+            return List.of(role);
+        }
+        Outage outage = state.outage().get();
+        boolean namesCause = outage.cause() == CauseKind.FROZEN || outage.cause() == CauseKind.CUT_OFF;
+        String condition = switch (outage.type()) {
+            case DOWN -> "down";
+            case UNREACHABLE -> namesCause ? words(outage.cause()) : "unreachable";
+            case WENT_DOWN -> "went down";
+            case UNKNOWN -> "may be down";
+        };
+        return List.of(condition + " (" + role + ")", condition);
+    }
+
+    @Override
+    public String title() {
+        return "Controller " + state.node() + ": " + names().get(0);
+    }
+
+    @Override
+    public List<Figure.Field> fields() {
+        List<Figure.Field> fields = new ArrayList<>();
+        if (state.is(Outage.Type.WENT_DOWN)) {
+            Outage outage = state.outage().orElseThrow();
+            fields.add(new Figure.Field("Last seen", TimeWords.second(outage.from())));
+            fields.add(new Figure.Field("Down by", TimeWords.second(outage.until())));
+        } else {
+            fields.addAll(Figure.Field.period(state.from(), state.until(), isLast));
+        }
+        state.outage().map(Outage::cause).filter(CauseKind::isShown)
+            .ifPresent(cause -> fields.add(new Figure.Field("Cause", words(cause))));
+        return fields;
+    }
+
+    @Override
+    public Optional<LogLine> line() {
+        return state.outage().flatMap(Outage::line);
+    }
+
+    private static String words(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

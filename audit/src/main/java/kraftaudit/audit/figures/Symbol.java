@@ -1,0 +1,130 @@
+package kraftaudit.audit.figures;
+
+import java.util.List;
+
+/** How a figure is drawn. The symbols of a legend differ in shape, pattern or brightness, and not only in hue. */
+public enum Symbol {
+    LEADER("leader", "#0b5cad #ffffff", "#79b8ff #06182c"),
+    VOTER("voter", "#b9d8f5 #12304d", "#1f4468 #dcebfa"),
+    OBSERVER("observer", "#aab3bd #434b54", "#66717d #bcc5cd"),
+    DOWN("down", "#f9c9c5 #a4132a", "#5f1f1f #ffaaa2"),
+    WENT_DOWN("went down in this period", "#e88f88 #a4132a", "#a8463f #ffaaa2"),
+    UNKNOWN("unknown", "#b9c1ca #434b54", "#56616d #bcc5cd"),
+    FAILED("check failed", "#b3202c #ffffff", "#ff8a80 #2b0605"),
+    COMMITTED("committed", "#1a7f37 #1a7f37", "#56d364 #56d364"),
+    LOST("lost", "#cf222e #b3202c", "#ff7b72 #ff9a92"),
+    ABORTED("aborted", "#9a6700 #855900", "#e3b341 #e3b341"),
+    UNDECIDED("undecided", "#6e40c9 #6e40c9", "#c39bff #c39bff"),
+    INCIDENT("incident", "#fef6ee #d9772b", "#1e1915 #f0883e"),
+    /** The following symbols always have a caption that explains them, and so no entry in the legend. */
+    PASSED("", "#c9e9cf #14461f", "#1c4a2a #d2f4da"),
+    SPLIT("", "#b3202c #ffffff", "#ff8a80 #2b0605"),
+    PLAIN("", "#e9edf1 #1f2328", "#272f39 #e6edf3"),
+    /** Too many states to draw each of them. */
+    CROWDED("", "#6ea6dc #12304d", "#3f76ad #dcebfa");
+
+    /** The diameter of a mark, in pixels. */
+    public static final double MARK = 14;
+    /** The height of a bar. */
+    public static final double BAR = 20;
+
+    private final String words;
+    private final List<String> light;
+    private final List<String> dark;
+
+    /** Each theme has the colour of the shape, and then that of its text. */
+    Symbol(String words, String light, String dark) {
+        this.words = words;
+        this.light = List.of(light.split(" "));
+        this.dark = List.of(dark.split(" "));
+    }
+
+    /** Its entry in the legend; empty if it needs none. */
+    public String words() {
+        return words;
+    }
+
+    public boolean isMark() {
+        return this == COMMITTED || this == LOST || this == ABORTED || this == UNDECIDED;
+    }
+
+    /** Whether it has to stay visible at every zoom level. */
+    public boolean isAlarm() {
+        return this == DOWN || this == FAILED || this == SPLIT || this == LOST;
+    }
+
+    public String colour(Ink ink) {
+        return (ink.isDark() ? dark : light).get(0);
+    }
+
+    public String textColour(Ink ink) {
+        return (ink.isDark() ? dark : light).get(1);
+    }
+
+    private static String paper(Ink ink) {
+        return ink.isDark() ? "#0d1117" : "#ffffff";
+    }
+
+    /** A mark is centred in the box, and a bar fills it. */
+    public void draw(Ink ink, double x, double y, double width, double height) {
+        switch (this) {
+            case COMMITTED, LOST, ABORTED, UNDECIDED -> mark(ink, x + width / 2, y + height / 2);
+            case OBSERVER -> {
+                ink.fill(x, y, width, height, colour(ink));
+                if (width > 2) {
+                    ink.fill(x + 1, y + 1, width - 2, height - 2, paper(ink));
+                }
+            }
+            case UNKNOWN, WENT_DOWN -> {
+                ink.fill(x, y, width, height, paper(ink));
+                ink.hatch(x, y, width, height, colour(ink));
+            }
+            case CROWDED -> {
+                ink.fill(x, y, width, height, VOTER.colour(ink));
+                for (double stripe = 0; stripe < width - 1; stripe += 4) {
+                    ink.fill(x + stripe, y, 2, height, colour(ink));
+                }
+            }
+            default -> ink.fill(x, y, width, height, colour(ink));
+        }
+        switch (this) {
+            case DOWN -> {
+                double edge = width < MARK / 2 ? height : 3;
+                ink.fill(x, y + height - edge, width, edge, LOST.colour(ink));
+            }
+            case WENT_DOWN -> ink.fill(x, y + height - 1, width, 1, LOST.colour(ink));
+            case INCIDENT -> ink.fill(x, y, width, 3, textColour(ink));
+            case FAILED -> ink.fill(x + 2, y + 2, Math.min(2, width), height - 4, paper(ink));
+            default -> { }
+        }
+    }
+
+    /** Writes on a bar. A pattern is cleared behind the text. */
+    public void caption(Ink ink, double x, double baseline, String text, double width) {
+        if (this == UNKNOWN || this == WENT_DOWN || this == CROWDED) {
+            ink.fill(x - 3, baseline - 10, width + 6, 13, paper(ink));
+        }
+        ink.caption(x, baseline, text, textColour(ink));
+    }
+
+    private void mark(Ink ink, double x, double y) {
+        String paper = paper(ink);
+        ink.disc(x, y, MARK / 2 + 1, paper);
+        ink.disc(x, y, MARK / 2, colour(ink));
+        switch (this) {
+            case COMMITTED -> ink.stroke(paper, x - 3.2, y + 0.2, x - 1, y + 2.6, x + 3.2, y - 2.6);
+            case LOST -> {
+                ink.stroke(paper, x - 2.7, y - 2.7, x + 2.7, y + 2.7);
+                ink.stroke(paper, x - 2.7, y + 2.7, x + 2.7, y - 2.7);
+            }
+            case ABORTED -> {
+                ink.stroke(paper, x, y - 3.8, x, y + 0.6);
+                ink.disc(x, y + 3.6, 1.1, paper);
+            }
+            default -> {
+                ink.stroke(paper, x - 2.2, y - 2.6, x - 1, y - 4, x + 1.2, y - 4, x + 2.2, y - 2.2, x, y - 0.2, x, y + 0.8);
+                ink.disc(x, y + 3.8, 1.1, paper);
+            }
+        }
+    }
+}

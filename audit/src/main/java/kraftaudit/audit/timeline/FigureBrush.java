@@ -1,0 +1,202 @@
+package kraftaudit.audit.timeline;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.figures.ChangeFigure;
+import kraftaudit.audit.figures.Figure;
+import kraftaudit.audit.figures.Ink;
+import kraftaudit.audit.figures.LeaderFigure;
+import kraftaudit.audit.figures.Symbol;
+import kraftaudit.audit.words.Names;
+
+/** Draws a lane of {@link Figure}s. Bars are at the bottom of their row, and marks stand above them on a stem. */
+record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
+    static final double BAR_ROW = 25;
+    static final double MARK_ROW = 14;
+    /** A narrower outage is widened. */
+    private static final double NARROW = 5;
+    /** At least {@code CROWD} bars in a row that are narrower than {@code DENSE} become one. */
+    private static final int CROWD = 16;
+    private static final double DENSE = 12;
+    private static final double LEAST_BAND = 8;
+    private static final double PADDING = 6;
+
+    private record Placed(double left, double right, Figure figure) {
+        double width() {
+            return right - left;
+        }
+
+        Symbol symbol() {
+            return figure.symbol();
+        }
+    }
+
+    private List<Placed> inView() {
+        Axis axis = viewport.axis();
+        return lane.between(axis, viewport.from(), viewport.to()).stream()
+            .map(item -> new Placed(x(lane.from(item, axis)), x(lane.to(item, axis)), lane.figure(item).orElseThrow())).toList();
+    }
+
+    private double x(double place) {
+        return gutter + Math.max(0, Math.min(viewport.width(), viewport.x(place)));
+    }
+
+    private double end() {
+        return gutter + viewport.width();
+    }
+
+    void bands(double top, double bottom) {
+        // Its upper edge lies on the ruler.
+        inView().forEach(band -> widened(band, LEAST_BAND, top - 3, bottom - top + 3));
+    }
+
+    void row(double y, double height) {
+        if (lane.shows(ChangeFigure.class)) {
+            marks(y);
+        } else {
+            double bar = Math.min(Symbol.BAR, height - 4);
+            bars(y + height - bar - 2, bar);
+        }
+    }
+
+    // ---- bars ----
+
+    private void bars(double top, double height) {
+        List<Placed> all = inView();
+        List<Placed> slivers = new ArrayList<>();
+        int first = 0;
+        while (first < all.size()) {
+            int end = first;
+            while (end < all.size() && all.get(end).width() < DENSE) {
+                end++;
+            }
+            List<Placed> run = all.subList(first, Math.max(end, first + 1));
+            if (run.size() >= CROWD && run.get(run.size() - 1).right - run.get(0).left > NARROW) {
+                crowd(run, top, height);
+            } else {
+                run.forEach(bar -> bar(bar, top, height));
+                run.stream().filter(bar -> bar.width() < NARROW && bar.symbol().isAlarm()).forEach(slivers::add);
+            }
+            first += run.size();
+        }
+        slivers.forEach(bar -> widened(bar, NARROW - 1, top, height));
+    }
+
+    private void widened(Placed bar, double least, double top, double height) {
+        double width = Math.max(least, bar.width());
+        double left = Math.max(gutter, Math.min(bar.left - (width - bar.width()) / 2, end() - width));
+        ink.titled(bar.figure::tooltip, () -> bar.symbol().draw(ink, left, top, width, height));
+    }
+
+    private void bar(Placed bar, double top, double height) {
+        ink.titled(bar.figure::tooltip, () -> {
+            bar.symbol().draw(ink, bar.left, top, Math.max(1, bar.width() - 1), height);
+            caption(bar.symbol(), bar.figure.captions(), bar.left, bar.width(), top, height);
+        });
+    }
+
+    /** One bar with a count. A red line along its lower edge shows where there was an outage. */
+    private void crowd(List<Placed> run, double top, double height) {
+        double left = run.get(0).left;
+        double width = run.get(run.size() - 1).right - left;
+        String words = counted(run);
+        ink.titled(() -> words, () -> {
+            Symbol.CROWDED.draw(ink, left, top, width, height);
+            run.stream().filter(bar -> bar.symbol().isAlarm()).mapToLong(bar -> Math.round(bar.left / 2) * 2).distinct()
+                .forEach(x -> ink.fill(x, top + height - 3, 2, 3, Symbol.LOST.colour(ink)));
+            caption(Symbol.CROWDED, List.of(words), left, width, top, height);
+        });
+    }
+
+    private String counted(List<Placed> run) {
+        Map<Symbol, Long> counts = run.stream().collect(Collectors.groupingBy(Placed::symbol, Collectors.counting()));
+        if (lane.shows(LeaderFigure.class)) {
+            return Names.count(counts.getOrDefault(Symbol.PLAIN, 0L) + counts.getOrDefault(Symbol.SPLIT, 0L), "election");
+        }
+        List<String> parts = Stream.of(Symbol.LEADER, Symbol.DOWN).filter(counts::containsKey)
+            .map(symbol -> symbol.words() + " " + Names.count(counts.get(symbol), "time")).toList();
+        return parts.isEmpty() ? Names.count(run.size(), "change") : String.join(", ", parts);
+    }
+
+    private void caption(Symbol symbol, List<String> captions, double left, double width, double top, double height) {
+        if (height >= Symbol.BAR) {
+            fitting(captions, width - PADDING).ifPresent(text -> {
+                double margin = Math.min(PADDING, (width - width(text)) / 2);
+                // The node is only known to have been down at the end of such a bar.
+                double x = symbol == Symbol.WENT_DOWN ? left + width - margin - width(text) : left + margin;
+                symbol.caption(ink, x, top + height / 2 + 3.5, text, width(text));
+            });
+        }
+    }
+
+    // ---- marks ----
+
+    /** Marks that would cover each other become one, which shows the worst outcome and their number. */
+    private void marks(double y) {
+        List<List<Placed>> groups = new ArrayList<>();
+        for (Placed mark : inView()) {
+            if (groups.isEmpty() || mark.left - groups.get(groups.size() - 1).get(0).left > Symbol.MARK * 0.7) {
+                groups.add(new ArrayList<>());
+            }
+            groups.get(groups.size() - 1).add(mark);
+        }
+        double free = gutter;
+        for (int i = 0; i < groups.size(); i++) {
+            double next = i + 1 < groups.size() ? groups.get(i + 1).get(0).left - Symbol.MARK / 2 : end() + PADDING;
+            free = mark(groups.get(i), y, free, next);
+        }
+    }
+
+    /** Puts the caption on the side that has room, and returns the right edge of what was drawn. */
+    private double mark(List<Placed> group, double y, double free, double next) {
+        Placed worst = Collections.max(group, Comparator.comparingInt(mark -> weight(mark.symbol())));
+        Symbol symbol = worst.symbol();
+        ink.titled(worst.figure::tooltip, () -> {
+            ink.fill(worst.left - 1, y + Symbol.MARK, 2, PADDING, symbol.colour(ink));
+            symbol.draw(ink, worst.left, y + 1, 0, Symbol.MARK);
+        });
+        double after = worst.left + Symbol.MARK / 2 + 4;
+        double before = worst.left - Symbol.MARK / 2 - 4;
+        String others = group.size() > 1 ? " (+" + (group.size() - 1) + " more)" : "";
+        List<String> captions = worst.figure.captions().stream().map(caption -> caption + others).toList();
+        Optional<String> text = fitting(captions, Math.max(next - after, before - free));
+        if (text.isEmpty()) {
+            return after;
+        }
+        double left = width(text.get()) <= next - after ? after : before - width(text.get());
+        ink.caption(left, y + 12, text.get(), symbol.textColour(ink));
+        return Math.max(after, left + width(text.get()) + PADDING);
+    }
+
+    /** Which of several figures on the same pixels is shown and selected. */
+    static int weight(Symbol symbol) {
+        if (symbol.isAlarm()) {
+            return 3;
+        }
+        return symbol == Symbol.ABORTED || symbol == Symbol.UNDECIDED ? 2 : 1;
+    }
+
+    /** The item at a distance from the beginning of the axis, in pixels. */
+    static Optional<Item> at(Lane lane, Viewport viewport, double x) {
+        double reach = lane.shows(ChangeFigure.class) ? Symbol.MARK / 2 : NARROW / 2;
+        Axis axis = viewport.axis();
+        double place = viewport.place(x);
+        return lane.between(axis, viewport.place(x - reach), viewport.place(x + reach)).stream()
+            .max(Comparator.comparingInt((Item item) -> weight(lane.figure(item).orElseThrow().symbol()))
+                .thenComparingDouble(item -> Math.min(place - lane.from(item, axis), lane.to(item, axis) - place)));
+    }
+
+    private static Optional<String> fitting(List<String> captions, double room) {
+        return captions.stream().filter(text -> width(text) <= room).findFirst();
+    }
+
+    private static double width(String text) {
+        return Widths.of(text, Picture.LABEL_SIZE) * 1.04;
+    }
+}

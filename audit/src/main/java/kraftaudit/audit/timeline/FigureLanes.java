@@ -1,0 +1,190 @@
+package kraftaudit.audit.timeline;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Locator;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.controllers.ControllerState;
+import kraftaudit.audit.controllers.Controllers;
+import kraftaudit.audit.controllers.Leadership;
+import kraftaudit.audit.figures.ChangeFigure;
+import kraftaudit.audit.figures.Figure;
+import kraftaudit.audit.figures.IncidentFigure;
+import kraftaudit.audit.figures.LeaderFigure;
+import kraftaudit.audit.figures.StateFigure;
+import kraftaudit.audit.figures.Symbol;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.reconfiguration.Reconfigurations;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.health.Incident;
+
+/**
+ * The lanes of the leader, the controllers, the voter changes and the incidents. {@link Kind} cannot grow, so their bars are
+ * of the kind LEVEL and their marks of the kind RECORD. Each item's {@link Figure} has its meaning.
+ */
+final class FigureLanes {
+    private final Timeline timeline;
+    private final Analysis analysis;
+    private final CaptureHistory cluster;
+    private final List<Reconfiguration> changes;
+    private final List<Lane> lanes = new ArrayList<>();
+
+    private FigureLanes(Timeline timeline, Analysis analysis) {
+        this.timeline = timeline;
+        this.analysis = analysis;
+        cluster = analysis.cluster();
+        changes = Reconfigurations.of(analysis).all();
+    }
+
+    /** The bounds of the timeline stay those of the metadata log. */
+    static Timeline addTo(Timeline timeline, ClusterReport report) throws IOException {
+        if (report.cluster().main().isEmpty()) {
+            return timeline;
+        }
+        FigureLanes added = new FigureLanes(timeline, report.analysis());
+        timeline.lanes()
+            .forEach(lane -> added.lanes.add(lane.group() == Group.FINDINGS ? lane.mapped(added::atItsOffset) : lane));
+        QuorumTable table = QuorumTable.of(report);
+        added.quorum(table.controllers().sides());
+        added.incidents();
+        added.lanes.add(new AnswerLanes(timeline, table).clusterIdCheck());
+        return timeline.withLanes(added.lanes.stream().sorted(Comparator.comparing(Lane::group)).toList());
+    }
+
+    /** No copy holds a truncated change, so its finding has no place. The list of changes has its offset. */
+    private Item atItsOffset(Item finding) {
+        if (!finding.locator().isEmpty() || finding.status().isEmpty()) {
+            return finding;
+        }
+        return changes.stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
+            .filter(change -> change.timestamp().equals(OptionalLong.of(finding.timestampFrom())))
+            .flatMapToLong(change -> change.offset().stream())
+            .mapToObj(offset -> new Item(finding.kind(), offset, offset + 1, finding.timestampFrom(), finding.timestampTo(),
+                finding.status(), finding.label(), finding.locator()).with(finding.fact())).findFirst().orElse(finding);
+    }
+
+    private void quorum(List<Controllers.Side> sides) throws IOException {
+        Offsets onMain = new Offsets(cluster, sides.get(0), changes);
+        for (int i = 0; i < sides.size(); i++) {
+            Controllers.Side side = sides.get(i);
+            Offsets offsets = i == 0 ? onMain : new Offsets(cluster, side, List.of());
+            String detail = sides.size() == 1 ? "" : "side " + (char) ('A' + i);
+            leaders(side, offsets, detail);
+            for (Map.Entry<Integer, List<ControllerState>> controller : side.states().entrySet()) {
+                String row = "controller " + controller.getKey();
+                Subject subject = Subject.ofVoter(controller.getKey(), DirectoryId.ZERO);
+                add(subject, row, row, detail, clock(side), states(controller.getValue(), side.branch(), offsets));
+                add(subject, row, "voter changes of " + row, detail, timeline.clock(), marks(subject.voter(), onMain));
+            }
+        }
+        add(Subject.of(Subject.Type.VOTER), "all voters", "voter changes", "", timeline.clock(),
+            marks(OptionalInt.empty(), onMain));
+    }
+
+    private Clock clock(Controllers.Side side) {
+        Subject epochs = Subject.of(Subject.Type.EPOCHS, side.branch());
+        return timeline.lanes().stream().filter(lane -> lane.subject().equals(epochs)).map(Lane::clock).findFirst().orElseThrow();
+    }
+
+    private void leaders(Controllers.Side side, Offsets offsets, String detail) {
+        long fork = side.branch().forkOffset()
+            .orElseGet(() -> Split.all(cluster).stream().mapToLong(Split::offset).min().orElse(Long.MAX_VALUE));
+        Map<Item, Figure> bars = new LinkedHashMap<>();
+        for (int i = 0; i < side.leaders().size(); i++) {
+            Leadership period = side.leaders().get(i);
+            boolean isSplit = period.leader().isPresent() && offsets.after(period.until()) > fork;
+            // Before the split, all sides had the same leaders.
+            if (side.branch().isMain() || isSplit || !bars.isEmpty()) {
+                Figure figure = new LeaderFigure(period, i == side.leaders().size() - 1, isSplit);
+                bars.put(bar(figure, period.from(), period.until(), side.branch(), offsets), figure);
+            }
+        }
+        String name = side.branch().isMain() ? "leader" : "leader, " + detail;
+        add(Subject.of(Subject.Type.SILENCES, side.branch()), name, name, detail, clock(side), bars);
+    }
+
+    private static Map<Item, Figure> states(List<ControllerState> states, Branch branch, Offsets offsets) {
+        Map<Item, Figure> bars = new LinkedHashMap<>();
+        for (int i = 0; i < states.size(); i++) {
+            Figure figure = new StateFigure(states.get(i), i == states.size() - 1);
+            bars.put(bar(figure, states.get(i).from(), states.get(i).until(), branch, offsets), figure);
+        }
+        return bars;
+    }
+
+    private static Item bar(Figure figure, long from, long until, Branch branch, Offsets offsets) {
+        long first = offsets.at(from);
+        boolean leads = figure.symbol() == Symbol.LEADER
+            || figure instanceof LeaderFigure bar && bar.period().leader().isPresent();
+        long end = leads ? offsets.after(until) : offsets.at(until);
+        String copy = branch.copies().stream().findFirst().orElse("");
+        return new Item(Kind.LEVEL, first, Math.max(first, end), from, until, Optional.empty(), figure.title(),
+            Locator.offset(copy, offsets.isRecord(from) ? first : -1));
+    }
+
+    private Map<Item, Figure> marks(OptionalInt voter, Offsets offsets) {
+        Map<Item, Figure> marks = new LinkedHashMap<>();
+        for (Reconfiguration change : changes) {
+            if (change.voterId().equals(voter)) {
+                long time = change.timestamp().orElse(-1);
+                // An aborted change has no record, so it stands between those of its time.
+                long offset = change.offset().orElseGet(() -> time < 0 ? -1 : offsets.at(time));
+                Figure figure = new ChangeFigure(change);
+                // Without a time, only their lines tell two attempts apart.
+                String where = time < 0 ? change.line().map(line -> " (" + line + ")").orElse("") : "";
+                marks.put(new Item(Kind.RECORD, offset, change.offset().isPresent() ? offset + 1 : offset, time, time,
+                    status(change), figure.title() + where, record(change)), figure);
+            }
+        }
+        return marks;
+    }
+
+    private static Optional<Status> status(Reconfiguration change) {
+        return switch (change.outcome()) {
+            case COMMITTED, UNDECIDED -> Optional.of(change.isProven() ? Status.PROVEN : Status.UNPROVEN);
+            case LOST -> Optional.of(Status.LOST);
+            case ABORTED -> Optional.empty();
+        };
+    }
+
+    /** Empty unless a copy holds it. Other copies can have another record at the same offset. */
+    private Locator record(Reconfiguration change) {
+        long offset = change.offset().orElse(-1);
+        Locator none = Locator.offset("", -1);
+        if (change.source() != Reconfiguration.Source.METADATA_LOG) {
+            return none;
+        }
+        return cluster.copies().stream().filter(copy -> copy.held().epochAt(offset).equals(change.epoch()))
+            .map(copy -> Locator.offset(copy.id().name(), offset)).findFirst().orElse(none);
+    }
+
+    private void incidents() {
+        Map<Item, Figure> bands = new LinkedHashMap<>();
+        for (Incident incident : analysis.unplanned()) {
+            Figure figure = new IncidentFigure(incident);
+            long from = Math.max(0, incident.from().offset());
+            bands.put(new Item(Kind.LEVEL, from, Math.max(from, incident.until().offset()), incident.began(),
+                incident.until().timestamp(), Optional.empty(), figure.title(), Locator.offset("", -1)), figure);
+        }
+        add(Subject.of(Subject.Type.CLUSTER), "incidents", "incidents", "", timeline.clock(), bands);
+    }
+
+    private void add(Subject subject, String row, String name, String detail, Clock clock, Map<Item, Figure> figures) {
+        if (!figures.isEmpty()) {
+            lanes.add(new Lane(subject, row, name, detail, clock, figures));
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package kraftaudit.audit.timeline;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.figures.CheckFigure;
+import kraftaudit.audit.figures.Figure;
+import kraftaudit.audit.figures.IncidentFigure;
+import kraftaudit.audit.figures.LeaderFigure;
+import kraftaudit.audit.figures.Symbol;
+
+/** The rows on top of every picture, and its legend. The window and the SVG share them. */
+public final class QuorumView {
+    private static final int LEGEND_ENTRIES = 10;
+    /** The looks that have no words beside them, the most important first. */
+    private static final List<Look> EXPLAINED = List.of(Look.LEADERLESS, Look.FENCED, Look.VIOLATION, Look.LOGGED_ERROR,
+        Look.IRREGULAR, Look.STARTING_OR_STOPPING, Look.PENDING, Look.NOTE, Look.STARTED, Look.STOPPED, Look.CHECKPOINT);
+    /** More items of one lane show no new look. */
+    private static final int ENOUGH = 10_000;
+
+    private QuorumView() {
+    }
+
+    /** The committed voters, the cluster id check, the leader and the controllers. The other sides of a split follow. */
+    public static List<Row> top(List<Row> rows) {
+        List<Row> leaders = rows.stream().filter(row -> row.shows(LeaderFigure.class)).toList();
+        List<Row> top = new ArrayList<>(votersOf(Optional.empty(), rows));
+        rows.stream().filter(row -> row.shows(CheckFigure.class)).forEach(top::add);
+        for (Row leader : leaders) {
+            top.addAll(votersOf(leader.onlyOn(), rows));
+            top.add(leader);
+            rows.stream().filter(row -> row.isOfController() && row.detail().equals(leader.detail())).forEach(top::add);
+        }
+        rows.stream().filter(Row::isOfController).forEach(top::add);
+        return top.stream().distinct().toList();
+    }
+
+    private static List<Row> votersOf(Optional<List<String>> branch, List<Row> rows) {
+        return rows.stream().filter(row -> row.has(Subject.Type.VOTER_SETS) && row.onlyOn().equals(branch)).toList();
+    }
+
+    /** The symbols for the legend of a layout. */
+    @SuppressWarnings("exports")
+    public static List<Symbol> symbols(Timeline timeline, Layout layout) {
+        return Stream.concat(lanes(layout), timeline.lanes().stream().filter(lane -> lane.shows(IncidentFigure.class)))
+            .filter(Lane::hasFigures).flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
+            .map(Figure::symbol).distinct().filter(symbol -> !symbol.words().isEmpty()).sorted().toList();
+    }
+
+    /** The looks that follow the symbols in the legend, as far as it has room, each with its meaning. */
+    public static Map<Look, String> looks(Timeline timeline, Layout layout, Planned planned) {
+        Set<Look> used = lanes(layout).filter(lane -> !lane.hasFigures()).flatMap(lane -> lane.items().stream().limit(ENOUGH)
+                .filter(item -> !item.fact().fromZeroCheckpoint()).map(item -> planned.look(item, 0)))
+            .map(look -> look == Look.UNDER_MIN_ISR ? Look.FENCED : look).collect(Collectors.toSet());
+        Map<Look, String> looks = new LinkedHashMap<>();
+        EXPLAINED.stream().filter(used::contains).limit(Math.max(0, LEGEND_ENTRIES - symbols(timeline, layout).size()))
+            .forEach(look -> looks.put(look, switch (look) {
+                case LEADERLESS -> "partitions offline";
+                case FENCED -> "fenced or below min ISR";
+                default -> look.words;
+            }));
+        return looks;
+    }
+
+    private static Stream<Lane> lanes(Layout layout) {
+        return layout.lines().stream().flatMap(line -> line.row().stream()).flatMap(row -> row.lanes().stream());
+    }
+}

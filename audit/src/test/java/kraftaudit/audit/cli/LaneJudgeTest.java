@@ -1,0 +1,45 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.cli.LaneJudge.Bar;
+import kraftaudit.audit.cli.LaneJudge.Life;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Five controllers of Kafka 4.4.0, which the driver killed and restarted eleven times. */
+class LaneJudgeTest {
+    private static List<Life> lives;
+    private static List<Bar> bars;
+
+    @BeforeAll
+    static void read() throws Exception {
+        lives = LaneJudge.lives(Path.of("src/test/resources/timeline/killed-controllers.txt"));
+        bars = LaneJudge.bars(Stream.of("src/test/resources/timeline/killed-controllers.tar.xz"));
+    }
+
+    @Test
+    void theLanesAgreeWithTheDriver() {
+        LaneJudge.Score score = LaneJudge.judge(lives, bars);
+        assertTrue(score.passes(), score.toString());
+        assertEquals(11, score.shown());
+    }
+
+    @Test
+    void theJudgeNoticesWrongLanes() {
+        assertFalse(passesWith("went down", "down"), "down from the last line of an idle node");
+        assertFalse(passesWith("down", "leader"), "leading while it was down");
+        assertFalse(passesWith("down", "voter"), "no outage at all");
+    }
+
+    private static boolean passesWith(String state, String instead) {
+        return LaneJudge.judge(lives, bars.stream()
+            .map(bar -> bar.state().startsWith(state) ? new Bar(bar.node(), instead, bar.from(), bar.until()) : bar).toList())
+            .passes();
+    }
+}

@@ -1,0 +1,65 @@
+package kraftaudit.audit.timeline;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.written.Batches;
+import kraftaudit.written.Control;
+import kraftaudit.written.DataValues;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The controllers' lanes when there is little evidence, and when there is too much to draw. */
+class ControllerLanesTest {
+    private static Timeline timeline(Path capture) throws Exception {
+        CaptureInput input = Pipe.load(List.of(capture), Pipe.Settings.defaults());
+        return ClusterLanes.of(input, Rules.check(input).clusters().get(0));
+    }
+
+    private static List<String> labels(Timeline timeline, String name) {
+        return timeline.lanes().stream().filter(lane -> lane.name().equals(name)).flatMap(lane -> lane.items().stream())
+            .sorted(Comparator.comparingLong(Item::timestampFrom)).map(item -> item.label().split(": ")[1]).toList();
+    }
+
+    /** Controller 1 was killed, but without its text log, it could also have been copied early. */
+    @Test
+    void aCopyThatEndsEarlyIsNotCalledDown() throws Exception {
+        Timeline timeline = timeline(Samples.folder("lost-voter-change"));
+        assertEquals(List.of("leader", "may be down (voter)"), labels(timeline, "controller 1"));
+        assertEquals(List.of("observer", "voter", "leader"), labels(timeline, "controller 3"));
+        assertEquals(List.of("controller 1", "none", "controller 3"), labels(timeline, "leader"));
+    }
+
+    @Test
+    void anUndecidedAdditionMakesNoVoter() throws Exception {
+        Timeline timeline = timeline(Samples.folder("lost-voter-change").resolve("node1"));
+        assertEquals(List.of("undecided"), labels(timeline, "voter changes of controller 4"));
+        assertEquals(List.of("observer", "role unknown"), labels(timeline, "controller 4"));
+    }
+
+    @Test
+    void aThousandElectionsAmongNineControllersAreCounted(@TempDir Path folder) throws Exception {
+        List<Integer> ids = IntStream.rangeClosed(1, 9).boxed().toList();
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        for (int i = 0; i < 1000; i++) {
+            long time = 1_700_000_000_000L + 10_000L * i;
+            log.write(Batches.control(2L * i, i + 1, time, Control.leaderChange(1 + i % 9, ids, ids)));
+            log.write(Batches.data(2L * i + 1, i + 1, time + 9_500, DataValues.noOp()));
+        }
+        Path segment = Files.write(folder.resolve("00000000000000000000.log"), log.toByteArray());
+        String svg = TimelineSvg.svg(timeline(segment), Axis.TIME, 1280, Palette.LIGHT);
+        assertTrue(svg.contains(">1,000 elections</text>"));
+        assertEquals(8, Pattern.compile(">leader 111 times</text>").matcher(svg).results().count());
+    }
+}

@@ -1,0 +1,86 @@
+package kraftaudit.gui;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import javafx.scene.control.ListView;
+import javafx.scene.control.TableView;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Region;
+import javafx.stage.Stage;
+import kraftaudit.audit.quorum.QuorumLine;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Palette;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.framework.junit5.Start;
+
+/** A failed reconfiguration at 1280 by 720 pixels. The sample's seen.txt has what the live quorum answered. */
+@ExtendWith(ApplicationExtension.class)
+class ReconfigurationWindowTest {
+    private static final String SAMPLE = "voter-changes.tar.xz";
+
+    @TempDir
+    Path folder;
+    private Opened opened;
+
+    @Start
+    void start(Stage stage) {
+        opened = Opened.empty(stage, folder.resolve("window.json"), Rules::check, 1280, 720);
+    }
+
+    private void search(String text) {
+        CaptureView view = opened.view();
+        opened.run(() -> Hit.of(view.exploration().explorer(), text, () -> false).get(0).show().accept(view));
+    }
+
+    @Test
+    void markRowAndDiagnosisSelectEachOther() {
+        CaptureView view = opened.open(SAMPLE).view();
+        TableView<?> table = (TableView<?>) opened.node("voters");
+        ListView<?> list = (ListView<?>) opened.node("findings");
+        Item lost = opened.lane("voter changes of controller 4").items().get(1);
+        int diagnosis = opened.entries().stream().map(entry -> EntryWords.of(entry).what().contains("was lost")).toList()
+            .indexOf(true);
+        IntSupplier row = () -> table.getItems().stream().map(line -> ((QuorumLine) line).isTrouble()).toList().indexOf(true);
+        for (Runnable select : List.<Runnable>of(() -> view.model().show(lost), () -> list.getSelectionModel().select(diagnosis),
+            () -> table.getSelectionModel().clearAndSelect(row.getAsInt()))) {
+            search("aborted");
+            opened.shows("summary", "Adding controller 4: aborted");
+            opened.run(select);
+            opened.shows("cursor", "between 12 and 27");
+            opened.until(() -> row.getAsInt() >= 0 && table.getSelectionModel().getSelectedIndex() == row.getAsInt());
+            assertEquals(Optional.of(lost), view.model().selected().get());
+            assertEquals(diagnosis, list.getSelectionModel().getSelectedIndex());
+        }
+        String csv = new String(opened.get(() -> Export.CSV.of(view, Palette.LIGHT)), StandardCharsets.UTF_8);
+        assertTrue(csv.contains(",29,30,2026-12-30T09:44:10.797Z,"), csv);
+    }
+
+    @Test
+    void aReferenceOpensTheParsedEvent() {
+        opened.open(SAMPLE);
+        search("lost");
+        opened.follow("summary", "Open server.log:636 of node 2");
+        opened.shows("summary", "truncated its metadata log to offset 27");
+        search("server.log:574");
+        opened.shows("summary", "read the voters 1, 2, 3, 4 at offset 29");
+    }
+
+    @Test
+    void fiveControllersTheToolBarAndTheLegendFit() {
+        TimelinePane pane = opened.open("split-quorum").view().timeline();
+        assertEquals(List.of(3, 4, 5, 1, 2), opened.get(() -> pane.picture().layout().lines().stream()
+            .flatMap(line -> line.row().stream()).flatMap(row -> row.voter().stream().boxed()).toList()));
+        assertTrue(opened.window().tools().getHeight() < 2 * ((Region) opened.node("search")).getHeight());
+        assertTrue(((Pane) opened.node("legend")).getChildren().size() <= 11);
+    }
+}

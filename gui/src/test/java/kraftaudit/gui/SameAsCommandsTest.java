@@ -1,0 +1,147 @@
+package kraftaudit.gui;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.Triage;
+import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.explore.Explorer;
+import kraftaudit.audit.files.ArchiveLimits;
+import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Lane;
+import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.written.Sweep;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.testfx.framework.junit5.ApplicationExtension;
+
+/** The window's model has the times, offsets and outcomes that the commands print, on every packed capture. */
+@ExtendWith(ApplicationExtension.class)
+class SameAsCommandsTest {
+    /** The last number in the first sentence about the high watermark is its upper bound. */
+    private static final Pattern AT_MOST = Pattern.compile("high watermark was (?:at most|between \\S+ and) ([0-9,]*[0-9])");
+
+    static Stream<String> captures() throws IOException {
+        try (Stream<Path> files = Stream.concat(Files.walk(Path.of("../audit/src/test")), Files.walk(Path.of("../samples")))) {
+            List<String> packed = files.map(Path::toString).filter(name -> name.endsWith(".tar.xz"))
+                .filter(name -> !name.contains("resources")).sorted().toList();
+            return Stream.concat(Stream.of("../samples/voter-changes.tar.xz", "../samples/lost-voter-change"),
+                Sweep.of(packed.stream())).distinct();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("captures")
+    void marksBandsAndCursorAgree(String path) throws Exception {
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            List<Explorer> clusters = load(archives, path);
+            assertEquals(rows("voters", "--changes", "--format", "csv", path)
+                    .map(row -> String.join(" ", row[5], millis(row[1]), row[2], row[9])).sorted().toList(),
+                lanes(clusters, "voter changes").flatMap(lane -> lane.items().stream().map(mark -> change(lane, mark))).sorted()
+                    .toList());
+            assertEquals(rows("incidents", "--format", "csv", path)
+                    .filter(row -> row[3].equals("false") && !row[2].equals("UNRECORDED"))
+                    .map(row -> millis(row[row.length - 2]) + " " + row[6] + " " + millis(row[5])).sorted().toList(),
+                clusters.stream().flatMap(SameAsCommandsTest::bands).sorted().toList());
+            if (clusters.size() == 1 && !clusters.get(0).report().cluster().conflict()) {
+                cursorAgrees(clusters.get(0), path);
+            }
+        }
+    }
+
+    private static List<Explorer> load(Archives archives, String path) throws Exception {
+        try {
+            CaptureInput capture = Pipe.load(CaptureFinder.findWithTextLogs(archives.given(List.of(Path.of(path)))),
+                Pipe.Settings.defaults(), Pipe.Progress.NONE);
+            AuditReport report = Rules.check(capture);
+            Triage triage = Answers.of(report).triage();
+            return report.clusters().stream().map(cluster -> new Explorer(capture, report, cluster, triage)).toList();
+        } catch (NothingFound onlySettings) {
+            return List.of();
+        }
+    }
+
+    private static String change(Lane lane, Item mark) {
+        String outcome = mark.label().replaceFirst(".*: (\\w+).*", "$1").toUpperCase(Locale.ROOT);
+        return String.join(" ", lane.name().replaceAll("\\D", ""), Long.toString(mark.timestampFrom()),
+            mark.offsetTo() > mark.offsetFrom() ? Long.toString(mark.offsetFrom()) : "", outcome);
+    }
+
+    /** The command gives no end for an incident that is ongoing. */
+    private static Stream<String> bands(Explorer cluster) {
+        Set<List<Long>> ongoing = cluster.analysis().unplanned().stream().filter(Incident::lasts)
+            .map(incident -> List.of(incident.from().offset(), incident.until().timestamp())).collect(Collectors.toSet());
+        return lanes(List.of(cluster), "incidents").flatMap(lane -> lane.items().stream())
+            .map(band -> band.timestampFrom() + " " + band.offsetFrom() + " "
+                + (ongoing.contains(List.of(band.offsetFrom(), band.timestampTo())) ? -1 : band.timestampTo()));
+    }
+
+    /** Selects what has only a time: the changes from text logs, and one state of a controller. */
+    private static void cursorAgrees(Explorer cluster, String path) throws Exception {
+        ClusterViewModel model = new ClusterViewModel(cluster.report(), cluster.timeline());
+        Exploration exploration = new Exploration(cluster, model, Runnable::run);
+        for (Item item : Stream.concat(timed(cluster, "voter changes"), timed(cluster, "controller ").limit(1)).toList()) {
+            Screenshots.onWindow(() -> model.show(item));
+            Screenshots.onWindow(() -> { });
+            String printed = run("voters", "--at", Instant.ofEpochMilli(item.timestampFrom()).toString(), path)
+                .replaceAll("\\s+", " ");
+            List<AnswerThen> answers = exploration.then().get().orElseThrow().answers();
+            Matcher bound = AT_MOST.matcher(printed);
+            assertEquals(!answers.isEmpty(), bound.find(), printed);
+            if (!answers.isEmpty()) {
+                assertEquals(Long.parseLong(bound.group(1).replace(",", "")), model.cursor().get(), item.label());
+                assertTrue(printed.contains(QuorumWords.answer(answers.get(0))), printed);
+            }
+        }
+    }
+
+    private static Stream<Item> timed(Explorer cluster, String lanes) {
+        return lanes(List.of(cluster), lanes).flatMap(lane -> lane.items().stream())
+            .filter(item -> item.locator().isEmpty() && item.timestampFrom() > 0);
+    }
+
+    private static Stream<Lane> lanes(List<Explorer> clusters, String name) {
+        return clusters.stream().flatMap(cluster -> cluster.timeline().lanes().stream())
+            .filter(lane -> lane.name().startsWith(name));
+    }
+
+    private static String millis(String time) {
+        return Long.toString(time.isEmpty() ? -1 : Instant.parse(time).toEpochMilli());
+    }
+
+    /** The columns that are compared stand before or after those with commas in them. */
+    private static Stream<String[]> rows(String... args) {
+        return run(args).lines().skip(1).map(line -> line.split(",", -1));
+    }
+
+    private static String run(String... args) {
+        StringWriter out = new StringWriter();
+        CommandLineTool.run(args, new PrintWriter(out), new PrintWriter(new StringWriter()));
+        return out.toString();
+    }
+}
