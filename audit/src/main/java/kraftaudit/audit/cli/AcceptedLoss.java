@@ -36,8 +36,8 @@ record AcceptedLoss(boolean bare, Set<String> partitions) {
         for (String value : values) {
             if (value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false")) {
                 bare = Boolean.parseBoolean(value);
-            } else if (Stream.of(value.split(",", -1)).allMatch(name -> name.matches(".+-[0-9]+"))) {
-                partitions.addAll(List.of(value.split(",")));
+            } else if (Stream.of(value.strip().split("\\s*,\\s*", -1)).allMatch(name -> name.matches(".+-[0-9]+"))) {
+                partitions.addAll(List.of(value.strip().split("\\s*,\\s*")));
             } else {
                 throw new WrongUsage(ChoiceWords.OPTION + ": expected partitions such as orders-0,orders-3, got '" + value + "'");
             }
