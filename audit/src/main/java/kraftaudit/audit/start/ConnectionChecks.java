@@ -12,6 +12,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.settings.ClusterSettings;
+import kraftaudit.audit.settings.Logins;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem.Effect;
@@ -23,7 +24,6 @@ import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.access.Acl;
-import kraftaudit.replay.access.Authorizer;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
@@ -36,9 +36,7 @@ import kraftaudit.replay.state.Kind;
 final class ConnectionChecks {
     static final String RULE = "N16";
     private static final String BROKER_MECHANISM = "sasl.mechanism.inter.broker.protocol";
-    private static final String CONTROLLER_MECHANISM = "sasl.mechanism.controller.protocol";
-    private static final String SUPER_USERS = "super.users";
-    private static final String ANONYMOUS = "User:ANONYMOUS";
+    private static final String ANONYMOUS = Logins.ANONYMOUS;
     /** The codes of an ACL record for the resource type CLUSTER, and for the operations ALL and CLUSTER_ACTION. */
     private static final int CLUSTER = 4;
     private static final Set<Integer> CLUSTER_ACTION = Set.of(2, 9);
@@ -104,16 +102,16 @@ final class ConnectionChecks {
     }
 
     private static Optional<String> controllerProtocol(NodeSettings node) {
-        return node.controllerListeners().stream().findFirst().flatMap(node::protocol);
+        return new Logins(node).protocol();
     }
 
     private void toControllers(NodeSettings node) {
         Optional<String> protocol = controllerProtocol(node);
-        Optional<String> mechanism = node.text(CONTROLLER_MECHANISM).filter(any -> usesSasl(protocol));
-        if (node.given().isController() && quorum.voters().size() > 1 && mechanism.orElse("").startsWith("SCRAM")) {
+        Optional<String> mechanism = new Logins(node).mechanism();
+        if (node.given().isController() && quorum.voters().size() > 1 && new Logins(node).usesScram()) {
             addOfQuorum(node, "the controllers cannot elect a leader, because they log in to each other with " + mechanism.get()
                 + ". They cannot read SCRAM credentials until they have a leader", "Use PLAIN, GSSAPI or TLS certificates on the "
-                + "controller listener of all nodes (" + CONTROLLER_MECHANISM + "), and restart.");
+                + "controller listener of all nodes (" + Logins.MECHANISM + "), and restart.");
             return;
         }
         // Among several controllers, another one may answer.
@@ -133,7 +131,7 @@ final class ConnectionChecks {
             }
             if (mechanism.isPresent() && listeners.stream().allMatch(name -> lacks(controller, name, mechanism.get()))) {
                 add(alone, node, Clause.it("logs in to the controllers with " + mechanism.get() + ", which controller "
-                    + controller.id() + " has not enabled"), "Set " + CONTROLLER_MECHANISM + " to one of the controllers' "
+                    + controller.id() + " has not enabled"), "Set " + Logins.MECHANISM + " to one of the controllers' "
                     + "sasl.enabled.mechanisms, "
                     + "and restart.");
                 return;
@@ -268,47 +266,24 @@ final class ConnectionChecks {
         });
     }
 
-    private static Optional<Set<String>> superUsers(NodeSettings node) {
-        boolean isStandard = node.text("authorizer.class.name").filter(name -> name.endsWith(".StandardAuthorizer")).isPresent();
-        if (!isStandard) {
-            return Optional.empty();
-        }
-        return node.given().leavesAtDefault(SUPER_USERS) ? Optional.of(Set.of())
-            : node.given().wholeValue(SUPER_USERS).map(Authorizer::principals);
-    }
-
-    private static boolean joinsTwo(String principal) {
-        return principal.matches(".*,\\s*User:.*");
-    }
-
-    private static boolean isAnonymous(NodeSettings node) {
-        return controllerProtocol(node).equals(Optional.of("PLAINTEXT"))
-            && node.text("principal.builder.class").filter(name -> name.endsWith(".DefaultKafkaPrincipalBuilder")).isPresent();
-    }
-
-    /** On a PLAINTEXT listener every node is ANONYMOUS. On others, only an empty super.users shows that it is not among them. */
-    private static boolean lacksNodes(NodeSettings controller) {
-        return superUsers(controller).filter(names -> isAnonymous(controller) ? !names.contains(ANONYMOUS)
-            : names.stream().allMatch(ConnectionChecks::joinsTwo)).isPresent();
-    }
-
     /** Whether a majority of the voters is here with other settings, and so can elect a leader among themselves. */
     private boolean othersElect() {
         return quorum.worksWithout(quorum.voters().stream()
-            .filter(id -> !settings.byId().containsKey(id) || lacksNodes(settings.byId().get(id))).toList());
+            .filter(id -> !settings.byId().containsKey(id) || new Logins(settings.byId().get(id)).lacksNodes()).toList());
     }
 
     private void authorizer(NodeSettings node) {
-        List<String> joined = superUsers(node).stream().flatMap(Set::stream).filter(ConnectionChecks::joinsTwo).toList();
+        Logins logins = new Logins(node);
+        List<String> joined = logins.superUsers().stream().flatMap(Set::stream).filter(Logins::joinsTwo).toList();
         String separate = "Separate the principals in super.users with semicolons, and restart.";
         if (!joined.isEmpty()) {
             found.add(problem(Effect.AT_RISK, node, Clause.onNode("super.users has a comma between two principals, so Kafka "
                 + "takes them for one name and neither is a super user"), separate));
         }
-        if (!node.given().isController() || !lacksNodes(node)) {
+        if (!node.given().isController() || !logins.lacksNodes()) {
             return;
         }
-        boolean anonymous = isAnonymous(node);
+        boolean anonymous = logins.isAnonymous();
         String who = anonymous ? "the nodes' principal " + ANONYMOUS + " is" : "the nodes' principals are";
         String fix = anonymous ? "Add " + ANONYMOUS + " to super.users, because every node has that principal on a PLAINTEXT "
             + "listener. This gives full access to anyone who can reach the listener. As soon as you can, switch to TLS or SASL "
