@@ -201,7 +201,9 @@ final class LeaderAtEnd {
             return tooSlow(input.analysis(), quorum);
         }
         List<RootCause> inSettings = NextStart.of(input.analysis()).of(StartRules.CONNECTIONS).stream()
-            .filter(problem -> quorum.campaigning().contains(problem.node()) && problem.effect() != Problem.Effect.AT_RISK)
+            .filter(problem -> problem.effect() != Problem.Effect.AT_RISK)
+            .filter(problem -> quorum.campaigning().contains(problem.node()) || problem.node() < 0 && problem.assessment()
+                .filter(one -> one.nodes().size() > 1 && one.nodes().containsAll(quorum.voters())).isPresent())
             .flatMap(problem -> problem.assessment().stream()).flatMap(one -> one.rootCauses().stream()).toList();
         Assessment failing = Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS, "The quorum has no leader: " + reason(nodes)
             + ".").joining(inSettings).about(quorum.campaigning()).because(IncidentWords.sentence(epochs(quorum)));

@@ -1,14 +1,17 @@
 package kraftaudit.audit.start;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.settings.ClusterSettings;
@@ -38,7 +41,10 @@ final class PeerChecks {
         checks.sharedIds(analysis.looseSettings());
         if (checks.found.isEmpty()) {
             checks.voters();
-            checks.sharedDirectories();
+            // With one address for all voters, nothing shows which nodes share a host.
+            if (!checks.sharedAddress()) {
+                checks.sharedDirectories();
+            }
             if (analysis.nodes().isEmpty()) {
                 checks.clusterIds();
             }
@@ -68,6 +74,27 @@ final class PeerChecks {
                     MemberAdvice.forNewCluster("Each container of a new cluster needs a node.id of its own.").on(ids)));
             }
         });
+    }
+
+    /** Reports a list in which several voters have the same address, and returns whether there is one. */
+    private boolean sharedAddress() {
+        for (NodeSettings node : settings.controllers()) {
+            List<String> addresses = node.given().wholeValue(QuorumChecks.VOTERS).stream()
+                .flatMap(any -> node.given().list(QuorumChecks.VOTERS).stream()).distinct()
+                .map(entry -> entry.replaceFirst(".*@", "").toLowerCase(Locale.ROOT)).toList();
+            Optional<String> shared = addresses.stream().filter(one -> Collections.frequency(addresses, one) > 1).findFirst();
+            // The addresses of a container are checked against its network.
+            if (shared.isPresent() && node.given().launch().isEmpty()) {
+                List<Integer> all = List.copyOf(settings.byId().keySet());
+                Action fix = Action.of(Action.Type.CHANGE_SETTING, all, "Give each voter its own host or port in "
+                    + QuorumChecks.VOTERS + ", and keep the ids as they are.");
+                found.add(Problem.ofNodes(ConnectionChecks.RULE, Effect.BROKEN, all, "several voters have the address "
+                    + shared.get() + " in " + QuorumChecks.VOTERS + ", so requests for a vote reach the wrong node", fix)
+                    .assessed(one -> one.as(Assessment.Role.CAUSE)));
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A container has a file system of its own, so this is only about plain files. */
