@@ -16,6 +16,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.settings.Acceptance;
@@ -36,7 +37,7 @@ import kraftaudit.replay.access.Acl;
 import kraftaudit.replay.access.Hosts;
 import kraftaudit.replay.access.NetworkSupport;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
@@ -70,9 +71,9 @@ public final class UpgradeChecks {
             checks.level();
             checks.features();
             checks.refusedSettings();
-            checks.formerControllers();
             checks.addressRanges();
         }
+        checks.formerControllers();
         analysis.migration().ifPresent(checks::migration);
         checks.settings();
         end.entities(Kind.BROKER).filter(broker -> Brokers.TRUE.equals(end.certain(broker, Brokers.FENCED)))
@@ -321,13 +322,35 @@ public final class UpgradeChecks {
             .with(ClusterCommands.unregister(analysis.cluster().clusterIds().stream().findFirst().orElse(""), broker));
     }
 
+    /** Unless a release is asked about, a registration only counts once all voters run a newer release. */
     private void formerControllers() {
-        Optional<VoterSet> voters = analysis.cluster().main().orElseThrow().lastVoters();
-        registrations().filter(node -> node.controller() && supported(node) < target()
-            && voters.filter(set -> !set.hasId(node.node())).isPresent()).forEach(node -> blocks(node.subject()
-                + " is not a voter, and its registration allows no metadata.version above "
-                + MetadataVersions.shown(supported(node)),
-                Action.of(Type.FOLLOW_UP, List.of(node.node()), "Start a controller with that node id once on the new release, "
-                    + "as an observer, so that it registers again.").about(Purpose.Simple.NEW_REGISTRATION)));
+        if (analysis.cluster().main().isEmpty()) {
+            return;
+        }
+        List<Integer> voters = Members.of(analysis).quorum().map(Quorum::voters).orElse(List.of());
+        List<Registrations.Registration> controllers = registrations().filter(Registrations.Registration::controller).toList();
+        int level = asked ? target() : controllers.stream().filter(node -> voters.contains(node.node()))
+            .mapToInt(UpgradeChecks::supported).min().orElse(0);
+        for (Registrations.Registration node : controllers) {
+            if (!voters.isEmpty() && !voters.contains(node.node()) && supported(node) < level) {
+                blocks(node.subject() + " is not a voter, and its registration allows no metadata.version above "
+                    + MetadataVersions.shown(supported(node)), registerAgain(node.node()));
+            }
+        }
+    }
+
+    /** In a static quorum, a controller only registers if it is in its own list. The voters ignore that list. */
+    private Action registerAgain(int controller) {
+        String text = "Start a controller with that node id once on the new release, as an observer, so that it registers again.";
+        if (QuorumChecks.voters(analysis).isEmpty()) {
+            text += " Its own " + QuorumChecks.VOTERS + " has to name today's voters and itself. Change that setting on no other "
+                + "node, and run only one such controller at a time, while the quorum has a leader.";
+        }
+        if (Nodes.of(analysis).brokers().contains(controller)) {
+            text += " A broker has the same id, so give that node the controller role and listener for this one start.";
+        }
+        return Action.of(Type.FOLLOW_UP, List.of(controller), text + " Stop the controller once its server.log says \"Our "
+            + "registration has been persisted\". From metadata.version 4.4-IV2 on, you can unregister it.")
+            .about(Purpose.Simple.NEW_REGISTRATION);
     }
 }
