@@ -1,12 +1,16 @@
 package kraftaudit.audit.diagnosis;
 
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.members.Members;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.members.Quorum;
 
@@ -46,6 +50,29 @@ final class Corrections {
         return (Set.of("C12", "V22").contains(rule) || Set.of("E08", "E12").contains(rule) && precedesRecovery(scene))
             && scene.cluster().flatMap(report -> Members.of(report.analysis()).quorum())
             .filter(quorum -> quorum.phase() == Quorum.Phase.LED && quorum.working().equals(quorum.voters())).isPresent();
+    }
+
+    /** Kafka loads only the newest checkpoint, so wrong voters in an earlier one do no harm once that has the right ones. */
+    static boolean isSupersededCheckpoint(Scene scene) {
+        Finding finding = scene.finding();
+        if (!finding.ruleId().equals("C03") || scene.cluster().isEmpty() || finding.where().offset().isEmpty()) {
+            return false;
+        }
+        CaptureHistory cluster = scene.cluster().get().cluster();
+        Optional<CheckpointFacts> newest = cluster.copy(finding.where().copy()).stream()
+            .flatMap(copy -> copy.checkpoints().stream()).max(Comparator.comparingLong(one -> one.id().endOffset()));
+        if (newest.isEmpty() || cluster.main().isEmpty() || finding.count() > 1) {
+            return false;
+        }
+        long end = newest.get().id().endOffset();
+        return newest.get().usable() && end > finding.where().offset().getAsLong() + 1 && newest.get().voters().isPresent()
+            && newest.get().voters().equals(cluster.main().get().state().voters().at(end).value());
+    }
+
+    /** A recovery has given a static quorum other voters than its last election had. */
+    static boolean isReplacedByRecovery(Scene scene) {
+        return scene.finding().ruleId().equals("E08")
+            && scene.cluster().filter(report -> Traces.awaitRecoveredQuorum(report.cluster())).isPresent();
     }
 
     /** A recovery restarts all voters with one log and one list, whatever an earlier leader has acted on. */

@@ -55,6 +55,17 @@ final class QuorumFaults {
                 .because(scene.evidence())
                 .because("All voters now follow one leader.").needs(finding.ruleId().equals("V22") ? fault.steps() : List.of()));
         }
+        if (Corrections.isSupersededCheckpoint(scene)) {
+            return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), "An earlier "
+                + "checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or kraft.version.")
+                .about(scene.concerned()).because("Kafka loads only the newest checkpoint, which has the right voters.")
+                .because(scene.evidence()));
+        }
+        if (Corrections.isReplacedByRecovery(scene)) {
+            return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), "A recovery has "
+                + "replaced the voters of the last election.").about(scene.concerned())
+                .because("Its PLAN.md says which nodes to start.").because(scene.evidence()));
+        }
         OptionalLong corrected = Corrections.offset(scene);
         if (corrected.isPresent()) {
             return Optional.of(over(scene, corrected.getAsLong()));

@@ -64,6 +64,11 @@ public final class Traces {
         return unfinished && analysis.recovery().isEmpty() ? List.copyOf(changed) : List.of();
     }
 
+    /** Whether a node has a log from {@code recover}, and no quorum has started from it yet. */
+    public static boolean awaitRecoveredQuorum(CaptureHistory cluster) {
+        return cluster.series().current().stream().anyMatch(copy -> endsWithRecovery(cluster, copy));
+    }
+
     /** Whether a log ends as {@code recover} wrote it, and no copy shows that a quorum has started from there. */
     private static boolean endsWithRecovery(CaptureHistory cluster, CopyHistory copy) {
         List<EpochSpan> spans = copy.epochs();
