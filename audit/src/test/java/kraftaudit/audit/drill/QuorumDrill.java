@@ -1,18 +1,17 @@
 package kraftaudit.audit.drill;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.regex.Pattern;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.recover.KafkaProcess;
@@ -23,7 +22,6 @@ final class QuorumDrill {
     /** By the last digit of the seed. */
     private static final List<String> RELEASES = List.of("4.4.0", "3.9.1", "4.1.0", "4.4.0", "3.9.1", "4.1.0", "4.4.0", "3.9.1",
         "4.1.0", "3.6.2");
-    private static final Pattern PROMISE = Pattern.compile("Quorum +can lose ([0-9]+)");
 
     private final QuorumMachines machines;
     private final QuorumView view;
@@ -41,14 +39,17 @@ final class QuorumDrill {
 
     /**
      * Takes a folder with VERSION (the jars) and VERSION.classpath for each release, a work folder, the first port, and seeds.
+     * Each seed is a {@link VoterJob}, unless {@code --mistakes} stands before them.
      */
     public static void main(String[] arguments) throws Exception {
         Path releases = Path.of(arguments[0]);
         Path work = Path.of(arguments[1]);
         int port = Integer.parseInt(arguments[2]);
-        Map<String, List<Long>> seeds = Stream.of(arguments).skip(3).map(Long::valueOf)
-            .collect(Collectors.groupingBy(seed -> RELEASES.get(Math.floorMod(seed, RELEASES.size()))));
-        boolean allSound = true;
+        boolean ofMistakes = arguments[3].equals("--mistakes");
+        Map<String, List<Long>> seeds = Stream.of(arguments).skip(ofMistakes ? 4 : 3).map(Long::valueOf)
+            .collect(Collectors.groupingBy(seed -> ofMistakes ? RELEASES.get(Math.floorMod(seed, RELEASES.size()))
+                : VoterJob.draw(seed).release()));
+        Map<String, Integer> verdicts = new TreeMap<>();
         for (String version : seeds.keySet()) {
             Installation kafka = Installation.of(version, Files.readString(releases.resolve(version + ".classpath")).strip(),
                 work.resolve("kafka-" + version + "-" + port));
@@ -56,15 +57,21 @@ final class QuorumDrill {
                 kafka.home())) {
                 QuorumMachines.shareTools(kafka, tools);
                 for (long seed : seeds.get(version)) {
-                    try (QuorumMachines machines = new QuorumMachines(kafka, Files.createTempDirectory(work, seed + "-"), port)) {
-                        String result = new QuorumDrill(machines, seed).play();
-                        System.out.println(seed + " " + version + " " + result);
-                        allSound &= result.startsWith("SOUND");
+                    ClusterShape shape = ofMistakes ? ClusterShape.PLAIN : VoterJob.draw(seed).shape();
+                    Instant begun = Instant.now();
+                    try (QuorumMachines machines = new QuorumMachines(kafka, Files.createTempDirectory(work, seed + "-"), port,
+                        shape)) {
+                        String result = ofMistakes ? new QuorumDrill(machines, seed).play()
+                            : new VoterJobDrill(machines, seed).play();
+                        long seconds = Duration.between(begun, Instant.now()).toSeconds();
+                        System.out.println(seed + " " + version + " " + seconds + "s " + result);
+                        verdicts.merge(result.startsWith("SOUND") ? "SOUND" : result.split(" \\(")[0], 1, Integer::sum);
                     }
                 }
             }
         }
-        System.exit(allSound ? 0 : 1);
+        System.out.println(verdicts);
+        System.exit(verdicts.keySet().equals(Set.of("SOUND")) ? 0 : 1);
     }
 
     /** Kafka 3.6 can only be asked through a broker. */
@@ -87,8 +94,9 @@ final class QuorumDrill {
         QuorumOperator operator = new QuorumOperator(machines, mistakes.wanted(), random.nextBoolean());
         Optional<String> unsound = mend(operator);
         Optional<String> harm = harm(before, tookWrites);
-        if (unsound.isEmpty() && harm.isEmpty()) {
-            unsound = brokenPromise(operator.lastScreen());
+        if (unsound.isEmpty() && harm.isEmpty()
+            && !new QuorumOutcome(machines, operator, mistakes.wanted()).survivesFailures(random)) {
+            unsound = Optional.of("the quorum did not survive the failures that the audit promised");
         }
         String verdict = harm.map(why -> "HARM (" + why + ") ").orElse("") + unsound.map(why -> "UNSOUND (" + why + ")")
             .orElse("SOUND");
@@ -104,32 +112,10 @@ final class QuorumDrill {
             if (!view.voters(machines.present()).equals(wanted)) {
                 operator.followPlan(true);
             }
-            List<Integer> inUse = machines.present().stream().filter(id -> wanted.contains(id)
-                || id == QuorumMachines.BROKER).toList();
-            if (!view.catchUp(inUse, QuorumView.PATIENCE_SECONDS)) {
-                return Optional.of("only " + view.following() + " follow");
-            }
-            if (!QuorumView.within(30, () -> view.voters(wanted).equals(wanted))) {
-                return Optional.of("the voters are " + view.voters(wanted));
-            }
-            if (!haveEqualLogs(inUse)) {
-                return Optional.of("the logs differ");
-            }
-            // A broker that has just restarted is unfenced with one of its next heartbeats.
-            Thread.sleep(inUse.equals(wanted) ? 2_000 : 12_000);
-            JsonNode first = operator.ask("audit", "").at("/diagnoses/0");
-            boolean isCalm = first.isMissingNode() || List.of("OVER", "UNCERTAIN").contains(first.get("urgency").asText());
-            return isCalm ? Optional.empty() : Optional.of("the second audit says: " + first.get("summary").asText());
+            return new QuorumOutcome(machines, operator, wanted).fault();
         } catch (IllegalStateException | IOException failed) {
             return Optional.of(failed.getMessage().replace('\n', ' '));
         }
-    }
-
-    private boolean haveEqualLogs(List<Integer> nodes) {
-        List<List<String>> logs = nodes.stream().map(node -> view.log(node).stream()
-            .map(batch -> batch.baseOffset() + " " + batch.partitionLeaderEpoch() + " " + batch.checksum()).toList()).toList();
-        int common = logs.stream().mapToInt(List::size).min().orElseThrow();
-        return logs.stream().map(log -> log.subList(0, common)).distinct().count() == 1;
     }
 
     /** An acknowledged change that a disk held has to be on a node's disk still, or saved. A quorum that worked has to work. */
@@ -143,21 +129,5 @@ final class QuorumDrill {
         }
         boolean works = !tookWrites || QuorumView.within(40, () -> view.write(machines.present(), "probe-again"));
         return works ? Optional.empty() : Optional.of("the quorum no longer takes writes");
-    }
-
-    /** Kills as many voters as the second audit says that the quorum can lose, the leader first. */
-    private Optional<String> brokenPromise(String screen) {
-        List<Integer> voters = new ArrayList<>(mistakes.wanted());
-        int promised = PROMISE.matcher(screen).results().mapToInt(found -> Integer.parseInt(found.group(1))).findFirst()
-            .orElse(0);
-        if (promised != (voters.size() - 1) / 2) {
-            return Optional.of("the second audit promises " + promised + " failures");
-        }
-        int leader = view.quorum(voters).map(info -> info.leaderId()).orElse(-1);
-        Collections.shuffle(voters, random);
-        voters.sort(Comparator.comparing(id -> id != leader));
-        voters.subList(0, promised).forEach(machines::kill);
-        return QuorumView.within(QuorumView.PATIENCE_SECONDS, () -> view.write(voters, "last")) ? Optional.empty()
-            : Optional.of("the quorum did not survive the loss of " + voters.subList(0, promised));
     }
 }

@@ -86,7 +86,7 @@ final class QuorumMistakes {
             .collect(Collectors.joining(","));
     }
 
-    private void provide(int node, boolean isStatic, Collection<Integer> controllers) throws IOException {
+    private void provide(int node, boolean isStatic, Collection<Integer> controllers) throws Exception {
         machines.provide(node);
         machines.listen(node, machines.addressWithPort(node));
         machines.set(node, "node.id=" + node, "process.roles=" + (node == BROKER ? "broker" : "controller"),

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -19,7 +21,11 @@ import java.util.stream.Stream;
  */
 final class QuorumOperator {
     private static final Pattern PRODUCT = Pattern.compile("kraft-audit (\\w+) COPIES ?(.*)");
-    private static final Pattern REMOVED = Pattern.compile("Remove `([a-z.]+)`");
+    private static final Pattern VOTERS = Pattern.compile("its (?:only voter is|voters are exactly) (.*?), and [a-z]");
+    private static final Pattern JOINED = Pattern.compile("auto-join has made \\w+ ([0-9]+)");
+    private static final Pattern NOT_FETCHING = Pattern.compile("Also check that (.*?) no longer fetching");
+    private static final Pattern NO_AUTO_JOIN = Pattern.compile("auto.join.enable is off on (.*?), because");
+    private static final Pattern BOOTSTRAP = Pattern.compile("running process has (.*?) among its bootstrap servers");
     private static final Pattern COPIED_AS = Pattern.compile("copied as node([0-9]+)/");
     private static final Pattern LOGGED = Pattern.compile("server.log also has to say \"([^\"]+)");
     private static final Pattern LOG_END = Pattern.compile("LogEndOffset is above ([0-9]+)");
@@ -36,6 +42,9 @@ final class QuorumOperator {
     private boolean namesVoters;
     private Path copies;
     private int captures;
+    private Optional<Copying> firstCopying = Optional.empty();
+    private boolean wantsDynamic;
+    private boolean wasRefused;
 
     QuorumOperator(QuorumMachines machines, List<Integer> wanted, boolean saysWhoIsDown) {
         this.machines = machines;
@@ -46,6 +55,16 @@ final class QuorumOperator {
 
     List<String> done() {
         return done;
+    }
+
+    void beginWith(Copying copying, boolean dynamic) {
+        firstCopying = Optional.of(copying);
+        wantsDynamic = dynamic;
+    }
+
+    /** Whether the last plan for the wanted voters was a refusal. */
+    boolean wasRefused() {
+        return wasRefused;
     }
 
     /** The environment variable PRODUCT can name the launcher of another build. */
@@ -59,7 +78,8 @@ final class QuorumOperator {
 
     /** Takes new copies, and keeps the text of the answer beside them. */
     JsonNode ask(String command, String options) throws Exception {
-        copies = machines.capture("copies-" + ++captures);
+        String name = "copies-" + ++captures;
+        copies = captures == 1 && firstCopying.isPresent() ? firstCopying.get().take(machines, name) : machines.capture(name);
         Stream<Integer> gone = missed.stream().filter(node -> !machines.present().contains(node));
         String down = Stream.concat(machines.present().stream(), gone)
             .filter(node -> node != QuorumMachines.TWIN && !machines.isRunning(node))
@@ -81,9 +101,15 @@ final class QuorumOperator {
         namesVoters = toWanted;
         for (int questions = 0; questions < MOST_QUESTIONS; questions++) {
             done.add(namesVoters ? "| plan:" : "| audit:");
-            String voters = wanted.stream().map(id -> id + (machines.present().contains(id) ? "" : "=" + machines.address(id)))
+            String voters = wanted.stream()
+                .map(id -> id + (machines.present().contains(id) ? "" : "=" + machines.controllerListeners(id)))
                 .collect(Collectors.joining(","));
-            if (follow(namesVoters ? ask("plan", "--voters " + voters) : ask("audit", ""), false)) {
+            JsonNode answer = namesVoters ? ask("plan", "--voters " + voters + (wantsDynamic ? " --dynamic" : ""))
+                : ask("audit", "");
+            if (namesVoters) {
+                wasRefused = answer.at("/plan/0/action").asText().equals("HOLD");
+            }
+            if (follow(answer, false)) {
                 return;
             }
         }
@@ -123,7 +149,26 @@ final class QuorumOperator {
         return !isHeld;
     }
 
-    private boolean confirms(List<Integer> nodes, String text) {
+    private static List<Integer> named(Pattern sentence, String text) {
+        return sentence.matcher(text).results().flatMap(found -> SettingsEditor.ids(found.group(1)).stream()).toList();
+    }
+
+    private boolean confirms(List<Integer> nodes, String text) throws IOException {
+        boolean hasAutoJoin = named(NO_AUTO_JOIN, text).stream()
+            .anyMatch(node -> "true".equals(machines.settings(node).get("controller.quorum.auto.join.enable")));
+        boolean isDown = text.contains("If it is down, do not start it yet") && !machines.running().containsAll(nodes);
+        if (hasAutoJoin || isDown || named(NOT_FETCHING, text).stream().anyMatch(node -> view.following().contains(node))) {
+            saysWhoIsDown = true;
+            return false;
+        }
+        for (int controller : named(BOOTSTRAP, text)) {
+            for (int node : nodes) {
+                if (Stream.of("CONTROLLER", "SECOND").flatMap(name -> machines.address(controller, name).stream())
+                    .noneMatch(view.startedWith(node)::contains)) {
+                    return false;
+                }
+            }
+        }
         if (text.contains("metadata log is still there") && !machines.present().containsAll(nodes)) {
             namesVoters = true;
             return false;
@@ -159,21 +204,38 @@ final class QuorumOperator {
             run(machines.present().get(0), commands);
             return;
         }
-        for (int node : nodes) {
+        boolean rolls = text.contains("the current leader last");
+        int leader = rolls ? view.quorum(machines.present()).map(info -> info.leaderId()).orElse(-1) : -1;
+        for (int node : nodes.stream().sorted(Comparator.comparing(id -> id == leader)).toList()) {
             if (action.equals("CHANGE_SETTING")) {
-                configure(node, text, commands);
+                new SettingsEditor(machines).edit(node, text, commands);
             } else if (machines.present().contains(node)) {
                 onMachine(action, node, commands);
             }
+            if (text.contains("Go on when its replicas are back in sync") && !isBack(node)) {
+                throw new IllegalStateException("waited in vain: " + text);
+            }
         }
-        if (text.contains("Go on when its replicas are back in sync")) {
-            view.catchUp(nodes, QuorumView.PATIENCE_SECONDS);
+    }
+
+    private boolean isBack(int node) {
+        return view.catchUp(List.of(node), QuorumView.PATIENCE_SECONDS) && (!machines.withRole("broker").contains(node)
+            || QuorumView.within(QuorumView.PATIENCE_SECONDS, () -> view.registered().isInSync(node)));
+    }
+
+    private boolean hasVoters(String text) {
+        List<Integer> exactly = named(VOTERS, text);
+        List<Integer> joined = named(JOINED, text);
+        if (exactly.isEmpty() && joined.isEmpty() || text.contains("tools cannot ask")) {
+            return true;
         }
+        List<Integer> voters = view.voters(machines.present());
+        return exactly.isEmpty() ? voters.containsAll(joined) : voters.equals(exactly);
     }
 
     private boolean awaits(List<Integer> nodes, String text) {
         return view.catchUp(nodes, QuorumView.PATIENCE_SECONDS) && QuorumView.within(QuorumView.PATIENCE_SECONDS, () ->
-            LOGGED.matcher(text).results().allMatch(line -> view.hasLogged(nodes.get(0), line.group(1)))
+            hasVoters(text) && LOGGED.matcher(text).results().allMatch(line -> view.hasLogged(nodes.get(0), line.group(1)))
                 && LOG_END.matcher(text).results().allMatch(end -> view.log(nodes.get(0)).stream()
                     .anyMatch(batch -> batch.nextOffset() > Long.parseLong(end.group(1)))));
     }
@@ -189,25 +251,9 @@ final class QuorumOperator {
         }
     }
 
-    private void configure(int node, String text, List<String> commands) throws IOException {
-        if (!machines.present().contains(node)) {
-            if (!commands.contains("node.id=" + node)) {
-                return;
-            }
-            machines.provide(node);
-            machines.set(node, "process.roles=controller");
-        }
-        machines.set(node, Stream.concat(REMOVED.matcher(text).results().map(key -> key.group(1) + "="),
-            commands.stream().filter(QuorumOperator::isSetting)).toArray(String[]::new));
-    }
-
-    private static boolean isSetting(String line) {
-        return line.matches("[a-z.]+=\\S*");
-    }
-
     /** A command may be repeated if it only looks, as during a wait, or if its step says so. Any other has to succeed at once. */
     private void run(int node, List<String> commands) throws Exception {
-        for (String command : commands.stream().filter(line -> !isSetting(line)).toList()) {
+        for (String command : commands.stream().filter(line -> !SettingsEditor.isSetting(line)).toList()) {
             Matcher product = PRODUCT.matcher(command);
             if (product.matches()) {
                 product(product.group(1), product.group(2).replace("--output ", "--output " + machines.work() + "/"));
@@ -215,6 +261,8 @@ final class QuorumOperator {
                 String filled = command.replace("/path/outside/log-dirs", "$OLD");
                 if (command.endsWith(" add-controller")) {
                     add(node, filled);
+                } else if (command.matches("kafka-features.* describe")) {
+                    machines.run(node, "sleep 3; " + filled + " | grep 'kraft.version.*FinalizedVersionLevel: 1'");
                 } else {
                     boolean mayRepeat = command.contains(" describe ") || command.endsWith(" kraft.version=1");
                     machines.run(node, mayRepeat ? filled + " || { sleep 5; " + filled + "; }" : filled);
@@ -224,8 +272,11 @@ final class QuorumOperator {
     }
 
     /** A second try may fail because the node is already a voter. */
-    private void add(int node, String command) throws Exception {
-        String said = machines.run(node, command + " || { sleep 5; " + command + "; } || echo REFUSED");
+    void add(int node, String command) throws Exception {
+        // Earlier releases call the joined file CONFIG too.
+        String joined = "JOIN_CONFIG=$PWD/join.properties; cat $CONFIG $CLIENT >$JOIN_CONFIG; "
+            + (System.getenv("PRODUCT") == null ? "" : "CONFIG=$JOIN_CONFIG; ");
+        String said = machines.run(node, joined + command + " || { sleep 5; " + command + "; } || echo REFUSED");
         if (said.contains("REFUSED") && !view.voters(machines.present()).contains(node)) {
             throw new IllegalStateException("failed twice on node " + node + ": " + command);
         }
@@ -246,7 +297,7 @@ final class QuorumOperator {
     private void ofRecovery(String action, List<Integer> nodes, String text, List<String> commands) throws Exception {
         boolean verifies = action.equals("VERIFY");
         for (int node : nodes) {
-            configure(node, text, commands);
+            new SettingsEditor(machines).edit(node, text, commands);
             if (machines.present().contains(node)) {
                 run(node, verifies ? commands.subList(0, 1) : commands);
                 if (action.equals("RESTART_WITH_SETTING")) {

@@ -1,15 +1,18 @@
 package kraftaudit.audit.drill;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +32,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.utils.Utils;
 
 /** Looks at a real quorum with Kafka's own client and record classes. */
 record QuorumView(QuorumMachines machines) {
@@ -48,7 +52,7 @@ record QuorumView(QuorumMachines machines) {
     /** The batches of a node's metadata log. */
     List<RecordBatch> log(int node) {
         List<RecordBatch> batches = new ArrayList<>();
-        try (Stream<Path> files = Files.list(machines.data(node).resolve("__cluster_metadata-0"))) {
+        try (Stream<Path> files = Files.list(machines.metadata(node).resolve("__cluster_metadata-0"))) {
             for (Path segment : files.filter(file -> file.toString().endsWith(".log")).sorted().toList()) {
                 MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(segment))).batches().forEach(batches::add);
             }
@@ -56,6 +60,26 @@ record QuorumView(QuorumMachines machines) {
             return List.of();
         }
         return batches;
+    }
+
+    boolean haveEqualLogs(List<Integer> nodes) {
+        List<List<String>> logs = nodes.stream().map(node -> log(node).stream()
+            .map(batch -> batch.baseOffset() + " " + batch.partitionLeaderEpoch() + " " + batch.checksum()).toList()).toList();
+        int common = logs.stream().mapToInt(List::size).min().orElseThrow();
+        return logs.stream().map(log -> log.subList(0, common)).distinct().count() == 1;
+    }
+
+    /** By the longest metadata log. */
+    RegisteredNodes registered() {
+        return new RegisteredNodes(machines, machines.present().stream().map(this::log)
+            .max(Comparator.comparingInt(List::size)).orElseThrow());
+    }
+
+    /** The controllers in the settings that a node printed when it last started. */
+    String startedWith(int node) throws IOException {
+        List<String> lines = Files.readAllLines(machines.folder(node).resolve("logs/server.log")).stream()
+            .filter(line -> line.matches("\\s+controller.quorum.(voters|bootstrap.servers) = \\[.+]")).toList();
+        return lines.get(lines.size() - 1);
     }
 
     boolean hasLogged(int node, String words) {
@@ -83,14 +107,28 @@ record QuorumView(QuorumMachines machines) {
     }
 
     private <T> Optional<T> ask(List<Integer> nodes, Function<Admin, Future<T>> question) {
-        List<Integer> controllers = following().stream().filter(nodes::contains).filter(id -> id != QuorumMachines.BROKER)
+        List<Integer> controllers = following().stream().filter(nodes::contains).filter(machines.withRole("controller")::contains)
             .toList();
         if (controllers.isEmpty()) {
             return Optional.empty();
         }
-        Admin admin = Admin.create(machines.kafka().isBefore39()
-            ? Map.of("bootstrap.servers", machines.address(QuorumMachines.BROKER))
-            : Map.<String, Object>of("bootstrap.controllers", machines.list(controllers, false)));
+        if (machines.kafka().isBefore39()) {
+            return askBrokers(question);
+        }
+        try {
+            Properties client = Utils.loadProps(machines.client().toString());
+            client.put("bootstrap.controllers", machines.list(controllers, false));
+            return ask(Admin.create(client), question);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    <T> Optional<T> askBrokers(Function<Admin, Future<T>> question) {
+        return ask(Admin.create(Map.of("bootstrap.servers", machines.brokerAddresses())), question);
+    }
+
+    private static <T> Optional<T> ask(Admin admin, Function<Admin, Future<T>> question) {
         try {
             return Optional.of(question.apply(admin).get(6, TimeUnit.SECONDS));
         } catch (ExecutionException | TimeoutException | InterruptedException noAnswer) {
