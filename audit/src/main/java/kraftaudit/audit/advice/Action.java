@@ -1,9 +1,11 @@
 package kraftaudit.audit.advice;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.members.Move;
 
 /**
  * Something that a finding needs done. The planner merges actions by type and purpose, orders them by type, and drops those
@@ -23,6 +25,8 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
     public static final String PROGRAM = "kraft-audit";
     /** The command that gathers the files of a node. */
     public static final String COLLECT = PROGRAM + " collect LOG_DIRECTORY... server.properties > NODE.tar";
+    /** Ends the text of a step that stops a voter which the majority needs. */
+    public static final String OUTAGE = " The quorum has no leader meanwhile.";
     /** The step before the start of voters that have forgotten what they acknowledged. */
     public static final Action WAIT_FOR_LEADER = of(Type.WAIT, "Wait until the quorum has a leader.");
     /** The way out for a node that is held for its faulty metadata log. */
@@ -195,6 +199,12 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
     /** Whether it is one of the ordered steps that change the quorum's members. */
     public boolean isOfRoute() {
         return purpose instanceof Purpose.Membership;
+    }
+
+    /** What it does to the quorum, if it is such a step. */
+    @SuppressWarnings("exports")
+    public Optional<Move> move() {
+        return purpose instanceof Purpose.Membership step ? step.move() : Optional.empty();
     }
 
     /** With a command of this program on the audited PATHs, such as {@code tool("recover", "--voters 1 --plan")}. */

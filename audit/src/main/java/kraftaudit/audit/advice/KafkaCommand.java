@@ -15,6 +15,7 @@ public record KafkaCommand(String line, List<Variable> variables) {
     public enum Variable {
         CONFIG("the path of the node's server.properties"),
         CLIENT("a file with a client's TLS or SASL settings"),
+        JOIN_CONFIG("a copy of the node's server.properties, with the lines of the file CLIENT appended"),
         BROKER("the host and port of a broker"),
         CONTROLLER("the host and port of a running controller"),
         BROKER_ID("each broker's id in turn"),

@@ -1,7 +1,9 @@
 package kraftaudit.audit.advice;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import kraftaudit.replay.members.Move;
 
 /** What an action does, beyond its type. Actions with the same type and purpose are one step on all their nodes. */
 public sealed interface Purpose {
@@ -36,8 +38,10 @@ public sealed interface Purpose {
      * One of the ordered steps that change the quorum's members. Its text names its nodes itself.
      *
      * @param slot it stands before the other actions of this type
+     * @param move what it does to the quorum; empty if it only informs. Several actions can share one
      */
-    record Membership(Action.Type slot) implements Purpose {
+    @SuppressWarnings("exports")
+    record Membership(Action.Type slot, Optional<Move> move) implements Purpose {
     }
 
     /**

@@ -127,7 +127,8 @@ final class PlanCommand extends CaptureCommand {
         Triage triage = new Triage(usual.triage().diagnoses(), plan.steps(), usual.triage().examined(), List.of(),
             Optional.empty());
         if (format.format() == FormatOption.Format.TEXT) {
-            Page page = new Page(output().style()).line(0, 0, String.join(" ", plan.outlook()));
+            Page page = new Page(output().style());
+            plan.outlook().forEach(paragraph -> page.line(0, 2, paragraph));
             TriageText.plan(page, triage, NextCommand.paths(input().paths(), readingOptions()));
             print(page.toString());
         } else {

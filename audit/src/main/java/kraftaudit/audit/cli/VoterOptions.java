@@ -17,10 +17,10 @@ import picocli.CommandLine.Option;
 /** The options of {@code plan} that ask for other voters. */
 final class VoterOptions {
     @Option(names = "--voters", paramLabel = "IDS",
-        description = "give the safe way to these voters, such as 1,2,4; write a new machine or a new address as 4=host:port")
+        description = "give the steps to these voters, such as 1,2,4; write a new machine or a new address as 4=host:port")
     private Optional<String> voters = Optional.empty();
 
-    @Option(names = "--dynamic", description = "give the safe way from a static to a dynamic quorum (Kafka 4.1 and later)")
+    @Option(names = "--dynamic", description = "give the steps from a static to a dynamic quorum (Kafka 4.1 and later)")
     private boolean dynamic;
 
     boolean areGiven() {

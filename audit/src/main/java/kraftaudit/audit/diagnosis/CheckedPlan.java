@@ -5,26 +5,39 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.members.PrintedSteps;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Gate;
 import kraftaudit.replay.crash.Loss;
+import kraftaudit.replay.members.Quorum;
 
-/** Puts a plan through the gate after all merging and dropping of actions. One that fails becomes a hold. */
+/**
+ * Puts a plan through the crash gate and the invariants of the quorum, after all merging and dropping of actions. One that fails
+ * becomes a hold.
+ */
 final class CheckedPlan {
     private CheckedPlan() {
     }
 
-    static List<Action> of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted) {
+    static List<Action> of(Nodes nodes, ClusterAtEnd cluster, Optional<Quorum> quorum, List<Action> wanted) {
         List<Action> plan = Planner.ordered(nodes, wanted);
         Optional<Gate.Objection> objection = Gate.check(cluster, plan.stream().map(action -> action.effects().stream()
             .filter(step -> cluster.nodes().containsKey(step.node())).toList()).toList());
-        if (objection.isEmpty()) {
-            return plan;
+        PrintedSteps printed = PrintedSteps.check(quorum, plan);
+        Optional<Action> hold = objection.map(found -> hold(nodes, found)).or(() -> printed.objection().map(CheckedPlan::hold));
+        if (hold.isEmpty()) {
+            return printed.actions();
         }
         List<Action> harmless = wanted.stream().filter(action -> action.type().isHarmless()).toList();
-        return Planner.ordered(nodes, Stream.concat(Stream.of(hold(nodes, objection.get())), harmless.stream()).toList());
+        return Planner.ordered(nodes, Stream.concat(hold.stream(), harmless.stream()).toList());
+    }
+
+    private static Action hold(String objection) {
+        return Action.of(Type.HOLD, "Do not start any node that is down, and change no voter. The steps for these problems are "
+            + "not safe together, because " + objection + ". Correct the reported settings without restarting Kafka, and "
+            + "repeat the audit with new copies.");
     }
 
     private static Action hold(Nodes nodes, Gate.Objection objection) {

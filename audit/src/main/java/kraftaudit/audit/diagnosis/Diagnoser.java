@@ -30,6 +30,7 @@ import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
@@ -158,9 +159,10 @@ public final class Diagnoser {
         List<Action> all = cluster.analysis().precedesTrouble() ? List.of(AUDIT_PRESENT)
             : Repairs.of(analysis, actions).actions();
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
-        Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), worded, cluster.clusterId(),
-            several ? "Cluster " + name + ": " : "", steps.size() + 1, new StepWords.Commands(analysis.upgrade(),
-                Pods.of(analysis), folder, ClusterEnd.of(analysis).in(NodeEnd.State.STARTING), analysis.lossAccepted()));
+        Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), Members.of(analysis).quorum(), worded,
+            cluster.clusterId(), several ? "Cluster " + name + ": " : "", steps.size() + 1,
+            new StepWords.Commands(analysis.upgrade(), Pods.of(analysis), folder,
+                ClusterEnd.of(analysis).in(NodeEnd.State.STARTING), analysis.lossAccepted()));
         files.addAll(plan.files());
         effects.put(cluster.clusterId(), plan.actions().stream().flatMap(action -> action.effects().stream()).toList());
         newVoters.put(cluster.clusterId(), plan.newVoters());

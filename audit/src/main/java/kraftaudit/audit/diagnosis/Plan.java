@@ -3,6 +3,7 @@ package kraftaudit.audit.diagnosis;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -15,6 +16,7 @@ import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.members.Quorum;
 
 /**
  * The plan for one cluster.
@@ -30,12 +32,12 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
      */
     public static Plan of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, String clusterId, String prefix,
         int firstNumber) {
-        return of(nodes, cluster, wanted, clusterId, prefix, firstNumber, StepWords.Commands.USUAL);
+        return of(nodes, cluster, Optional.empty(), wanted, clusterId, prefix, firstNumber, StepWords.Commands.USUAL);
     }
 
-    static Plan of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, String clusterId, String prefix, int firstNumber,
-        StepWords.Commands commands) {
-        List<Action> actions = Repeats.folded(StartsUnderWay.awaited(CheckedPlan.of(nodes, cluster, wanted),
+    static Plan of(Nodes nodes, ClusterAtEnd cluster, Optional<Quorum> quorum, List<Action> wanted, String clusterId,
+        String prefix, int firstNumber, StepWords.Commands commands) {
+        List<Action> actions = Repeats.folded(StartsUnderWay.awaited(CheckedPlan.of(nodes, cluster, quorum, wanted),
             commands.starting()));
         StepWords words = new StepWords(nodes, actions, firstNumber, commands);
         return new Plan(actions, IntStream.range(0, actions.size()).mapToObj(i -> words.step(i, clusterId, prefix)).toList());

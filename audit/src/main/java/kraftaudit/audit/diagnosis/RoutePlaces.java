@@ -41,7 +41,13 @@ final class RoutePlaces {
     /** Whether no other step may start a node, because the route starts it itself or stops it. */
     boolean reserves(int node) {
         return !electors().contains(node) && !isCountedOn(node) && route.stream().anyMatch(action -> action.nodes().contains(node)
-            && Set.of(Type.START, Type.START_LAST, Type.SHUT_DOWN).contains(action.type()));
+            && (Set.of(Type.START, Type.START_LAST, Type.SHUT_DOWN).contains(action.type()) || reconnects(action, node)));
+    }
+
+    /** A broker that cannot find the leader looks down to the other diagnoses, but needs a restart and no start. */
+    private static boolean reconnects(Action action, int node) {
+        return action.move().filter(move -> move.starts() && move.before().hasStaleBootstrap(move.before().member(node)))
+            .isPresent();
     }
 
     /** Whether the route needs a node at work before it stops it. */

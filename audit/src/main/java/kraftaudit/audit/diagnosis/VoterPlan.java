@@ -2,6 +2,7 @@ package kraftaudit.audit.diagnosis;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.PlanStep;
@@ -16,8 +17,8 @@ import kraftaudit.audit.words.IncidentWords;
 /**
  * The plan that leads to other voters. Its starts pass the same gate as those of any plan.
  *
- * @param outlook sentences that stand before the steps
- * @param steps   without a safe way, a single hold that says why
+ * @param outlook paragraphs that stand before the steps
+ * @param steps   without a safe plan, a single hold that says why
  */
 public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep> steps) {
     @SuppressWarnings("exports")
@@ -27,11 +28,18 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
         if (obstacle.isPresent()) {
             return refusal(cluster, request, obstacle.get());
         }
+        Optional<String> limit = request.limit();
+        if (limit.isPresent()) {
+            Action outline = Action.of(Action.Type.HOLD, limit.get() + " " + request.outline());
+            return new VoterPlan(false, List.of("The change " + request.change() + " can only be outlined."),
+                plan(cluster, List.of(outline)).steps());
+        }
         Plan plan = plan(cluster, Repairs.of(cluster.analysis(), request.actions()).actions());
         if (!plan.tasks().isEmpty() || plan.actions().stream().anyMatch(action -> action.type().holdsBack())) {
             return refusal(cluster, request, "Starting the nodes as they are could lose messages.");
         }
-        return new VoterPlan(true, request.outlook(), plan.steps());
+        return new VoterPlan(true, Stream.concat(request.warning().stream(), request.outlook().stream()).toList(),
+            plan.steps());
     }
 
     /** Another diagnosis that forbids a start, or that needs the files of a node repaired. */
@@ -44,10 +52,9 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
     }
 
     private static VoterPlan refusal(ClusterReport cluster, VoterRequest request, String reason) {
-        Action hold = Action.of(Action.Type.HOLD, "Change no voter. " + reason + " This command says what can be done "
-            + "now.")
-            .tool("plan", "");
-        return new VoterPlan(false, List.of("There is no safe way " + request.change() + " yet."),
+        Action hold = Action.of(Action.Type.HOLD, request.warning().map(text -> text + " ").orElse("") + "Change no voter. "
+            + reason + " This command says what can be done now.").tool("plan", "");
+        return new VoterPlan(false, List.of("There is no safe plan " + request.change() + " yet."),
             plan(cluster, List.of(hold)).steps());
     }
 

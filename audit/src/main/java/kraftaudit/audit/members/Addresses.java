@@ -3,7 +3,12 @@ package kraftaudit.audit.members;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +33,8 @@ final class Addresses {
     private final Machines machines;
     private final LastLines lines;
     private final String listener;
+    /** All nodes have much the same bootstrap servers. */
+    private final Map<String, List<Integer>> controllersAt = new ConcurrentHashMap<>();
 
     Addresses(Listings listings, Machines machines, LastLines lines) {
         this.listings = listings;
@@ -52,9 +59,13 @@ final class Addresses {
         return inSetting(settings, ADVERTISED).or(() -> inSetting(settings, BOUND));
     }
 
+    static Optional<Endpoint> inSetting(ServerSettings settings, String key, String name) {
+        return entry(settings, key, name + "://", name);
+    }
+
     static Optional<Endpoint> inSetting(ServerSettings settings, String key) {
         return settings.list(NAMES).stream().findFirst().map(name -> name.toUpperCase(Locale.ROOT))
-            .flatMap(name -> entry(settings, key, name + "://", name));
+            .flatMap(name -> inSetting(settings, key, name));
     }
 
     private static Optional<Endpoint> entry(ServerSettings settings, String key, String prefix, String name) {
@@ -71,7 +82,7 @@ final class Addresses {
         return !List.of("", "0.0.0.0", "::").contains(endpoint.host());
     }
 
-    private static boolean isLoopback(Endpoint endpoint) {
+    static boolean isLoopback(Endpoint endpoint) {
         return LOOPBACK.matcher(endpoint.host()).matches();
     }
 
@@ -91,7 +102,7 @@ final class Addresses {
         return machines.settings(id).flatMap(Addresses::advertised);
     }
 
-    private Optional<Endpoint> bound(int id) {
+    Optional<Endpoint> bound(int id) {
         return machines.settings(id).flatMap(settings -> inSetting(settings, BOUND));
     }
 
@@ -103,6 +114,9 @@ final class Addresses {
 
     /** Where the static list of one node has another. */
     Optional<Endpoint> listed(int id, int by) {
+        if (!listenerUsedBy(by).equals(Optional.of(listener))) {
+            return Optional.empty();
+        }
         return machines.settings(by).flatMap(settings -> entry(settings, VOTERS, id + "@", listener));
     }
 
@@ -112,12 +126,16 @@ final class Addresses {
 
     /** Where the others can reach a controller. An address that they already use can be an alias, and so comes first. */
     Optional<Endpoint> of(int id) {
+        if (advertisesDeadAddress(id)) {
+            return beforeReadvertising(id);
+        }
+        Optional<Endpoint> borrowed = lenderOf(id).flatMap(this::configured);
         Stream<Endpoint> used = (listings.isDynamic() ? recorded(id).stream() : listed(id)).filter(old -> !isOutdated(id, old));
         boolean keepsSeat = machines.of(id).filter(machine -> listings.hasOtherDisk(id, machine)).isEmpty();
         Stream<Endpoint> onKnownHost = Stream.concat(registered(id).stream(), recorded(id).stream())
             .map(known -> new Endpoint(listener, known.host(), configured(id).orElse(known).port()));
         return Stream.of(keepsSeat ? used : Stream.<Endpoint>empty(), configured(id).stream(), bound(id).stream(), onKnownHost)
-            .flatMap(some -> some).filter(Addresses::hasHost)
+            .flatMap(some -> some).filter(Addresses::hasHost).filter(address -> !borrowed.equals(Optional.of(address)))
             .filter(address -> !isLoopback(address) || !advertisesLoopback(id)).findFirst();
     }
 
@@ -128,7 +146,7 @@ final class Addresses {
      */
     boolean isOutdated(int id, Endpoint old) {
         Optional<Endpoint> own = configured(id).or(() -> registered(id));
-        if (own.isEmpty() || advertisesLoopback(id)) {
+        if (own.isEmpty() || advertisesLoopback(id) || lenderOf(id).isPresent() || advertisesDeadAddress(id)) {
             return false;
         }
         boolean sameHost = !hasHost(own.get()) || own.get().host().equalsIgnoreCase(old.host());
@@ -172,18 +190,105 @@ final class Addresses {
             .anyMatch(other -> other.port() == own.get().port() && (isLoopback(other) || !other.host().startsWith("127.")));
     }
 
+    /** The voter whose address a controller advertises, as it does with copied settings. A successor may take an address over. */
+    Optional<Integer> lenderOf(int id) {
+        Optional<Endpoint> own = configured(id).filter(Addresses::hasHost);
+        if (own.isEmpty() || own.equals(bound(id)) || advertisesLoopback(id)) {
+            return Optional.empty();
+        }
+        return listings.voters().stream().filter(other -> other != id && configured(other).equals(own))
+            .filter(other -> bound(other).equals(own) || listings.seniority(other) < listings.seniority(id))
+            .filter(other -> machines.of(other).filter(machines::isLive).isPresent()).findFirst();
+    }
+
+    /** The address that a controller had, if it still listens there and only advertises another one. */
+    private Optional<Endpoint> beforeReadvertising(int id) {
+        Optional<Endpoint> bound = bound(id);
+        if (bound.isEmpty() || configured(id).isEmpty() || bound.equals(configured(id))) {
+            return Optional.empty();
+        }
+        return listings.addresses(id).stream().filter(old -> !configured(id).equals(Optional.of(old)) && !isLoopback(old))
+            .filter(old -> hasHost(bound.get()) ? old.equals(bound.get()) : old.port() == bound.get().port())
+            .reduce((earlier, later) -> later);
+    }
+
+    /** Failed connections outrank settings. Nobody has tried a new address that is not recorded, so the others stand for it. */
+    boolean advertisesDeadAddress(int id) {
+        Optional<Endpoint> old = beforeReadvertising(id);
+        return old.isPresent() && (failsAtNewAddress(id)
+            || recorded(id).equals(old) && listings.voters().stream().anyMatch(this::failsAtNewAddress));
+    }
+
+    private boolean failsAtNewAddress(int id) {
+        return beforeReadvertising(id).isPresent() && recorded(id).equals(configured(id)) && !advertisesLoopback(id)
+            && failsWhileRunning(id);
+    }
+
+    /** Where a controller has one of its listeners. */
+    Optional<Endpoint> of(int id, String name) {
+        if (name.equals(listener)) {
+            return of(id);
+        }
+        Stream<Endpoint> configured = machines.settings(id).stream()
+            .flatMap(own -> Stream.of(ADVERTISED, BOUND).flatMap(key -> inSetting(own, key, name).stream()));
+        Stream<Endpoint> logged = Stream.concat(listings.registration(id).stream().flatMap(last -> last.endpoints().stream()),
+            listings.seat(id).stream().flatMap(seat -> seat.endpoints().stream()));
+        return Stream.concat(configured, logged).filter(one -> one.name().equalsIgnoreCase(name) && hasHost(one)).findFirst();
+    }
+
+    /** The names of all listeners of the voters, beginning with {@link #listener}. */
+    List<String> listeners() {
+        return Stream.concat(Stream.of(listener), listings.voters().stream().flatMap(id -> listenersOf(id).stream())).distinct()
+            .toList();
+    }
+
+    /** The names of a controller's listeners; empty if they are unknown. */
+    List<String> listenersOf(int id) {
+        List<String> names = machines.settings(id).map(own -> own.list(NAMES)).filter(known -> !known.isEmpty())
+            .orElseGet(() -> listings.registration(id).stream().flatMap(last -> last.endpoints().stream()).map(Endpoint::name)
+                .toList());
+        return names.stream().map(name -> name.toUpperCase(Locale.ROOT)).toList();
+    }
+
+    /** The listener on which a node calls the controllers; empty if there are several, and the files do not show which. */
+    Optional<String> listenerUsedBy(int id) {
+        List<String> all = listeners();
+        if (all.size() == 1) {
+            return Optional.of(listener);
+        }
+        if (machines.settings(id).isEmpty()) {
+            return listings.controllers().contains(id) ? Optional.of(listener) : Optional.empty();
+        }
+        return listenersOf(id).stream().findFirst().filter(all::contains);
+    }
+
     /** The controllers that a node's bootstrap servers name; empty if one of them may be an alias, and no voter is among them. */
     List<Integer> named(ServerSettings settings) {
-        List<Integer> known = Ids.union(listings.controllers(), machines.ids()).stream()
-            .filter(id -> of(id).map(KafkaTools::hostAndPort).filter(settings.controllers()::contains).isPresent()).toList();
-        boolean isWhole = known.size() == settings.controllers().size();
-        return isWhole || !Collections.disjoint(known, listings.voters()) ? known : List.of();
+        Set<Integer> known = new TreeSet<>();
+        boolean isWhole = true;
+        for (String server : settings.controllers()) {
+            List<Integer> there = controllersAt.computeIfAbsent(server, this::findControllersAt);
+            known.addAll(there);
+            isWhole &= !there.isEmpty();
+        }
+        return isWhole || !Collections.disjoint(known, listings.voters()) ? List.copyOf(known) : List.of();
+    }
+
+    /** Those that listen at an address, or else the former controllers that did. */
+    private List<Integer> findControllersAt(String server) {
+        Predicate<Endpoint> isThere = address -> KafkaTools.hostAndPort(address).equalsIgnoreCase(server);
+        List<String> names = listeners();
+        List<Integer> present = Ids.those(Ids.union(listings.controllers(), machines.ids()),
+            id -> names.stream().flatMap(name -> of(id, name).stream()).anyMatch(isThere));
+        return !present.isEmpty() ? present : Ids.those(Ids.minus(listings.controllers(), listings.voters()),
+            id -> listings.addresses(id).stream().anyMatch(isThere));
     }
 
     /** Whether all bootstrap servers are known addresses of controllers, and none is that of a voter today. */
     boolean namesNoVoter(ServerSettings settings) {
         List<String> known = listings.controllers().stream().flatMap(id -> listings.addresses(id).stream()
-            .filter(address -> !listings.voters().contains(id) || isOutdated(id, address))).map(KafkaTools::hostAndPort).toList();
+            .filter(address -> !listings.voters().contains(id) || address.name().equalsIgnoreCase(listener)
+                && isOutdated(id, address))).map(KafkaTools::hostAndPort).toList();
         Optional<String> own = advertised(settings).map(KafkaTools::hostAndPort);
         List<String> asked = settings.controllers().stream().filter(address -> !own.equals(Optional.of(address))).toList();
         return !asked.isEmpty() && known.containsAll(asked)

@@ -83,13 +83,26 @@ final class ConcernWords {
                 members.name(List.of(first)) + " refuses to start: its settings have the node id "
                     + machine(first).otherId().orElseThrow() + ", but meta.properties has " + first);
             case NEW_DISK -> newDisk(ids);
-            case EMPTY_VOTER -> new Told(Urgency.AT_RISK, CauseKind.DISK_REPLACED, verb(ids, "has", "have")
-                + " no metadata log: it was not copied, or the disk was emptied", "A voter with an empty log can help to elect a "
-                + "leader that lacks committed records. It is safe to start once the other voters have elected one.");
+            case EMPTY_VOTER -> emptyVoter(ids);
             case LOOPBACK -> new Told(ifNeeded(ids), CauseKind.SETTING, verb(ids, "advertises ", "advertise ")
                 + text(addresses.configured(first).or(() -> addresses.recorded(first))) + " to the other controllers",
                 "That address comes from advertised.listeners, and on each host it leads to the host itself.",
                 "A voter then gets its own requests, so the next failure can end the quorum.");
+            case BORROWED_ADDRESS -> new Told(ifNeeded(ids), CauseKind.SETTING, members.name(List.of(first)) + " advertises "
+                + text(addresses.configured(first)) + ", which is the address of "
+                + members.name(List.of(addresses.lenderOf(first).orElseThrow())),
+                "Its advertised.listeners was probably copied from there.",
+                "When it leads, the other voters fetch from the wrong node, and nothing is committed.");
+            case DEAD_ADDRESS -> new Told(ifNeeded(ids), CauseKind.SETTING, verb(ids, "advertises a new address",
+                "advertise new addresses") + " at which connections fail",
+                IncidentWords.sentence("the advertised listener of " + members.name(List.of(first)) + " was changed from "
+                    + text(addresses.of(first)) + " to " + text(addresses.configured(first))),
+                "The text logs show that connections to the new addresses in the voters record fail.");
+            case UNAUTHORIZED -> new Told(Urgency.DOWN, CauseKind.CREDENTIAL, who + " cannot join, because the other controllers "
+                + "do not authorize " + (ids.size() == 1 ? "its principal" : "their principals"),
+                "The principal is missing from the super.users with which they started. The leader's kafka-authorizer.log "
+                    + "has its name.");
+            case STALE_BOOTSTRAP -> staleBootstrap(ids);
             case REFUSED -> new Told(quorum.member(first).isRunning() ? Urgency.AT_RISK : Urgency.DOWN, CauseKind.SETTING,
                 verb(ids, "refuses", "refuse") + " to start: "
                     + ClusterSettings.of(members.analysis()).byId().get(first).acceptance().refusals().get(0).what());
@@ -288,6 +301,27 @@ final class ConcernWords {
             + " can no longer vote", "The disk was replaced or formatted again.", expected);
     }
 
+    private Told emptyVoter(List<Integer> ids) {
+        String danger = "A voter with an empty log can help to elect a leader that lacks committed records. It is safe to start "
+            + "once the other voters have elected one.";
+        if (ids.stream().allMatch(members::lostOnlyMetadataDisk)) {
+            return new Told(Urgency.DOWN, CauseKind.DISK_REPLACED, members.name(ids) + " cannot start, because the directory of "
+                + "the metadata log is empty and not formatted", "The partitions in the other directories are kept.", danger);
+        }
+        return new Told(Urgency.AT_RISK, CauseKind.DISK_REPLACED, verb(ids, "has", "have")
+            + " no metadata log: it was not copied, or the disk was emptied", danger);
+    }
+
+    private Told staleBootstrap(List<Integer> ids) {
+        boolean isCutOff = ids.stream().map(quorum::member).anyMatch(Member::isAway);
+        return new Told(isCutOff ? Urgency.DOWN : Urgency.AT_RISK, CauseKind.SETTING, members.name(ids)
+            + (isCutOff ? " cannot find the leader" : " will not find the next leader") + ", because "
+            + (ids.size() == 1 ? "it" : "they") + " started with bootstrap servers that are no longer voters",
+            IncidentWords.sentence("the settings in server.log name " + Names.nodes("controller",
+                quorum.member(ids.get(0)).inForce()) + ", but the quorum consists of " + members.name(quorum.voters())),
+            "A change of " + Addresses.SERVERS + " takes effect only after a restart.");
+    }
+
     private Told wrongAddresses(List<Integer> ids) {
         int first = ids.get(0);
         ServerSettings settings = members.machines().settings(first).orElseThrow();
@@ -316,14 +350,19 @@ final class ConcernWords {
             case SPLIT -> "the quorum has split, and one side has to be chosen first";
             case STAYS_STATIC -> "only Kafka 4.1 or later can make a static quorum dynamic, at metadata.version 3.9 or above";
             case NOT_A_CONTROLLER -> "a node that is only a broker cannot vote";
-            case FORGETFUL_MAJORITY -> "a majority without the committed records could elect a leader on the way";
-            case TWO_MAJORITIES -> "two majorities could each elect a leader on the way";
-            case MISSED_CHANGE -> "a node could miss a voter change on the way";
-            case LOSES_LEADER -> "too few voters work, so the quorum would lose its majority on the way";
+            case FORGETFUL_MAJORITY -> "a majority without the committed records could elect a leader during the change";
+            case TWO_MAJORITIES -> "two majorities could each elect a leader during the change";
+            case MISSED_CHANGE -> "a node could miss a voter change during the change";
+            case LOSES_LEADER -> "too few voters work, so the quorum would lose its majority during the change";
             case DROPS_RECORDS -> "a node would drop records that may have been committed";
-            case SKIPS_GATE -> "a broker that may have crashed would be started unexamined";
+            case SKIPS_GATE -> "a broker that may have crashed would be started without a check of its partitions";
             case TWO_PROCESSES -> "two processes would act as one voter";
             case KAFKA_REFUSES -> "Kafka would refuse one of the steps";
+            case STRANDS_BROKER -> "a running broker could no longer find the leader, and would be fenced";
+            case MISSING_LISTENER -> "a new voter lacks a controller listener that the others have, and a broker that uses it "
+                + "would halt; add that listener first";
+            case NOT_AUTHORIZED -> "the controllers would not authorize a node, because its principal is not in super.users";
+            case UNFIT_FOR_RESTART -> "a node would not find the quorum after its next restart";
             case NEEDLESS_RECOVERY -> "it would take a recovery, although a majority still has its logs";
         };
     }

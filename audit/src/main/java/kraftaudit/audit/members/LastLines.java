@@ -1,11 +1,15 @@
 package kraftaudit.audit.members;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
@@ -49,6 +53,26 @@ final class LastLines {
     long started(int node) {
         return analysis.textLogs().ofNode(node).stream().flatMap(log -> log.current().stream())
             .flatMapToLong(process -> process.ready().orElse(process.first()).utc().stream()).max().orElse(-1);
+    }
+
+    /** The settings that a node's process printed when it started, unless that process has ended. */
+    Optional<ServerSettings> startedWith(int node) {
+        return lastProcess(node).filter(process -> process.ending().isEmpty()).flatMap(KafkaProcess::settings);
+    }
+
+    /** The ids with which a node's last process has registered. */
+    List<String> incarnations(int node) {
+        return lastProcess(node).map(KafkaProcess::incarnations).orElse(List.of());
+    }
+
+    private Optional<KafkaProcess> lastProcess(int node) {
+        return analysis.textLogs().ofNode(node).stream().max(Comparator.comparing(NodeLog::last)).flatMap(NodeLog::current);
+    }
+
+    /** Whether a node's last process ended because the controllers refused its principal. */
+    boolean wasRefused(int node) {
+        return lastProcess(node).flatMap(KafkaProcess::ending).flatMap(Ending::cause).filter(cause -> cause.is("NOT_AUTHORIZED"))
+            .isPresent();
     }
 
     /** Negative without a text log. */

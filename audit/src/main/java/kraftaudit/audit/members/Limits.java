@@ -1,64 +1,118 @@
 package kraftaudit.audit.members;
 
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import kraftaudit.audit.settings.ClusterSettings;
+import java.util.Set;
 import kraftaudit.audit.settings.NodeSettings;
+import kraftaudit.audit.settings.Releases;
+import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Launch;
-import kraftaudit.replay.members.Member.Disk;
-import kraftaudit.replay.members.Member.Process;
-import kraftaudit.replay.members.Member.Role;
+import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Move;
 import kraftaudit.replay.members.Move.Kind;
 import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.members.Route;
 
-/** Recognises the routes that are safe for the majority of the voters, and would still cause an outage. */
+/** Recognises the setups for which no steps have been tested on real Kafka. They get only the order of the changes. */
 record Limits(Members members, Route route) {
-    /** Why the steps must not be printed, as a clause. */
-    Optional<String> refusal() {
-        if (route.recovers() || moves(Kind.CONFIGURE, Kind.ADD, Kind.REMOVE, Kind.MAKE_DYNAMIC).findAny().isEmpty()) {
+    /** The moves that only look, save, stop or start, and so are the same everywhere. */
+    private static final Set<Kind> PORTABLE = EnumSet.of(Kind.VERIFY, Kind.VERIFY_DISK, Kind.VERIFY_PROCESS, Kind.AWAIT,
+        Kind.SAVE, Kind.STOP_TWIN, Kind.STOP, Kind.START, Kind.BRING_BACK, Kind.RESTART, Kind.LEAVE_OUT, Kind.RECOVER);
+
+    /** Sentences that say why the route cannot be turned into steps; empty if it can. */
+    Optional<String> reason() {
+        if (route.moves().stream().allMatch(move -> PORTABLE.contains(move.kind()))) {
             return Optional.empty();
         }
-        Quorum first = route.moves().get(0).before();
-        Collection<NodeSettings> settings = ClusterSettings.of(members.analysis()).byId().values();
-        boolean endsDynamic = first.isDynamic() || route.target().becomesDynamic();
-        if (endsDynamic && Collections.disjoint(first.voters(), route.target().voters()) && hasBroker(first)
-            || moves(Kind.REMOVE).filter(move -> move.member().isRunning()).count() > 1 && hasBroker(first)) {
-            return Optional.of("the running brokers could lose every voter that they know, and would be fenced");
-        }
-        if (settings.stream().anyMatch(node -> node.controllerListeners().size() > 1)) {
-            return Optional.of("the controllers have several listeners, and the steps would set only the first");
-        }
-        if (moves(Kind.REMOVE).anyMatch(move -> move.member().process() == Process.UNKNOWN && move.member().disk() == Disk.OWN)) {
-            return Optional.of("the copy of a voter that leaves is too old to show whether it works");
-        }
-        if (endsDynamic && settings.stream().anyMatch(node -> node.given().launch().filter(Launch::isContainer).isPresent())) {
-            return Optional.of("the container image may not start without " + Addresses.VOTERS);
-        }
-        if (route.target().voters().size() > 1 && settings.stream().filter(node -> node.given().isController())
-            .anyMatch(node -> node.text("sasl.mechanism.controller.protocol").orElse("").startsWith("SCRAM"))) {
-            return Optional.of("voters that log in to each other with SCRAM cannot elect a leader after a full restart");
-        }
-        return Optional.empty();
+        return Installer.of(members).filter(Installer::overwritesEdits).map(Installer::warning).or(this::ofImage)
+            .or(() -> untested().map(setup -> "The steps have not been tested on a cluster with " + setup + "."));
     }
 
-    /** A setting with which a node that the route restarts would not come back. */
-    Optional<String> refusedSetting() {
-        return moves(Kind.RESTART).flatMap(move -> move.nodes().stream())
-            .flatMap(id -> Stream.ofNullable(ClusterSettings.of(members.analysis()).byId().get(id)))
-            .flatMap(node -> node.acceptance().refusals().stream().filter(one -> !one.key().startsWith("controller.quorum."))
-                .map(one -> "node " + node.id() + " would not start again: " + one.what())).findFirst();
+    private Quorum first() {
+        return route.moves().get(0).before();
     }
 
-    private static boolean hasBroker(Quorum quorum) {
-        return !quorum.ids(member -> member.role() != Role.CONTROLLER).isEmpty();
+    private Optional<String> ofImage() {
+        boolean inContainers = members.settingsOfVoters().stream().map(NodeSettings::given)
+            .anyMatch(own -> own.form() == ServerSettings.Form.VARIABLES || own.launch().filter(Launch::isContainer).isPresent());
+        boolean setsUpDynamic = route.target().becomesDynamic()
+            || first().isDynamic() && !route.moves(Kind.CONFIGURE, Kind.DEMOTE, Kind.FORMAT).isEmpty();
+        if (!inContainers || !setsUpDynamic) {
+            return Optional.empty();
+        }
+        return Optional.of("The controllers run in containers, and the steps for a dynamic quorum have not been tested there. "
+            + "Apache's and Confluent's images format the log directory at every start, which fails without " + Addresses.VOTERS
+            + ". Leave that setting in place.");
     }
 
-    private Stream<Move> moves(Kind... kinds) {
-        return route.moves().stream().filter(move -> List.of(kinds).contains(move.kind()));
+    private Optional<String> untested() {
+        if (first().voters().equals(route.target().voters()) && !route.target().becomesDynamic()) {
+            return Optional.empty();
+        }
+        if (Releases.isConfluentServer(members.analysis())) {
+            return Optional.of("Confluent Server");
+        }
+        if (members.analysis().migration().filter(migration -> migration.phase() != Migration.Phase.FINALISED).isPresent()) {
+            return Optional.of("an unfinished migration from ZooKeeper");
+        }
+        if (first().voters().stream().flatMap(id -> members.addresses().listenerUsedBy(id).stream()).distinct().count() > 1) {
+            return Optional.of("voters that call each other on different listeners");
+        }
+        return first().ids(member -> member.has(Trait.NEW_MACHINE)).isEmpty() ? Optional.empty()
+            : new Credentials(members).untested();
+    }
+
+    /** The beginning of the route, as far as it averts a danger or brings nodes back, and changes nothing. */
+    Route portablePart() {
+        List<Move> moves = route.moves().stream().takeWhile(move -> PORTABLE.contains(move.kind()) && !stopsWorkingNode(move))
+            .toList();
+        return new Route(route.target(), moves, Optional.empty());
+    }
+
+    private static boolean stopsWorkingNode(Move move) {
+        return move.kind() == Kind.STOP && move.before().phase() == Phase.LED
+            && !Collections.disjoint(move.before().working(), move.nodes());
+    }
+
+    /** Sentences with the order of the changes, and with what is left to the operator. */
+    String outline() {
+        List<String> changes = route.moves().stream().flatMap(move -> change(move).stream()).toList();
+        List<String> sentences = new ArrayList<>();
+        if (!changes.isEmpty()) {
+            sentences.add("The order of the changes is: " + String.join("; ", changes) + ". After each, wait until the quorum "
+                + "has a leader and all voters have caught up.");
+        }
+        if (!route.moves(Kind.REMOVE).isEmpty()) {
+            sentences.add("Before a voter leaves, every broker must have started with a bootstrap server that stays.");
+        }
+        if (route.interrupts()) {
+            sentences.add("The quorum has no leader during some of the restarts.");
+        }
+        sentences.add("kraft-audit cannot plan the settings, the formatting and the restarts for this cluster.");
+        return String.join(" ", sentences);
+    }
+
+    private Optional<String> change(Move move) {
+        String who = members.name(move.before(), move.nodes());
+        List<Integer> voters = move.after().voters();
+        return Optional.ofNullable(switch (move.kind()) {
+            case ADD, AWAIT_JOIN -> "add " + who + " to the voters";
+            case REMOVE -> "remove " + who + " from the voters";
+            case FORMAT, FORMAT_FIRST -> "set up " + who + " with a new metadata directory";
+            case MAKE_DYNAMIC -> "raise kraft.version to 1";
+            case UNREGISTER -> "unregister controller " + move.member().id();
+            case RESTORE_ADDRESS -> "make the old address of " + who + " work again";
+            case CONFIGURE -> members.concerned(Concern.Type.values()).containsAll(move.nodes())
+                ? "correct the settings of " + who : null;
+            default -> voters.equals(move.before().voters()) ? null : "restart all nodes, the leader last, with the static "
+                + Names.nodes("voter", voters);
+        });
     }
 }

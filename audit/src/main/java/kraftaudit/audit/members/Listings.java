@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
@@ -74,11 +76,13 @@ final class Listings {
         return elections.stream().filter(election -> election.at().epoch() == analysis.last().epoch()).findFirst();
     }
 
-    /** The voters before the last change, unless that is proven. */
+    /** Those at the highest proven high watermark, which are other ones while a change is in progress. */
     List<Integer> committed() {
-        boolean isOpen = sets.size() > 1
-            && !analysis.cluster().main().orElseThrow().isProven(sets.get(sets.size() - 1).record().offset());
-        return isOpen ? List.copyOf(set(1).ids()) : voters();
+        if (sets.size() < 2) {
+            return voters();
+        }
+        return Watermarks.at(analysis.cluster(), analysis.cluster().main().orElseThrow().provenEnd()).stream().findFirst()
+            .flatMap(VoterAnswer::ids).orElseGet(this::voters);
     }
 
     /** When the newest voters record was written; negative without one. */

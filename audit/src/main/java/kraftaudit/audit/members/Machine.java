@@ -9,6 +9,7 @@ import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
@@ -36,8 +37,25 @@ record Machine(NodeCopy copy, Analysis history) {
         return !hasRecords() && log().filter(log -> !log.scan().readWholeLog()).isPresent();
     }
 
+    /** Whether the directory of its metadata log is empty. */
     boolean isBlank() {
-        return copy.disks().get(0).scan().isEmpty() && copy.disks().get(0).files().isEmpty();
+        return metadataDisk().scan().isEmpty() && metadataDisk().files().isEmpty();
+    }
+
+    /** Without a metadata log, only the settings show which directory is meant for it. */
+    private Disk metadataDisk() {
+        Disk first = copy.disks().get(0);
+        Optional<String> configured = copy.configured().stream().findFirst();
+        if (first.hasMetadataLog() || configured.isEmpty()) {
+            return first;
+        }
+        return copy.disks().stream().filter(disk -> copy.path(disk).equals(configured)).findFirst().orElse(first);
+    }
+
+    /** When {@code collect} copied it, if Kafka was running then. */
+    Optional<Long> collectedRunning() {
+        return metadataDisk().notes().filter(notes -> notes.kafka() == CopyNotes.Kafka.RUNNING)
+            .map(notes -> notes.from().toEpochMilli());
     }
 
     String label() {
@@ -45,7 +63,7 @@ record Machine(NodeCopy copy, Analysis history) {
     }
 
     Optional<DirectoryId> directoryId() {
-        return copy.disks().get(0).id().filter(id -> !id.isReserved());
+        return metadataDisk().id().filter(id -> !id.isReserved());
     }
 
     Optional<QuorumState> quorumState() {

@@ -26,6 +26,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Member;
+import kraftaudit.replay.members.Move.Kind;
 import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.members.Route;
@@ -101,8 +102,8 @@ public final class MemberAdvice {
             .filter(id -> lead.cause() != CauseKind.DISK_REPLACED || members.machines().of(id).isPresent()).toList();
         List<String> gist = new ArrayList<>(lead.why());
         gist.addAll(Math.min(1, gist.size()), further);
-        List<RootCause> outages = members.concerned(Concern.Type.WRONG_ADDRESSES, Concern.Type.REFUSED,
-            Concern.Type.STORED_VOTERS, Concern.Type.FOREIGN)
+        List<RootCause> outages = Ids.union(members.explainedOutages(), members.concerned(Concern.Type.WRONG_ADDRESSES,
+            Concern.Type.REFUSED, Concern.Type.STORED_VOTERS, Concern.Type.FOREIGN))
             .stream().flatMap(id -> new AwayAtEnd(members.analysis()).incidents(id).stream()).toList();
         Route route = RoutePlanner.plan(quorum, Target.shownBy(quorum));
         return Optional.of(Assessment.of(lead.urgency(), RootCause.Shared.MEMBERS, IncidentWords.sentence(lead.what()))
@@ -128,17 +129,22 @@ public final class MemberAdvice {
     }
 
     private static List<Action> actions(Members members, Quorum quorum, Route route) {
-        List<Action> actions = new ArrayList<>(RouteSteps.of(members, route, Map.of()));
-        Optional<String> refusal = new Limits(members, route).refusal();
-        if (refusal.isPresent()) {
-            Action hold = Action.of(Action.Type.HOLD, "Change no voter. There is no safe plan, because " + refusal.get() + ".");
-            return Stream.concat(actions.stream(), Stream.of(hold)).toList();
+        PlannedAddresses addresses = new PlannedAddresses(members.addresses(), Map.of());
+        RouteSteps steps = new RouteSteps(members, route, addresses);
+        Limits limits = new Limits(members, route);
+        Optional<String> instead = steps.flaw(false).map(flaw -> "Change no voter. There is no safe plan, because " + flaw + ".")
+            .or(() -> limits.reason().map(reason -> reason + " " + limits.outline()));
+        if (instead.isPresent()) {
+            Route part = limits.portablePart();
+            return Stream.concat(new RouteSteps(members, part, addresses).actions().stream(),
+                Stream.of(inPlaceOfRest(route, part, instead.get()))).toList();
         }
+        List<Action> actions = new ArrayList<>(steps.actions());
         if (route.recovers()) {
             actions.add(Action.of(Action.Type.HOLD, "Do not start any node that is down, and do not format any node."));
         }
         route.obstacle().ifPresent(obstacle -> actions.add(Action.of(Action.Type.HOLD, "Do not start any node that is down, and "
-            + "change no voter. No safe way was found, because " + ConcernWords.of(obstacle) + ". Stop the controllers, copy the "
+            + "change no voter. There is no safe plan, because " + ConcernWords.of(obstacle) + ". Stop the controllers, copy the "
             + "log directory and server.properties of each, and ask again.").tool("plan", "--stopped")));
         if (!members.concerned(Concern.Type.UNSAVED).isEmpty()) {
             actions.add(Action.of(Action.Type.FOLLOW_UP, "See which changes the quorum lacks, and make again those that you "
@@ -148,6 +154,14 @@ public final class MemberAdvice {
             .takeWhile(type -> type == Action.Type.SHUT_DOWN || type == Action.Type.SAVE).count();
         alternative(members, quorum, route).ifPresent(other -> actions.add(urgent, other));
         return actions;
+    }
+
+    /** No other diagnosis may start a node that the rest of the route would have prepared first. */
+    private static Action inPlaceOfRest(Route route, Route part, String text) {
+        List<Integer> unprepared = route.moves().stream().skip(part.moves().size()).filter(move -> move.kind() == Kind.START)
+            .flatMap(move -> move.nodes().stream()).toList();
+        return Action.of(unprepared.isEmpty() ? Action.Type.CHECK : Action.Type.HOLD, unprepared,
+            unprepared.isEmpty() ? text : "Do not start Kafka before its turn. " + text);
     }
 
     /** The files do not show whether a voter that is away will come back, so the plan takes one way and offers the other. */
@@ -172,6 +186,6 @@ public final class MemberAdvice {
 
     private static Action offer(String text, List<Integer> voters) {
         return Action.of(Action.Type.CHECK, text).tool("plan", "--voters " + new Purpose.Recovery(voters).ids())
-            .about(new Purpose.Membership(Action.Type.CHECK));
+            .about(new Purpose.Membership(Action.Type.CHECK, Optional.empty()));
     }
 }

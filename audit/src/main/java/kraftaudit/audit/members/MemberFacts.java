@@ -37,6 +37,7 @@ import kraftaudit.replay.members.Quorum.Ability;
 import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.NodeSigns;
+import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.Kind;
 
 /** Makes the model of the quorum from the voters record, the registrations, the disks, the settings and the text logs. */
@@ -46,6 +47,8 @@ final class MemberFacts {
     private static final long FOLLOWS_MS = 3_000;
     /** Copies of running nodes are taken one after the other. */
     private static final long CURRENT_MS = 30_000;
+    /** A copy that is older than this belongs to an earlier capture, and does not show that its node works today. */
+    private static final long SAME_CAPTURE_MS = 300_000;
     /** 3.9-IV0, which kraft.version 1 needs. */
     private static final int DYNAMIC_LEVEL = 21;
     /** 4.4-IV2, which has the record that unregisters a controller. */
@@ -138,8 +141,8 @@ final class MemberFacts {
         Log log = machine.map(own -> log(id, own)).orElse(Log.BEHIND);
         Set<Trait> traits = traits(id, role, disk, settings);
         if (listings.isDynamic() || analysis.last().offset() < 0) {
-            return new Member(id, role, process(id, log), disk, log, List.of(), settings.map(addresses::named).orElse(List.of()),
-                traits);
+            return new Member(id, role, process(id, log), disk, log, startedWith(id).map(addresses::named).orElse(List.of()),
+                settings.map(addresses::named).orElse(List.of()), traits);
         }
         Optional<List<Integer>> stored = machine.flatMap(Machine::quorumState)
             .map(state -> Ids.union(state.currentVoters(), List.of())).filter(ids -> !ids.isEmpty());
@@ -154,17 +157,30 @@ final class MemberFacts {
         return new Member(id, role, process, disk, log, stored.orElse(hasNeverRun ? List.of() : configured), configured, traits);
     }
 
+    /** A text log can be that of an earlier process than the one that has registered last. */
+    private Optional<ServerSettings> startedWith(int id) {
+        List<String> logged = lines.incarnations(id);
+        boolean isOfEarlierProcess = !logged.isEmpty() && analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER))
+            .anyMatch(broker -> broker.nodeId() == id && !logged.contains(broker.value(Brokers.INCARNATION).toString()));
+        return isOfEarlierProcess ? Optional.empty() : lines.startedWith(id);
+    }
+
     private Role role(int id, Optional<ServerSettings> settings) {
         Optional<ServerSettings> withRoles = settings.filter(own -> own.isBroker() || own.isController());
         Nodes nodes = Nodes.of(machines.of(id).map(Machine::history).orElse(analysis));
         boolean listsItself = machines.of(id).flatMap(Machine::quorumState).filter(state -> state.currentVoters().contains(id))
             .isPresent() || machines.of(id).flatMap(Machine::initialVoters).filter(set -> set.hasId(id)).isPresent();
         boolean isController = voters.contains(id)
-            || withRoles.map(ServerSettings::isController).orElse(listsItself || nodes.controllers().contains(id));
+            || withRoles.map(ServerSettings::isController).orElse(listsItself || isControllerByMetadata(nodes, id));
         if (!isController) {
             return Role.BROKER;
         }
         return withRoles.map(ServerSettings::isBroker).orElse(nodes.brokers().contains(id)) ? Role.COMBINED : Role.CONTROLLER;
+    }
+
+    /** A combined node that has left a static quorum can only be a broker, although its controller stays registered. */
+    private boolean isControllerByMetadata(Nodes nodes, int id) {
+        return nodes.controllers().contains(id) && (listings.isDynamic() || !nodes.brokers().contains(id));
     }
 
     private boolean hasForeignRecords(int id, Machine machine) {
@@ -199,8 +215,19 @@ final class MemberFacts {
             return Log.UNSAVED;
         }
         boolean isCurrent = copy.held().lastEpoch().equals(OptionalInt.of(analysis.last().epoch()))
-            && analysis.last().timestamp() - machine.copy().lastTime() <= CURRENT_MS;
+            && (analysis.last().timestamp() - machine.copy().lastTime() <= CURRENT_MS || followedWhenCopied(id));
         return isCurrent ? Log.CAUGHT_UP : Log.BEHIND;
+    }
+
+    /** Whether a node's log ends early only because it was copied before the others, and nothing shows a failure since. */
+    private boolean followedWhenCopied(int id) {
+        Optional<Long> copied = machines.of(id).flatMap(Machine::collectedRunning);
+        if (copied.isEmpty() || lines.isUnreachable(id, copied.get())) {
+            return false;
+        }
+        long lastRecord = machines.of(id).orElseThrow().copy().lastTime();
+        long age = analysis.last().timestamp() - lastRecord;
+        return copied.get() - lastRecord <= FOLLOWS_MS && age > CURRENT_MS && age <= SAME_CAPTURE_MS;
     }
 
     private Process process(int id, Log log) {
@@ -261,7 +288,7 @@ final class MemberFacts {
             return Process.SILENT;
         }
         if (vote == NodeEnd.Vote.NOT_SHOWN) {
-            return Process.UNKNOWN;
+            return followedWhenCopied(id) ? Process.RUNNING : Process.UNKNOWN;
         }
         boolean takesPart = vote == NodeEnd.Vote.LEADS || vote == NodeEnd.Vote.FOLLOWS || log == Log.CAUGHT_UP;
         return takesPart || seenRunning || lines.logsUntilTheEnd(id) ? Process.RUNNING : Process.UNKNOWN;
@@ -283,6 +310,12 @@ final class MemberFacts {
 
     private boolean mayHoldMessages(int id) {
         return Nodes.of(analysis).brokers().contains(id) && analysis.end().filter(end -> end.count(Kind.TOPIC) > 0).isPresent();
+    }
+
+    private boolean lacksListener(int id) {
+        List<String> own = addresses.listenersOf(id);
+        return !own.isEmpty() && addresses.listeners().size() > 1 && Nodes.of(analysis).brokers().stream()
+            .anyMatch(broker -> !own.containsAll(addresses.listenerUsedBy(broker).map(List::of).orElse(addresses.listeners())));
     }
 
     private Set<Trait> traits(int id, Role role, Disk disk, Optional<ServerSettings> settings) {
@@ -318,6 +351,10 @@ final class MemberFacts {
         boolean hasNotRegistered = isController && machine.isPresent() && listings.lacksRegistration(id);
         traits.put(Trait.NEEDS_RESTART, hasNotRegistered || addresses.hasRegisteredAnother(id) && !lines.seeksLeader(id));
         traits.put(Trait.LOOPBACK, isController && addresses.advertisesLoopback(id));
+        traits.put(Trait.BORROWED_ADDRESS, isController && addresses.lenderOf(id).isPresent());
+        traits.put(Trait.DEAD_ADDRESS, isController && addresses.advertisesDeadAddress(id));
+        traits.put(Trait.LACKS_LISTENER, isController && lacksListener(id));
+        traits.put(Trait.UNAUTHORIZED, isController && !isVoter && lines.wasRefused(id));
         traits.put(Trait.UNNAMED, addresses.configured(id).filter(own -> !Addresses.hasHost(own)).isPresent());
         settings.ifPresent(own -> {
             boolean hasOnlyServers = own.values().getOrDefault(Addresses.VOTERS, "").isEmpty()

@@ -66,6 +66,9 @@ public final class MemberSymptoms {
         if (follows && peer.filter(id -> isFormerVoter(members, id) || endedWithChange(members, id, event)).isPresent()) {
             return true;
         }
+        if (event.is("NOT_AUTHORIZED")) {
+            return log.nodeId().stream().anyMatch(members.concerned(Concern.Type.UNAUTHORIZED)::contains);
+        }
         if (event.is("SECOND_QUORUM")) {
             return !members.concerned(Concern.Type.FOREIGN, Concern.Type.TWIN).isEmpty();
         }

@@ -1,16 +1,20 @@
 package kraftaudit.audit.members;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.repair.Traces;
+import kraftaudit.audit.settings.ClusterSettings;
+import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Quorum;
@@ -88,9 +92,27 @@ public final class Members {
             .filter(own -> own.has(MemberFacts.AUTO_JOIN) || own.leavesAtDefault(MemberFacts.AUTO_JOIN)).isEmpty();
     }
 
+    /** The nodes that are out of service only for what the diagnosis of the members says. */
+    public List<Integer> explainedOutages() {
+        return Ids.union(concerned(Concern.Type.STALE_BOOTSTRAP, Concern.Type.UNAUTHORIZED),
+            Ids.those(concerned(Concern.Type.EMPTY_VOTER), this::lostOnlyMetadataDisk));
+    }
+
+    boolean lostOnlyMetadataDisk(int id) {
+        return machines.of(id).filter(machine -> machine.isBlank() && machine.copy().hasFolders()).isPresent();
+    }
+
+    /** Those of the voters whose settings are known. */
+    List<NodeSettings> settingsOfVoters() {
+        Map<Integer, NodeSettings> all = ClusterSettings.of(analysis).byId();
+        return listings.voters().stream().filter(all::containsKey).map(all::get).toList();
+    }
+
     /** A recovery sets the voters itself. */
     public boolean isBeingRecovered() {
-        return analysis.recovery().isPresent() || !Traces.ofUnfinishedRecovery(analysis).isEmpty();
+        // A static quorum has its new voters only in quorum-state, until its first election.
+        boolean awaitsElection = !listings.isDynamic() && Traces.awaitRecoveredQuorum(analysis.cluster());
+        return awaitsElection || analysis.recovery().isPresent() || !Traces.ofUnfinishedRecovery(analysis).isEmpty();
     }
 
     /** Such as {@code controllers 1 and 4}. Unlike the metadata, the model also knows controllers that have never registered. */

@@ -1,9 +1,10 @@
 package kraftaudit.audit.members;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +15,10 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.KafkaCommand;
+import kraftaudit.audit.advice.KafkaCommand.Variable;
 import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Endpoint;
@@ -36,30 +39,75 @@ import kraftaudit.replay.members.Route;
 
 /** Turns the moves of a route into the actions of a plan, with their words and commands. */
 final class RouteSteps {
-    private static final String OUTAGE = " The quorum has no leader meanwhile.";
+    private static final String IN_SYNC = " Go on when its replicas are back in sync.";
     private static final Set<Kind> URGENT = Set.of(Kind.SAVE, Kind.STOP_TWIN, Kind.STOP, Kind.VERIFY, Kind.VERIFY_DISK,
         Kind.VERIFY_PROCESS);
 
     private final Members members;
     private final Route route;
     private final KafkaTools tools;
-    /** The addresses that the operator has given, and those that earlier steps have put back. */
-    private final Map<Integer, Endpoint> chosen;
+    private final EditedSettings settings;
+    /** A step names only the shell variables that no earlier one has used. */
+    private final Set<Variable> variables = new LinkedHashSet<>();
     private final List<Action> actions = new ArrayList<>();
     private Type slot = Type.CHECK;
     private boolean hasElected;
+    private PlannedAddresses planned;
+    private Kind previous = Kind.VERIFY;
 
-    private RouteSteps(Members members, Route route, Map<Integer, Endpoint> given) {
-        this.members = members;
-        this.route = route;
-        tools = new KafkaTools(members.analysis());
-        chosen = new HashMap<>(given);
+    /** An action, and the commands that it gets once it is known which of their variables are new. */
+    private record Step(Action action, List<KafkaCommand> commands) {
+        Step(Action action, KafkaCommand... commands) {
+            this(action, List.of(commands));
+        }
+
+        Step on(List<Integer> nodes) {
+            return new Step(action.on(nodes), commands);
+        }
     }
 
-    static List<Action> of(Members members, Route route, Map<Integer, Endpoint> given) {
-        RouteSteps steps = new RouteSteps(members, route, given);
-        route.moves().forEach(steps::add);
-        return List.copyOf(steps.actions);
+    RouteSteps(Members members, Route route, PlannedAddresses planned) {
+        this.members = members;
+        this.route = route;
+        this.planned = planned;
+        tools = new KafkaTools(members.analysis());
+        settings = new EditedSettings(members);
+        route.moves().forEach(this::add);
+        new RouteSummary(members, route).leftRegistered().ifPresent(warning -> inform(Action.of(Type.FOLLOW_UP, warning)));
+    }
+
+    List<Action> actions() {
+        return List.copyOf(actions);
+    }
+
+    /** A sentence that names all shell variables; empty if there are none. */
+    String legend() {
+        return KafkaCommand.legend(List.of(new KafkaCommand("", List.copyOf(variables)))).strip();
+    }
+
+    /**
+     * Why the steps would leave nodes that do not start or elect no leader, as a clause.
+     *
+     * @param isAlone false if other steps of the plan correct what Kafka refuses today
+     */
+    Optional<String> flaw(boolean isAlone) {
+        List<Integer> wanted = route.target().voters();
+        boolean addsVoter = wanted.size() > 1 && !members.listings().voters().containsAll(wanted) && !route.recovers();
+        return settings.failures().stream().filter(failure -> isAlone || failure.isNew()).findFirst()
+            .map(EditedSettings.Failure::clause)
+            .or(() -> addsVoter ? new Credentials(members).preventElection() : Optional.empty());
+    }
+
+    private void inform(Action action) {
+        actions.add(action.about(new Purpose.Membership(slot, Optional.empty())));
+    }
+
+    /** The directory id differs from step to step, so it is explained each time. */
+    private Action explained(Step step) {
+        List<Variable> fresh = step.commands().stream().flatMap(command -> command.variables().stream()).distinct()
+            .filter(variable -> !variables.contains(variable) || variable == Variable.DIRECTORY_ID).toList();
+        variables.addAll(fresh);
+        return step.action().run(step.commands().stream().map(command -> new KafkaCommand(command.line(), fresh)).toList());
     }
 
     /** What averts a danger comes first in a plan, what prepares an election before its starts, and the rest after them. */
@@ -72,72 +120,88 @@ final class RouteSteps {
         }
         if (move.kind() == Kind.START && slot != Type.ADMINISTER) {
             // It merges with the starts of other diagnoses, and so comes after a repair.
-            actions.add(Action.start(move.nodes()).about(new Purpose.Membership(Type.START)));
+            actions.add(Action.start(move.nodes()).about(new Purpose.Membership(Type.START, Optional.of(move))));
         } else {
-            worded(move).forEach(action -> actions.add(action.purpose() instanceof Purpose.Recovery ? action
-                : action.about(new Purpose.Membership(slot))));
+            for (Step step : worded(move)) {
+                Action action = explained(step);
+                actions.add(action.purpose() instanceof Purpose.Recovery ? action
+                    : action.about(new Purpose.Membership(slot, Optional.of(move))));
+            }
+        }
+        if (move.starts()) {
+            move.nodes().forEach(settings::start);
+        }
+        if (route.moves(Kind.VERIFY, Kind.AWAIT).stream().limit(1).anyMatch(first -> first == move)) {
+            new Assumptions(members, route).ofNodes().forEach(text -> inform(Action.of(Type.CHECK, text)));
         }
         if (move.kind() == Kind.VERIFY) {
             slot = Type.ADMINISTER;
         }
+        previous = move.kind();
     }
 
-    private List<Action> worded(Move move) {
+    private List<Step> worded(Move move) {
         String who = name(move, move.nodes());
         Member member = move.member();
         return switch (move.kind()) {
             case VERIFY -> List.of(describing(move, Type.CHECK, "Check that the quorum has a leader, that its "
                 + (move.before().voters().size() == 1 ? "only voter is" : "voters are") + " still "
-                + English.and(move.before().voters()) + ", and that " + caughtUp(move)
-                + ". If not, stop here and ask again with new copies."));
-            case VERIFY_PROCESS -> List.of(Action.of(Type.CHECK, move.nodes(), "Check that Kafka is running on " + who
+                + English.and(move.before().voters()) + ", and that " + caughtUp(move) + "."
+                + new Assumptions(members, route).ofVoters(move)));
+            case VERIFY_PROCESS -> one(Action.of(Type.CHECK, move.nodes(), "Check that Kafka is running on " + who
                 + ". If not, stop here and ask again with --stopped=IDS."));
+            case VERIFY_LIST -> one(Action.of(Type.CHECK, move.nodes(), "On " + who + ": Check that the running process has "
+                + Names.nodes("controller", move.list()) + " among its bootstrap servers. Kafka prints " + Addresses.SERVERS
+                + " in server.log when it starts; the file may have changed since. If one is missing, add it and restart that "
+                + "node before you go on."));
             case AWAIT -> List.of(await(move));
             case OUTGROW -> List.of(outgrow(move));
             case AWAIT_JOIN -> List.of(describing(move, Type.WAIT, "Wait until auto-join has made " + who + " a voter."));
-            case VERIFY_DISK -> List.of(verifyDisk(move));
+            case VERIFY_DISK -> one(verifyDisk(move));
             case STOP_TWIN -> move.nodes().stream()
-                .flatMap(id -> members.machines().twinsOf(id).stream().map(twin -> stopTwin(id, twin))).toList();
-            case STOP -> List.of(stop(move));
-            case SAVE -> each(move, one -> Action.of(Type.SAVE, "Copy the metadata log of %s, and keep the copy.".formatted(who))
-                .run(new FileCommands(members, one).save()));
+                .flatMap(id -> members.machines().twinsOf(id).stream().map(twin -> new Step(stopTwin(id, twin)))).toList();
+            case STOP -> one(stop(move));
+            case SAVE -> each(move, node -> new Step(Action.of(Type.SAVE, "Copy the metadata log of " + who
+                + ", and keep the copy."), new FileCommands(members, node).save()));
             case SET_ASIDE -> List.of(setAside(move));
-            case CONFIGURE -> each(move, one -> configure(move, one));
-            case RESTORE_ADDRESS -> List.of(restoreAddress(move));
-            case REWRITE_STATE -> each(move, one -> Action.of(Type.REPAIR_FILES, "On " + who + ", while it is stopped: Put "
-                + "the new voters into quorum-state, or Kafka refuses to start.")
-                .run(new FileCommands(members, one).rewriteState()));
+            case CONFIGURE, DEMOTE -> each(move, node -> new Step(configure(move, node)));
+            case AUTHORIZE -> one(Action.of(Type.CHANGE_SETTING, move.nodes(), "On " + who + ": Add the "
+                + (move.list().size() == 1 ? "principal" : "principals") + " of " + name(move, move.list())
+                + " to super.users in server.properties, separated by semicolons. With TLS, a principal is by default User: "
+                + "and the subject of the certificate. An ACL is not enough, because it does not count after a full restart."));
+            case RESTORE_ADDRESS -> one(restoreAddress(move));
+            case REWRITE_STATE -> each(move, node -> new Step(Action.of(Type.REPAIR_FILES, "On " + who + ", while it is "
+                + "stopped: Put the new voters into quorum-state, or Kafka refuses to start."),
+                new FileCommands(members, node).rewriteState()));
             case FORMAT, FORMAT_FIRST -> List.of(format(move));
-            case START -> List.of(Action.of(hasElected ? Type.START_LAST : Type.START, move.nodes(), "Start " + who
-                + (member.process() == Process.DOWN ? "." : ", or bring it back if it is frozen or cut off.")));
-            case BRING_BACK -> List.of(Action.of(Type.CHECK, move.nodes(), "On " + who + ": If Kafka is frozen or cut off, bring "
+            case START -> one(Action.of(hasElected ? Type.START_LAST : Type.START, move.nodes(), "Start " + who
+                + (member.process() == Process.DOWN ? "." : ", or bring it back if it is frozen or cut off.") + inSync(move)));
+            case BRING_BACK -> one(Action.of(Type.CHECK, move.nodes(), "On " + who + ": If Kafka is frozen or cut off, bring "
                 + "it back. If it is down, do not start it yet. Ask again with --stopped=IDS for all nodes that are down, to "
                 + "learn whether a start keeps every message."));
-            case RESTART -> each(move, one -> restart(move, one));
-            case ADD -> List.of(Action.of(Type.ADMINISTER, move.nodes(),
-                "On " + who + ": Add it to the voters. If Kafka aborts that or times out, try again. If it then says that the "
-                + "node is already a voter, the first try has worked."
-                + (tools.securesControllers() ? " The file also needs a client's TLS or SASL settings, so use a copy." : ""))
-                .run(tools.addController(via(move))));
+            case RESTART -> each(move, node -> restart(move, node));
+            case ROLL -> one(Action.of(Type.RESTART, move.nodes(), "Restart " + who + ", one at a time, and the current leader "
+                + "last. Let each catch up with the quorum." + IN_SYNC));
+            case ADD -> List.of(addVoter(move));
             case REMOVE -> List.of(remove(move));
-            case UNREGISTER -> List.of(Action.of(Type.ADMINISTER, "Unregister " + who + ", so that it cannot block an upgrade.")
-                .run(tools.viaQuorum("kafka-cluster.sh unregister-controller", via(move)).with("--id", member.id())));
-            case LEAVE_OUT -> List.of(Action.of(Type.SHUT_DOWN, move.nodes(),
-                "Leave " + who + " stopped, and out of later audits. "
+            case UNREGISTER -> one(Action.of(Type.ADMINISTER, "Unregister controller " + member.id() + ", so that it cannot "
+                + "block an upgrade." + (member.role() == Role.CONTROLLER ? "" : " Its broker stays registered.")),
+                tools.viaQuorum("kafka-cluster.sh unregister-controller", via(move)).with("--id", member.id()));
+            case LEAVE_OUT -> one(Action.of(Type.SHUT_DOWN, move.nodes(), "Leave " + who + " stopped, and out of later audits. "
                 + "Such a controller needs the steps of `kraft-audit plan --voters` before it may start."));
-            case MAKE_DYNAMIC -> List.of(Action.of(Type.ADMINISTER, "Make the quorum dynamic. This cannot be undone. If Kafka "
-                + "says that not all of the voters support it, try again: after an election or a start, a voter waits for "
-                + "controller.quorum.fetch.timeout.ms before it tells the leader.")
-                .run(tools.viaQuorum("kafka-features.sh", via(move)).then("upgrade --feature kraft.version=1")));
-            case RECOVER -> List.of(recover(move));
+            case MAKE_DYNAMIC -> makeDynamic(move);
+            case RECOVER -> one(recover(move));
         };
     }
 
-    /** One action for all nodes of a move that get the same words and commands. */
-    private List<Action> each(Move move, Function<Member, Action> action) {
-        Map<Action, List<Integer>> alike = move.nodes().stream()
-            .collect(Collectors.groupingBy(id -> action.apply(move.before().member(id)), LinkedHashMap::new,
-            Collectors.toList()));
+    private static List<Step> one(Action action, KafkaCommand... commands) {
+        return List.of(new Step(action, commands));
+    }
+
+    /** One step for all nodes of a move that get the same words and commands. */
+    private List<Step> each(Move move, Function<Member, Step> step) {
+        Map<Step, List<Integer>> alike = move.nodes().stream()
+            .collect(Collectors.groupingBy(id -> step.apply(move.before().member(id)), LinkedHashMap::new, Collectors.toList()));
         if (alike.size() == 1) {
             return alike.keySet().stream().map(one -> one.on(move.nodes())).toList();
         }
@@ -150,7 +214,7 @@ final class RouteSteps {
     }
 
     private Optional<Endpoint> address(int id) {
-        return Optional.ofNullable(chosen.get(id)).or(() -> members.addresses().of(id));
+        return planned.of(id);
     }
 
     /** A voter that works before and after a move, and if possible one that stays. */
@@ -173,15 +237,22 @@ final class RouteSteps {
         return name(move, move.nodes()) + Names.verb(move.nodes().size(), "has", "have") + " caught up";
     }
 
-    private Action await(Move move) {
+    private Step await(Move move) {
         Quorum before = move.before();
+        List<Integer> voters = move.after().voters();
+        boolean grows = previous == Kind.ADD || previous == Kind.AWAIT_JOIN || !before.voters().containsAll(voters);
+        if (grows || previous == Kind.REMOVE || !voters.equals(before.voters())) {
+            return describing(move, Type.WAIT, "Wait until the quorum has a leader, its "
+                + (voters.size() == 1 ? "only voter is " : "voters are exactly ") + English.and(voters) + ", and "
+                + caughtUp(move) + "." + (grows ? " A node with the status Observer is not a voter." : ""));
+        }
         String leader = before.phase() == Phase.LED && move.nodes().size() == 1 ? "" : "the quorum has a leader, and ";
         String outcome = before.voters().equals(before.committed()) ? ""
             : " If the voters are then not " + English.and(before.voters()) + ", stop here and take new copies.";
         return describing(move, Type.WAIT, "Wait until " + leader + caughtUp(move) + "." + registration(move) + outcome);
     }
 
-    private Action outgrow(Move move) {
+    private Step outgrow(Move move) {
         long end = move.nodes().stream().flatMap(id -> members.machines().of(id).stream()).mapToLong(Machine::logEnd).max()
             .orElseThrow();
         return describing(move, Type.WAIT, "Wait until the leader's LogEndOffset is above " + end + ". A node that has truncated "
@@ -198,15 +269,15 @@ final class RouteSteps {
         return " Its server.log also has to say \"Our registration has been persisted\".";
     }
 
-    private Action describing(Move move, Type type, String text) {
+    private Step describing(Move move, Type type, String text) {
         boolean hasBroker = !move.after().ids(node -> node.role() != Role.CONTROLLER && !node.isAway()
             && !node.has(Trait.WRONG_ADDRESSES) && !node.inForce().isEmpty()).isEmpty();
         boolean isLeaderHidden = move.before().leader().flatMap(move.before()::find).filter(this::isHidden).isPresent();
         if (tools.reachesControllers() ? isLeaderHidden : !hasBroker) {
-            return Action.of(type, move.nodes(), text + " Kafka's tools cannot ask this quorum now, so look at the controllers' "
-                + "raft-metrics (current-leader and log-end-offset).");
+            return new Step(Action.of(type, move.nodes(), text + " Kafka's tools cannot ask this quorum now, so look at the "
+                + "controllers' raft-metrics (current-leader and log-end-offset)."));
         }
-        return Action.of(type, move.nodes(), text).run(tools.viaQuorum(KafkaTools.QUORUM, via(move))
+        return new Step(Action.of(type, move.nodes(), text), tools.viaQuorum(KafkaTools.QUORUM, via(move))
             .then("describe --replication"));
     }
 
@@ -215,6 +286,9 @@ final class RouteSteps {
      * failed to at the address that the voters record already has.
      */
     private boolean isHidden(Member leader) {
+        if (leader.has(Trait.DEAD_ADDRESS) || leader.has(Trait.BORROWED_ADDRESS)) {
+            return true;
+        }
         Addresses addresses = members.addresses();
         boolean hasLeftAddress = leader.has(Trait.WRONG_ADDRESSES)
             || leader.has(Trait.NEEDS_RESTART) && addresses.recorded(leader.id()).equals(addresses.configured(leader.id()));
@@ -226,8 +300,8 @@ final class RouteSteps {
             .map(voter -> voter.directoryId().toString()).toList();
         Action check = Action.of(Type.CHECK, move.nodes(), "On " + name(move, move.nodes()) + ": Check that the metadata log is "
             + "still there" + (ids.isEmpty() ? "" : " (directory.id " + English.and(ids) + ")")
-            + ". If it is gone for good, stop here. This command then gives the way on, and takes a replacement as "
-            + "ID=HOST:PORT.");
+            + ". If it is gone for good, stop here, and run this command for the next steps. To add a replacement, "
+            + "append ID=HOST:PORT.");
         List<Integer> rest = Ids.minus(route.target().voters(), move.nodes());
         return check.tool("plan", "--voters " + new Purpose.Recovery(rest).ids());
     }
@@ -244,36 +318,40 @@ final class RouteSteps {
         boolean areDown = move.before().ids(member -> member.process() == Process.DOWN).containsAll(move.nodes());
         String them = move.nodes().size() == 1 ? "it" : "them";
         return Action.of(Type.SHUT_DOWN, move.nodes(), (areDown ? "Keep " + who + " stopped" : "Stop " + who)
-            + ", and make sure that nothing restarts " + them + "." + (move.interrupts() ? OUTAGE : ""));
+            + ", and make sure that nothing restarts " + them + "." + (move.interrupts() ? Action.OUTAGE : ""));
     }
 
-    private Action setAside(Move move) {
+    private Step setAside(Move move) {
         FileCommands files = new FileCommands(members, move.member());
         String what = files.movesPartitions() ? "Move everything out of its log directories. Its partitions are not this node's "
             + "in the cluster that it joins, so their messages stay only in OLD." : "Move its metadata aside.";
-        return Action.of(Type.REPAIR_FILES, move.nodes(), "On " + name(move, move.nodes()) + ", while it is stopped: " + what)
-            .run(files.setAside());
+        return new Step(Action.of(Type.REPAIR_FILES, move.nodes(), "On " + name(move, move.nodes()) + ", while it is stopped: "
+            + what), files.setAside());
     }
 
     private Action configure(Move move, Member member) {
         boolean isLast = route.moves().stream().dropWhile(other -> other.before() != move.before())
-            .noneMatch(later -> Set.of(Kind.START, Kind.RESTART, Kind.ADD).contains(later.kind()));
-        return setting(move, isLast ? "Put this into server.properties, for the next start." : "Put this into server.properties.",
-            SettingLines.of(members, move, member, this::address));
+            .noneMatch(later -> later.starts() && !Collections.disjoint(later.nodes(), move.nodes()));
+        SettingsEdit edit = new SettingLines(members, move, member, planned).configured();
+        if (edit.template().isPresent()) {
+            return setting(move, member, "Create server.properties, with the lines below.", edit);
+        }
+        String text = edit.values().isEmpty() ? "Edit server.properties" : "Put this into server.properties";
+        return setting(move, member, text + (isLast ? ", for the next start." : "."), edit);
     }
 
-    private Action setting(Move move, String text, SettingLines change) {
+    private Action setting(Move move, Member member, String text, SettingsEdit edit) {
+        settings.apply(member.id(), edit);
         return new Action(Type.CHANGE_SETTING, move.nodes(), ("On " + name(move, move.nodes()) + ": " + text + " "
-            + String.join(" ", change.remarks())).strip(), change.lines(), List.of());
+            + String.join(" ", edit.remarks())).strip(), edit.lines(), List.of());
     }
 
     private Action restoreAddress(Move move) {
         Member member = move.member();
         if (member.has(Trait.NEW_PORT)) {
-            Optional<Endpoint> old = members.addresses().recorded(member.id());
-            chosen.put(member.id(), old.orElseThrow());
-            return setting(move, "Put back the address that the voters record has. Only a leader can record a new one.",
-                SettingLines.at(members, member, old));
+            planned = planned.with(member.id(), List.of(members.addresses().recorded(member.id()).orElseThrow()));
+            return setting(move, member, "Put back the address that the voters record has. Only a leader can record a new one.",
+                new SettingLines(members, move, member, planned).moved());
         }
         List<String> aliases = move.nodes().stream().map(id -> members.addresses().recorded(id).orElseThrow().host() + " to "
             + address(id).map(Endpoint::host).orElse("node " + id)).toList();
@@ -282,7 +360,7 @@ final class RouteSteps {
             + "recover` writes the new ones into the log.");
     }
 
-    private Action format(Move move) {
+    private Step format(Move move) {
         List<String> clusterIds = members.analysis().cluster().clusterIds();
         KafkaCommand command = KafkaTools.format(clusterIds.size() == 1 ? Optional.of(clusterIds.get(0)) : Optional.empty());
         String text = "Format the log directory.";
@@ -295,32 +373,59 @@ final class RouteSteps {
         if (members.machines().of(move.member().id()).filter(Machine::isBlank).isPresent()) {
             text = "If its disk is only not mounted, mount it and repeat the audit. Otherwise format the log directory.";
         }
-        return Action.of(Type.REPAIR_FILES, move.nodes(), "On " + name(move, move.nodes()) + ": " + text).run(command);
+        return new Step(Action.of(Type.REPAIR_FILES, move.nodes(), "On " + name(move, move.nodes()) + ": " + text), command);
     }
 
-    private Action restart(Move move, Member member) {
+    /** While several brokers are away, a replica may have no leader to catch up with, so the others must not wait for it. */
+    private static String inSync(Move move) {
+        Quorum before = move.before();
+        boolean servesPartitions = move.nodes().stream().map(before::member).anyMatch(node -> node.role() != Role.CONTROLLER);
+        boolean othersServe = before.ids(node -> node.role() != Role.CONTROLLER && node.isAway()).size() <= 1
+            || move.nodes().stream().map(before::member).noneMatch(Member::isAway);
+        // With a new metadata directory, a partition that has no other replica only gets its leader at the second start.
+        boolean startsTwice = move.member().has(Trait.HAS_REPLICAS) && move.member().log() == Log.EMPTY;
+        return servesPartitions && othersServe && !startsTwice && before.phase() == Phase.LED ? IN_SYNC : "";
+    }
+
+    private Step restart(Move move, Member member) {
         String who = name(move, move.nodes()) + (move.nodes().size() > 1 ? ", one at a time" : "");
-        boolean servesPartitions = member.role() != Role.CONTROLLER && move.before().phase() == Phase.LED;
-        String more = (servesPartitions ? " Go on when its replicas are back in sync." : "")
-            + (move.interrupts() ? OUTAGE : "");
+        String more = inSync(move) + (move.interrupts() ? Action.OUTAGE : "");
         if (!move.before().refusesStoredVoters(member)) {
-            return Action.of(Type.RESTART, "Restart " + who + "." + more);
+            return new Step(Action.of(Type.RESTART, "Restart " + who + "." + more));
         }
-        return Action.of(Type.REPAIR_IN_TURN, "On " + who + ": Stop Kafka, put the new voters into quorum-state with this "
-            + "command, and start it again." + more).run(new FileCommands(members, member).rewriteState());
+        return new Step(Action.of(Type.REPAIR_IN_TURN, "On " + who + ": Stop Kafka, put the new voters into quorum-state with "
+            + "this command, and start it again." + more), new FileCommands(members, member).rewriteState());
     }
 
-    private Action remove(Move move) {
+    private Step addVoter(Move move) {
+        boolean lacksDirectory = settings.of(move.member().id()).map(NodeSettings::given)
+            .filter(own -> !own.has("log.dirs") && !own.has("metadata.log.dir")).isPresent();
+        String first = lacksDirectory ? "The tool does not read log.dir, so first set log.dirs to the same directory. " : "";
+        return new Step(Action.of(Type.ADMINISTER, move.nodes(), "On " + name(move, move.nodes()) + ": " + first + "Add it to "
+            + "the voters. If Kafka aborts that or times out, try again. The next step shows whether it has worked."),
+            tools.addController(via(move)));
+    }
+
+    private List<Step> makeDynamic(Move move) {
+        KafkaCommand features = tools.viaQuorum("kafka-features.sh", via(move));
+        return List.of(new Step(Action.of(Type.ADMINISTER, "Make the quorum dynamic. This cannot be undone. If Kafka says that "
+            + "not all of the voters support it, try again: after an election or a start, a voter waits for "
+            + "controller.quorum.fetch.timeout.ms before it tells the leader."),
+                features.then("upgrade --feature kraft.version=1")),
+            new Step(Action.of(Type.WAIT, move.nodes(), "Wait until the FinalizedVersionLevel of kraft.version is 1."),
+                features.then("describe")));
+    }
+
+    private Step remove(Move move) {
         int id = move.member().id();
         String who = name(move, move.nodes());
         Optional<String> disk = members.listings().seat(id).map(Voter::directoryId)
             .or(() -> members.machines().of(id).flatMap(Machine::directoryId)).map(DirectoryId::toString);
-        boolean mayJoinAgain = !move.member().isAway() && members.mayHideAutoJoin(id);
-        String first = !mayJoinAgain ? "" : "If " + who + " has " + MemberFacts.AUTO_JOIN
-            + "=true, it would add itself again, so stop here and ask again with its server.properties. ";
-        return Action.of(Type.ADMINISTER, first + "Remove " + (route.target().voters().contains(id) ? "the old entry of " : "")
-            + who + " from the voters.").run(tools.viaQuorum(KafkaTools.QUORUM, via(move)).then("remove-controller")
-            .with("--controller-id", id).with("--controller-directory-id", disk, KafkaCommand.Variable.DIRECTORY_ID));
+        String entry = route.target().voters().contains(id) ? "the old entry of " : "";
+        String election = move.member().isAway() ? "" : " If it is the leader, the next command can time out once.";
+        return new Step(Action.of(Type.ADMINISTER, "Remove " + entry + who + " from the voters." + election),
+            tools.viaQuorum(KafkaTools.QUORUM, via(move)).then("remove-controller")
+            .with("--controller-id", id).with("--controller-directory-id", disk, Variable.DIRECTORY_ID));
     }
 
     /** A recovery needs the address of a voter unless the metadata has it. */

@@ -1,13 +1,17 @@
 package kraftaudit.audit.members;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntFunction;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.English;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.tools.KafkaTools;
@@ -17,113 +21,219 @@ import kraftaudit.replay.members.Member;
 import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Move;
+import kraftaudit.replay.members.Move.Kind;
 
-/**
- * The change of one node's server.properties.
- *
- * @param remarks sentences on what the lines do not say
- */
-record SettingLines(List<String> lines, List<String> remarks) {
+/** Works out the change of one node's settings. It never writes a line in place of a value that the files do not show. */
+final class SettingLines {
     /** Stands for a host and port that no file shows. */
-    static final String UNKNOWN = "HOST:PORT";
+    private static final String UNKNOWN = "HOST:PORT";
+    private static final String ROLES = "process.roles";
 
-    /** @param where the address that each controller is to have */
-    static SettingLines of(Members members, Move move, Member member, IntFunction<Optional<Endpoint>> where) {
-        boolean isDynamic = move.before().isDynamic();
-        Optional<ServerSettings> own = members.machines().settings(member.id());
-        String listener = members.addresses().listener();
-        Optional<Endpoint> address = where.apply(member.id());
+    private final Members members;
+    private final Move move;
+    private final Member member;
+    private final PlannedAddresses addresses;
+    private final boolean isDynamic;
+    private final Optional<Integer> template;
+    /** What the file has before the change. */
+    private final Optional<ServerSettings> own;
+    private final Map<String, String> values = new LinkedHashMap<>();
+    private final List<String> removed = new ArrayList<>();
+    private final Set<String> byHand = new HashSet<>();
+    private final List<String> remarks = new ArrayList<>();
+
+    SettingLines(Members members, Move move, Member member, PlannedAddresses addresses) {
+        this.members = members;
+        this.move = move;
+        this.member = member;
+        this.addresses = addresses;
+        isDynamic = move.before().isDynamic();
+        template = member.has(Trait.NEW_MACHINE) ? chooseTemplate() : Optional.empty();
+        own = members.machines().settings(template.orElse(member.id()));
+    }
+
+    /** A voter that works, and if possible one whose settings can be checked, and that has the same roles. */
+    private Optional<Integer> chooseTemplate() {
+        return move.before().voters(voter -> !voter.has(Trait.NEW_MACHINE) && voter.isController()).stream()
+            .map(move.before()::member).min(Comparator.comparing((Member voter) -> !voter.isRunning())
+                .thenComparing(voter -> members.machines().settings(voter.id()).isEmpty())
+                .thenComparing(voter -> voter.role() != member.role())).map(Member::id);
+    }
+
+    /** For a move that names the controllers, and corrects what else is wrong. */
+    SettingsEdit configured() {
         boolean leaves = member.isController() && !move.list().contains(member.id());
-        List<String> lines = new ArrayList<>();
-        List<String> remarks = new ArrayList<>();
+        identity();
+        if (move.kind() == Kind.DEMOTE || leaves && !isDynamic) {
+            dropControllerRole();
+        } else if (member.has(Trait.NEW_MACHINE) || member.has(Trait.MOVING) || member.has(Trait.NO_ROLE)) {
+            listen(members.addresses().listeners());
+        } else if (member.advertisesWrongly() || member.has(Trait.UNNAMED) && isDynamic) {
+            List<String> first = List.of(members.addresses().listener());
+            replace(Addresses.ADVERTISED, first, first.stream().map(this::advertised).toList());
+        }
+        if (leaves && (member.has(Trait.AUTO_JOIN) || isDynamic && members.mayHideAutoJoin(member.id()))) {
+            values.put(MemberFacts.AUTO_JOIN, "false");
+        }
+        nameControllers();
+        return edit();
+    }
+
+    /** For a move that only changes the address at which the other controllers call. */
+    SettingsEdit moved() {
+        listen(List.of(members.addresses().listener()));
+        return edit();
+    }
+
+    private SettingsEdit edit() {
+        removed.forEach(key -> remarks.add("Remove `" + key + "` if it is there."));
+        if (Stream.concat(values.values().stream(), remarks.stream()).anyMatch(text -> text.contains(UNKNOWN))) {
+            remarks.add("The files do not show every address, so replace " + UNKNOWN + " with that controller's.");
+        }
+        values.keySet().stream().filter(key -> values.get(key).contains(UNKNOWN)).forEach(byHand::add);
+        return new SettingsEdit(template, values, removed, byHand, remarks);
+    }
+
+    private void identity() {
         if (member.has(Trait.NEW_MACHINE)) {
-            boolean hasAutoJoin = isDynamic && move.before().voters().stream()
-                .anyMatch(id -> Releases.of(members.analysis(), id).possibly(Behaviour.JOINS_BY_ITSELF));
-            remarks.add("Begin with the settings of another controller and an empty log directory"
-                + (hasAutoJoin ? ", and leave auto-join off." : "."));
-            lines.addAll(List.of("process.roles=" + (member.role() == Role.COMBINED ? "broker,controller" : "controller"),
-                "node.id=" + member.id(), line(Addresses.NAMES, listener)));
+            newMachine();
         } else if (member.has(Trait.OTHER_ID)) {
             remarks.add("First make sure that no other machine is node " + member.id() + ". If one is, this disk is a clone: "
                 + "stop here, and repeat the audit with the files of both.");
-            lines.add("node.id=" + member.id());
+            values.put("node.id", Integer.toString(member.id()));
         }
         if (member.has(Trait.NO_ROLE)) {
-            lines.add("process.roles=broker,controller");
+            values.put(ROLES, "broker,controller");
         }
-        if (leaves && !isDynamic) {
-            lines.add("process.roles=broker");
-            lines.addAll(listeners(own, listener, Optional.empty(), Optional.empty()));
-            remarks.add("It stays a broker, without the listener " + listener + ".");
-        } else if (member.has(Trait.NEW_MACHINE) || member.has(Trait.MOVING) || member.has(Trait.NO_ROLE)) {
-            lines.addAll(at(members, member, address).lines);
-            remarks.addAll(at(members, member, address).remarks);
-        } else if (member.has(Trait.LOOPBACK) || member.has(Trait.UNNAMED) && isDynamic) {
-            lines.add(replaced(own, Addresses.ADVERTISED, listener, Optional.of(text(address))));
-            remarks.addAll(keepOthers(own, member));
-        }
-        if (leaves && (member.has(Trait.AUTO_JOIN) || isDynamic && members.mayHideAutoJoin(member.id()))) {
-            lines.add(MemberFacts.AUTO_JOIN + "=false");
-        }
-        String key = isDynamic ? Addresses.SERVERS : Addresses.VOTERS;
-        List<String> entries = move.list().stream().map(id -> (isDynamic ? "" : id + "@") + text(where.apply(id))).toList();
-        boolean isRight = member.configured().equals(move.list())
-            && own.filter(file -> file.list(key).equals(entries)).isPresent();
-        if (!isRight || lines.isEmpty()) {
-            lines.add(line(key, String.join(",", entries)));
-        }
-        if (member.has(Trait.OTHER_KIND) || member.has(Trait.NEW_MACHINE)) {
-            remarks.add("Remove `" + (isDynamic ? Addresses.VOTERS : Addresses.SERVERS) + "` if it is there.");
-        }
-        if (lines.stream().anyMatch(line -> line.contains(UNKNOWN))) {
-            remarks.add("The files do not show every address, so replace " + UNKNOWN + " with that controller's.");
-        }
-        return new SettingLines(lines, remarks);
     }
 
-    /** The lines that make a controller listen at an address. One that binds all interfaces goes on doing so. */
-    static SettingLines at(Members members, Member member, Optional<Endpoint> address) {
-        Optional<ServerSettings> own = members.machines().settings(member.id());
-        Optional<Endpoint> wildcard = own.flatMap(file -> Addresses.inSetting(file, Addresses.BOUND))
+    /** Every key that names the other node has to be set or removed. */
+    private void newMachine() {
+        remarks.add("Begin with a copy of the settings of " + template.map(id -> members.name(move.before(), List.of(id)))
+            .orElse("another controller") + ", and with empty log directories.");
+        remarks.addAll(new Credentials(members).ofNewMachine());
+        values.put(ROLES, member.role() == Role.COMBINED ? "broker,controller" : "controller");
+        values.put("node.id", Integer.toString(member.id()));
+        values.put(Addresses.NAMES, String.join(",", members.addresses().listeners()));
+        if (mayHave("broker.id")) {
+            removed.add("broker.id");
+        }
+        if (isDynamic && mayHave(MemberFacts.AUTO_JOIN) && releases().anyMatch(one -> one.possibly(Behaviour.JOINS_BY_ITSELF))) {
+            values.put(MemberFacts.AUTO_JOIN, "false");
+        }
+        if (member.role() == Role.COMBINED) {
+            remarks.add("Give the broker's listeners the addresses of this machine.");
+        }
+    }
+
+    private boolean mayHave(String key) {
+        return own.filter(file -> file.leavesAtDefault(key)).isEmpty();
+    }
+
+    /** A new machine is assumed to get the release of the voters. */
+    private Stream<Releases> releases() {
+        List<Integer> nodes = member.has(Trait.NEW_MACHINE) ? members.listings().voters() : List.of(member.id());
+        return nodes.stream().map(id -> Releases.of(members.analysis(), id));
+    }
+
+    private void dropControllerRole() {
+        remarks.add("It goes on as a broker only.");
+        values.put(ROLES, "broker");
+        replace(Addresses.BOUND, members.addresses().listeners(), List.of());
+        stopAdvertising(members.addresses().listeners());
+    }
+
+    private void listen(List<String> names) {
+        replace(Addresses.BOUND, names, names.stream().map(this::bound).toList());
+        if (isDynamic || releases().anyMatch(one -> one.certainly(Behaviour.HAS_DYNAMIC_QUORUM))) {
+            replace(Addresses.ADVERTISED, names, names.stream().map(this::advertised).toList());
+        } else {
+            stopAdvertising(names);
+        }
+    }
+
+    private void stopAdvertising(List<String> names) {
+        if (own.isEmpty() || own.get().has(Addresses.ADVERTISED)) {
+            replace(Addresses.ADVERTISED, names, List.of());
+        }
+    }
+
+    private String advertised(String name) {
+        return name + "://" + text(addresses.of(member.id(), name));
+    }
+
+    /** A listener that binds all interfaces goes on doing so. */
+    private String bound(String name) {
+        Optional<Endpoint> wildcard = own.flatMap(file -> Addresses.inSetting(file, Addresses.BOUND, name))
             .filter(bound -> !Addresses.hasHost(bound));
-        Optional<Endpoint> bound = address.map(to -> new Endpoint(to.name(), wildcard.orElse(to).host(), to.port()));
-        boolean advertises = (member.has(Trait.NEW_MACHINE) ? members.listings().voters() : List.of(member.id())).stream()
-            .anyMatch(id -> Releases.of(members.analysis(), id).certainly(Behaviour.HAS_DYNAMIC_QUORUM));
-        return new SettingLines(listeners(own, members.addresses().listener(), Optional.of(text(bound)),
-            advertises ? Optional.of(text(address)) : Optional.empty()), keepOthers(own, member));
+        return name + "://" + text(addresses.of(member.id(), name)
+            .map(to -> new Endpoint(name, wildcard.orElse(to).host(), to.port())));
     }
 
-    private static List<String> keepOthers(Optional<ServerSettings> own, Member member) {
-        boolean areUnknown = own.flatMap(file -> file.wholeValue(Addresses.BOUND)).isEmpty()
-            && (!member.has(Trait.NEW_MACHINE) || member.role() == Role.COMBINED);
-        return areUnknown ? List.of("Keep its other listeners in those lists.") : List.of();
-    }
-
-    private static List<String> listeners(Optional<ServerSettings> own, String name, Optional<String> bound,
-        Optional<String> advertised) {
-        List<String> lines = new ArrayList<>();
-        if (own.isPresent() || bound.isPresent()) {
-            lines.add(replaced(own, Addresses.BOUND, name, bound));
+    /** Puts entries in place of those with some names. */
+    private void replace(String key, List<String> names, List<String> entries) {
+        Optional<List<String>> present = presentEntries(key);
+        if (present.isEmpty()) {
+            byHand.add(key);
+            remarks.add("In `" + key + "`, " + (entries.isEmpty() ? "delete any entry for " + English.and(names)
+                : "use " + English.and(entries)) + ", and keep the other listeners.");
+            return;
         }
-        if (advertised.isPresent() || own.flatMap(file -> Addresses.inSetting(file, Addresses.ADVERTISED)).isPresent()) {
-            lines.add(replaced(own, Addresses.ADVERTISED, name, advertised));
+        Stream<String> others = present.get().stream()
+            .filter(entry -> !names.contains(entry.split("://", 2)[0].toUpperCase(Locale.ROOT)));
+        String value = Stream.concat(others, entries.stream()).collect(Collectors.joining(","));
+        if (value.isEmpty()) {
+            removed.add(key);
+        } else {
+            values.put(key, value);
         }
-        return lines;
     }
 
-    /** A node without advertised.listeners advertises its listeners, so the new line has to keep those. */
-    private static String replaced(Optional<ServerSettings> own, String key, String name, Optional<String> address) {
-        Stream<String> others = own.stream().flatMap(file -> file.list(file.list(key).isEmpty() ? Addresses.BOUND : key).stream())
-            .filter(entry -> !entry.toUpperCase(Locale.ROOT).startsWith(name + "://"));
-        return line(key, Stream.concat(others, address.map(known -> name + "://" + known).stream())
-            .collect(Collectors.joining(",")));
+    /** Empty if they are unknown. A node without advertised.listeners advertises its listeners. */
+    private Optional<List<String>> presentEntries(String key) {
+        if (member.has(Trait.NEW_MACHINE)) {
+            return member.role() == Role.COMBINED ? Optional.empty() : Optional.of(List.of());
+        }
+        // A text log has the values after the config providers have filled them in.
+        return own.filter(file -> file.form() != ServerSettings.Form.TEXT_LOG).flatMap(file -> {
+            String source = file.values().getOrDefault(key, "").isEmpty() ? Addresses.BOUND : key;
+            return file.wholeValue(source).map(any -> file.list(source));
+        });
+    }
+
+    private void nameControllers() {
+        String key = isDynamic ? Addresses.SERVERS : Addresses.VOTERS;
+        String otherKey = isDynamic ? Addresses.VOTERS : Addresses.SERVERS;
+        Optional<String> listener = member.isController() ? Optional.of(members.addresses().listener())
+            : members.addresses().listenerUsedBy(member.id());
+        if (listener.isEmpty()) {
+            byHand.add(key);
+            remarks.add("Set `" + key + "` for the listener that comes first in its " + Addresses.NAMES + ": "
+                + members.addresses().listeners().stream().map(name -> list(name) + " for " + name)
+                    .collect(Collectors.joining(", or ")) + ".");
+        } else if (own.filter(file -> file.has(key) && file.value(key).isEmpty()).isPresent()) {
+            byHand.add(key);
+            remarks.add("A config provider or a template fills in `" + key + "`, so make that yield " + list(listener.get())
+                + ".");
+        } else if (values.isEmpty() || !hasAlready(key, list(listener.get()))) {
+            values.put(key, list(listener.get()));
+        }
+        if (member.has(Trait.OTHER_KIND) || member.has(Trait.NEW_MACHINE) && mayHave(otherKey)) {
+            removed.add(otherKey);
+        }
+    }
+
+    private boolean hasAlready(String key, String value) {
+        return member.configured().equals(move.list())
+            && own.filter(file -> String.join(",", file.list(key)).equals(value)).isPresent();
+    }
+
+    private String list(String listener) {
+        return move.list().stream().map(id -> (isDynamic ? "" : id + "@") + text(addresses.of(id, listener)))
+            .collect(Collectors.joining(","));
     }
 
     private static String text(Optional<Endpoint> address) {
         return address.map(KafkaTools::hostAndPort).orElse(UNKNOWN);
-    }
-
-    private static String line(String key, String value) {
-        return key + "=" + Quote.property(value);
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
@@ -27,15 +28,17 @@ import kraftaudit.replay.members.Move.Kind;
 import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.members.Quorum.Ability;
 import kraftaudit.replay.members.Route;
+import kraftaudit.replay.members.Route.Obstacle;
 import kraftaudit.replay.members.RoutePlanner;
 import kraftaudit.replay.members.Target;
 
-/** The way to the voters that an operator has asked for. */
+/** The steps to the voters that an operator has asked for. */
 public final class VoterRequest {
     private final Members members;
     private final Map<Integer, Endpoint> given = new TreeMap<>();
     private final Quorum quorum;
     private final Route route;
+    private final RouteSteps steps;
 
     /** A request that makes no sense for this cluster. */
     public static final class Refused extends Exception {
@@ -51,8 +54,12 @@ public final class VoterRequest {
         this.members = members;
         Quorum asked = members.quorum().orElseThrow(() -> new Refused("these files do not show today's voters; add the log "
             + "directory of a controller"));
+        PlannedAddresses planned = new PlannedAddresses(members.addresses(), Map.of());
         for (int id : wanted.keySet()) {
             asked = with(asked, id, address(id, wanted.get(id)));
+            if (given.containsKey(id)) {
+                planned = planned.with(id, onAllListeners(id, wanted.get(id)));
+            }
         }
         quorum = asked;
         List<Integer> ids = wanted.isEmpty() ? quorum.voters() : List.copyOf(wanted.keySet());
@@ -60,6 +67,7 @@ public final class VoterRequest {
             mustBeFree(id, ids);
         }
         route = RoutePlanner.plan(quorum, new Target(ids, dynamic && !quorum.isDynamic()));
+        steps = new RouteSteps(members, route, planned);
     }
 
     private Quorum with(Quorum state, int id, Optional<Endpoint> address) throws Refused {
@@ -77,6 +85,9 @@ public final class VoterRequest {
         if (member.isEmpty() || isGone && address.isPresent()) {
             Member fresh = new Member(id, member.map(Member::role).orElse(Role.CONTROLLER), Process.DOWN, Disk.BLANK, Log.EMPTY,
                 List.of(), List.of(), Set.of(Trait.NEW_MACHINE));
+            if (!address.equals(present) && new Credentials(members).lackPrincipalOf(address.get())) {
+                fresh = fresh.with(Trait.UNAUTHORIZED);
+            }
             Quorum grown = state.withMembers(Stream.concat(state.members().stream().filter(other -> other.id() != id),
                 Stream.of(fresh)).sorted(Comparator.comparingInt(Member::id)).toList());
             return member.isEmpty() || address.equals(present) ? grown : withoutAddressOf(id, grown);
@@ -89,9 +100,13 @@ public final class VoterRequest {
 
     /** The settings that name a controller are out of date once it has moved. */
     private static Quorum withoutAddressOf(int id, Quorum state) {
-        return state.changing(state.ids(member -> member.configured().contains(id)), member -> {
+        // A controller that is only about to move still answers at its old address.
+        List<Integer> gone = state.isDynamic() && state.member(id).has(Trait.NEW_MACHINE) ? List.of(id) : List.of();
+        Quorum running = state.changing(state.ids(member -> true),
+            member -> member.withLists(Ids.minus(member.inForce(), gone), member.configured()));
+        return running.changing(state.ids(member -> member.configured().contains(id)), member -> {
             List<Integer> others = Ids.minus(member.configured(), List.of(id));
-            return state.isDynamic() && !others.isEmpty() ? member.withLists(List.of(), others)
+            return state.isDynamic() && !others.isEmpty() ? member.withLists(member.inForce(), others)
                 : member.with(Trait.WRONG_ADDRESSES);
         });
     }
@@ -107,37 +122,94 @@ public final class VoterRequest {
         if (address.filter(known -> !Addresses.hasHost(known)).isPresent()) {
             throw new Refused("nobody can connect to " + address.get().host() + "; give the host of controller " + id);
         }
-        return address;
+        List<Endpoint> others = Ids.minus(members.listings().voters(), List.of(id)).stream()
+            .flatMap(other -> members.addresses().of(other).stream()).toList();
+        if (address.filter(Addresses::isLoopback).isPresent() && !others.isEmpty()
+            && others.stream().noneMatch(other -> Addresses.isLoopback(other) || other.host().startsWith("127."))) {
+            throw new Refused("the other voters cannot reach " + address.get().host() + "; give the host of controller " + id);
+        }
+        // Host names have no case.
+        return address.map(typed -> members.addresses().of(id)
+            .filter(present -> present.toString().equalsIgnoreCase(typed.toString())).orElse(typed));
+    }
+
+    /** A broker halts under a leader that lacks its listener, so a controller needs all that the voters have. */
+    private List<Endpoint> onAllListeners(int id, List<Endpoint> typed) throws Refused {
+        Endpoint first = given.get(id);
+        List<String> names = members.addresses().listeners();
+        List<Endpoint> all = new ArrayList<>(List.of(first));
+        for (String name : names.subList(1, names.size())) {
+            all.add(typed.stream().filter(one -> one.name().equalsIgnoreCase(name)).findFirst()
+                .or(() -> likeTheVoters(id, name)).orElseThrow(() -> new Refused("controller " + id + " also needs the listener "
+                    + name + "; write " + id + "=" + first + "," + name + "://host:port")));
+        }
+        return all;
+    }
+
+    /** Empty unless the node stays where it is, or all voters have both listeners on one host, with the same two ports. */
+    private Optional<Endpoint> likeTheVoters(int id, String name) {
+        Addresses addresses = members.addresses();
+        Endpoint first = given.get(id);
+        if (addresses.of(id).equals(Optional.of(first))) {
+            return addresses.of(id, name);
+        }
+        List<Optional<Integer>> ports = members.listings().voters().stream().map(voter -> addresses.of(voter, name)
+            .filter(further -> addresses.of(voter).equals(Optional.of(new Endpoint(first.name(), further.host(), first.port()))))
+            .map(Endpoint::port)).distinct().toList();
+        return ports.size() == 1 ? ports.get(0).map(port -> new Endpoint(name, first.host(), port)) : Optional.empty();
     }
 
     private void mustBeFree(int id, List<Integer> wanted) throws Refused {
         String address = KafkaTools.hostAndPort(given.get(id));
         Optional<Integer> broker = members.analysis().cluster().main().stream()
             .flatMap(any -> Registrations.of(members.analysis()).current().stream())
-            .filter(one -> !one.controller() && one.endpoints().stream().map(KafkaTools::hostAndPort).anyMatch(address::equals))
+            .filter(one -> !one.controller())
+            .filter(one -> one.endpoints().stream().map(KafkaTools::hostAndPort).anyMatch(address::equalsIgnoreCase))
             .map(Registrations.Registration::node).findFirst();
         if (broker.isPresent()) {
             throw new Refused("broker " + broker.get() + " already listens at " + address);
         }
         for (int other : quorum.ids(member -> member.id() != id && (wanted.contains(member.id()) || !member.isAway()))) {
-            if (given.get(id).equals(given.get(other)) || members.addresses().of(other).equals(Optional.of(given.get(id)))) {
+            if (Stream.concat(Stream.ofNullable(given.get(other)), members.addresses().of(other).stream())
+                .map(KafkaTools::hostAndPort).anyMatch(address::equalsIgnoreCase)) {
                 throw new Refused("controllers " + Math.min(id, other) + " and " + Math.max(id, other) + " would both be at "
                     + address);
             }
         }
     }
 
-    /** A clause; empty if there is a safe way. */
+    /** A clause; empty if there is a safe plan. */
     public Optional<String> obstacle() {
         if (members.isBeingRecovered()) {
             return Optional.of("a recovery was begun, and has to be finished first");
         }
-        Limits limits = new Limits(members, route);
-        return route.obstacle().map(ConcernWords::of).or(limits::refusal).or(limits::refusedSetting);
+        if (route.obstacle().equals(Optional.of(Obstacle.STAYS_STATIC)) && Releases.isConfluentServer(members.analysis())) {
+            return Optional.of("it is unknown whether this Confluent Server can make its quorum dynamic, because its metadata "
+                + "levels are not published; follow Confluent's own procedure");
+        }
+        if (route.target().becomesDynamic() && Installer.of(members).equals(Optional.of(Installer.STRIMZI))) {
+            return Optional.of("the quorum has to stay static as long as the operator manages it as a static one");
+        }
+        return route.obstacle().map(ConcernWords::of).or(() -> steps.flaw(true));
+    }
+
+    /** Sentences on the tool that manages the cluster, if there is one. */
+    public Optional<String> warning() {
+        return Installer.of(members).map(Installer::warning);
+    }
+
+    /** Sentences that say why there is only an {@link #outline}; empty if there are steps. */
+    public Optional<String> limit() {
+        return new Limits(members, route).reason();
+    }
+
+    public String outline() {
+        return new Limits(members, route).outline()
+            + new RouteSummary(members, route).leftRegistered().map(warning -> " " + warning).orElse("");
     }
 
     public List<Action> actions() {
-        return RouteSteps.of(members, route, given);
+        return steps.actions();
     }
 
     /** Such as {@code from voters 1, 2, 3 to 1, 2, 4}. */
@@ -146,13 +218,13 @@ public final class VoterRequest {
             return "from a static to a dynamic quorum";
         }
         if (route.target().voters().equals(quorum.voters())) {
-            return "to a sound quorum of " + members.name(quorum, quorum.voters());
+            return "to a healthy quorum of " + members.name(quorum, quorum.voters());
         }
         return "from " + (quorum.voters().size() == 1 ? "voter " : "voters ") + English.list(quorum.voters()) + " to "
             + English.list(route.target().voters()) + (route.target().becomesDynamic() ? " in a dynamic quorum" : "");
     }
 
-    /** What to know before the first step, as sentences. */
+    /** What to know before the first step, as paragraphs. */
     public List<String> outlook() {
         List<Integer> wanted = route.target().voters();
         ConcernWords words = new ConcernWords(members);
@@ -163,13 +235,7 @@ public final class VoterRequest {
         List<String> sentences = new ArrayList<>(List.of(IncidentWords.sentence(change())));
         if (route.recovers()) {
             sentences.addAll(List.of("That takes a recovery, because Kafka changes no voter without a leader.", words.needs()));
-            return sentences;
-        }
-        if (route.moves().stream().noneMatch(move -> move.kind() == Kind.VERIFY)) {
-            sentences.add("The quorum needs a leader first.");
-        } else {
-            sentences.add(route.interrupts() ? "The quorum is without a leader during the steps that say so."
-                : "A majority keeps working throughout.");
+            return List.of(String.join(" ", sentences));
         }
         List<Integer> missing = members.quorum().orElseThrow().missing();
         List<Integer> live = Ids.minus(quorum.working(), wanted);
@@ -182,17 +248,20 @@ public final class VoterRequest {
             sentences.add("The steps move no partitions, so " + members.name(brokers)
                 + Names.verb(brokers.size(), "is still needed as a broker.", "are still needed as brokers."));
         }
-        if (route.moves().stream().anyMatch(move -> move.kind() == Kind.RESTART && move.member().role() == Role.COMBINED
-            && !move.before().isDynamic() && !move.member().inForce().containsAll(move.member().configured()))) {
-            sentences.add("If a new voter wins an election on the way, brokers with the old list are fenced until their restart, "
-                + "so partitions can be offline meanwhile.");
-        }
+
         if (wanted.size() <= 2) {
             sentences.add("The new quorum cannot lose any voter.");
         }
-        if (!quorum.isDynamic() && !route.target().becomesDynamic() && quorum.can(Ability.BECOMES_DYNAMIC)) {
-            sentences.add("With --dynamic, the quorum is made dynamic first, which saves restarts and cannot be undone.");
+        if (!quorum.isDynamic() && !route.target().becomesDynamic() && warning().isEmpty()) {
+            sentences.add((quorum.can(Ability.BECOMES_DYNAMIC) ? "With" : "After an upgrade to Kafka 4.1 or later, and with")
+                + " --dynamic, the quorum is made dynamic first, which saves restarts and cannot be undone.");
         }
-        return sentences;
+        RouteSummary summary = new RouteSummary(members, route);
+        List<String> paragraphs = new ArrayList<>(List.of(String.join(" ", sentences), summary.restarts(), summary.outages()));
+        if (!steps.legend().isEmpty()) {
+            paragraphs.add("Shell variables: " + steps.legend() + (new KafkaTools(members.analysis()).securesControllers()
+                ? " With an authorizer, the client needs the permission Alter on the cluster." : ""));
+        }
+        return paragraphs;
     }
 }

@@ -18,6 +18,7 @@ import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.tools.KafkaTools;
@@ -387,6 +388,7 @@ final class IncidentAssessments {
                 stated.add(absence.node());
             }
         }
+        stated.addAll(Members.of(analysis).explainedOutages());
         Predicate<Integer> mayHaveLoggedWhy = node -> analysis.textLogs().ofNode(node).isEmpty()
             && analysis.replicas().liveness(node) != Liveness.RUNNING;
         add(actions, Type.CHECK, failed.stream().filter(mayHaveLoggedWhy).toList(),

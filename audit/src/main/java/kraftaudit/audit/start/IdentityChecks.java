@@ -148,7 +148,10 @@ final class IdentityChecks {
     }
 
     private void empty(Disk disk) {
-        String what = disk.label() + " is in log.dirs, but is empty and not formatted";
+        boolean isOfMetadata = node.node().settings().flatMap(settings -> settings.value("metadata.log.dir"))
+            .filter(path -> node.node().path(disk).equals(Optional.of(path))).isPresent();
+        String what = disk.label() + (isOfMetadata ? " is metadata.log.dir" : " is in log.dirs")
+            + ", but is empty and not formatted";
         if (analysis.recovery().isPresent() && disks.size() == 1) {
             // The script of the recovery formats it.
             return;

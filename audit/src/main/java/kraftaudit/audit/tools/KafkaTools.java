@@ -13,6 +13,8 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.settings.ClusterSettings;
+import kraftaudit.audit.settings.Logins;
+import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.copy.LogState;
@@ -72,7 +74,8 @@ public final class KafkaTools {
 
     /** The tool reads the ids and the listeners of the new voter from the same file as the client's settings. */
     public KafkaCommand addController(Optional<Endpoint> controller) {
-        return toController(QUORUM, controller).with("--command-config", Variable.CONFIG).then("add-controller");
+        Variable file = securesControllers() ? Variable.JOIN_CONFIG : Variable.CONFIG;
+        return toController(QUORUM, controller).with("--command-config", file).then("add-controller");
     }
 
     private static KafkaCommand toController(String tool, Optional<Endpoint> controller) {
@@ -102,10 +105,20 @@ public final class KafkaTools {
         return Releases.levels(analysis).getOrDefault(LogState.METADATA_VERSION, DIRECT_LEVEL) >= DIRECT_LEVEL;
     }
 
-    /** Whether the settings show that the controllers' listener has TLS or SASL. */
+    /** Whether the files show that the controllers' listener has TLS or SASL. */
     public boolean securesControllers() {
-        return ClusterSettings.of(analysis).byId().values().stream().anyMatch(node -> node.controllerListeners().stream().limit(1)
-            .flatMap(name -> node.protocol(name).stream()).anyMatch(protocol -> !protocol.equals(PLAINTEXT)));
+        return !controllerProtocol().orElse(PLAINTEXT).equals(PLAINTEXT);
+    }
+
+    /** A broker can use another listener than the controllers, so its settings count last. */
+    public Optional<String> controllerProtocol() {
+        ClusterSettings settings = ClusterSettings.of(analysis);
+        return protocolOf(settings.controllers()).or(() -> RegisteredProtocol.of(analysis).name())
+            .or(() -> protocolOf(settings.brokers()));
+    }
+
+    private static Optional<String> protocolOf(List<NodeSettings> nodes) {
+        return nodes.stream().flatMap(node -> new Logins(node).protocol().stream()).min(Comparator.comparing(PLAINTEXT::equals));
     }
 
     private boolean isPlain(int node, String listener) {

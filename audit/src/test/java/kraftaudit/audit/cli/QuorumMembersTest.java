@@ -47,20 +47,25 @@ class QuorumMembersTest {
     }
 
     /** The steps that change something, each as a word and its nodes. */
-    private static String changes(JsonNode answer) {
+    static String changes(JsonNode answer) {
         List<String> changes = new ArrayList<>();
+        StringBuilder said = new StringBuilder();
         for (JsonNode step : answer.get("plan")) {
             String nodes = step.get("nodes").toString().replaceAll("\\D", "");
             String action = step.get("action").asText();
+            said.append(step.get("text").asText());
             Stream.of("SHUT_DOWN", "START", "RESTART", "HOLD").filter(action::startsWith)
                 .forEach(word -> changes.add(word + nodes));
+            if (step.get("text").asText().startsWith("Make the old names lead to the new hosts")) {
+                changes.add("alias");
+            }
             step.get("commands").forEach(command -> CHANGE.matcher(command.asText()).results().forEach(found -> changes.add(found
                 .group().replaceAll("-controller( --controller-id )?|storage.sh |COPIES.*--voters |controller.quorum.| -Rp",
                 "").strip()
                 + nodes)));
             assertFalse(step.get("text").asText().matches(".*kafka-[a-z-]+\\.sh (--|[a-z-]+`).*"), "a command inside a sentence");
             Pattern.compile("\\$\\{?([A-Z_]+)").matcher(step.get("commands").toString()).results()
-                .forEach(variable -> assertTrue(step.get("text").asText().contains(variable.group(1)), step::toString));
+                .forEach(variable -> assertTrue(said.indexOf(" " + variable.group(1) + " to ") > 0, step::toString));
         }
         return String.join(" ", changes);
     }
@@ -89,7 +94,7 @@ class QuorumMembersTest {
             cure("live-voter-removed --running", "DOWN", "removing controller 4", "START1 add4"),
             cure("advertises-localhost", "AT_RISK", "localhost",
             "advertised1 RESTART1 advertised2 RESTART2 advertised0 RESTART0"),
-            cure("renamed-hosts", "DOWN", "kafka-1.old.test", ""),
+            cure("renamed-hosts", "DOWN", "kafka-1.old.test", "alias"),
             cure("port-changed-3.9.1 --running", "AT_RISK", "127.0.0.1:29223", "remove3 add3"),
             cure("port-changed-3.6.2 --running", "AT_RISK", "127.0.0.1:28102",
                 "voters1 voters2 voters3 RESTART123 voters11 RESTART11"),
@@ -104,6 +109,13 @@ class QuorumMembersTest {
                 + "voters2 format2 START2 voters1 RESTART1 format3 START3 voters2 RESTART2 voters1 RESTART1"),
             cure("upgrade-on-3.9.1 --running", "AT_RISK", "stays static", ""),
             cure("voters-setting-corrected", "DOWN", "quorum-state still has", "START1 sed11 START11"),
+            cure("brokers-cut-off", "DOWN", "started with bootstrap servers that are no longer voters", "RESTART123"),
+            cure("advertises-another-voter", "AT_RISK", "the address of controller 1", "advertised4 RESTART4"),
+            cure("dead-addresses", "AT_RISK", "kafka-1.edge", "advertised1 advertised2 advertised3 RESTART123"),
+            cure("one-address", "DOWN", "voters have the address localhost:22093", "RESTART012"),
+            cure("new-controller-unauthorized", "DOWN", "super.users", "RESTART1 RESTART2 START4 add4"),
+            cure("metadata-disk-lost --stopped=3", "DOWN", "not formatted", "remove3 format3 START3 RESTART3 add3"),
+            cure("second-listener --stopped=3", "DOWN", "Node 3", "format3 START3 RESTART3"),
             cure("cluster-id-setting", "AT_RISK", "Kafka ignores cluster.id", ""),
             cure("downgrade", "DOWN", "Kafka 3.7 cannot replay metadata.version 20", "START0"));
     }
@@ -190,12 +202,7 @@ class QuorumMembersTest {
         clone-without-majority --voters 1,3,4           | 0 | SHUT_DOWN1 recover 1,3
         static-add --dynamic                            | 0 | kraft.version=1
         static-half-rolled --dynamic                    | 1 | HOLD
-        move-to-dedicated --voters 4=kafka-4:23093      | 1 | HOLD
-        broker-not-copied --voters 4,5=kafka-5:23093    | 1 | HOLD
-        second-listener --voters 1,2,4=kafka-4:23093    | 1 | HOLD
-        copies-apart --voters 1,2,5=kafka-5:23093       | 1 | HOLD
-        static-in-container --dynamic                   | 1 | HOLD
-        scram-single-voter --voters 1,2=kafka-2:25012   | 1 | HOLD
+        observers-only --voters 1@KAFKA-1:25093,2,3     | 0 | add2 add3
         """)
     void planGivesTheWayToOtherVoters(String request, int code, String changes) throws Exception {
         Ran ran = run("plan", request + " --format=json");
@@ -265,6 +272,7 @@ class QuorumMembersTest {
         1,9=kafka-1:25093  | would both be at
         1,9=kafka-6:25092  | broker 6 already listens
         1,9=0.0.0.0:9093   | nobody can connect
+        1,9=localhost:9093 | cannot reach localhost
         1,9=OTHER://h:9093 | the listener CONTROLLER
         """)
     void badVotersGetOneError(String voters, String error) throws Exception {
@@ -383,7 +391,7 @@ class QuorumMembersTest {
             changes(Ran.run("plan", copies.toString(), "--format=json").json()));
     }
 
-    private static void append(Path file, String line) throws IOException {
+    static void append(Path file, String line) throws IOException {
         Files.writeString(file, "\n" + line + "\n", StandardOpenOption.APPEND);
     }
 
@@ -435,7 +443,8 @@ class QuorumMembersTest {
     @Test
     void theToolsDoNotFindALeaderThatHasNotRegisteredItsNewAddress() throws Exception {
         String said = run("plan", "leader-moved-unregistered --voters 1,2,3").flat();
-        assertTrue(said.matches(".*1\\. Check [^-]*tools cannot ask this quorum now.*2\\. Restart controller 3.*"), said);
+        assertTrue(said.matches(".*1\\. Check ((?!describe).)*tools cannot ask this quorum now.*2\\. Restart controller 3.*"),
+            said);
     }
 
     @Test

@@ -2,6 +2,7 @@ package kraftaudit.audit.diagnosis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
@@ -41,7 +42,8 @@ public final class PlannedRestarts implements Advisor, RepairSteps.Calls {
             return new Advice(repairs.repair(), List.of(), List.of());
         }
         return new Advice(repairs.repair(),
-            CheckedPlan.of(nodes, copies, repairs.actions()).stream().map(Action::effects).toList(), repairs.toConfirm());
+            CheckedPlan.of(nodes, copies, Optional.empty(), repairs.actions()).stream().map(Action::effects).toList(),
+            repairs.toConfirm());
     }
 
     private static Nodes nodes(NodeStates states, ClusterAtEnd copies) {

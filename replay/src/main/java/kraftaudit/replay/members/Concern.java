@@ -35,8 +35,13 @@ public record Concern(Type type, List<Integer> nodes) {
         NEW_DISK,
         EMPTY_VOTER,
         LOOPBACK,
+        BORROWED_ADDRESS,
+        DEAD_ADDRESS,
+        UNAUTHORIZED,
         REFUSED,
         WRONG_ADDRESSES,
+        /** The settings of these brokers are right, but they started with earlier ones. */
+        STALE_BOOTSTRAP,
         STORED_VOTERS,
         /** Controllers have no list of voters, although the quorum is static. */
         NO_LIST,
@@ -76,6 +81,10 @@ public record Concern(Type type, List<Integer> nodes) {
                 || voter.disk() == Disk.OWN && voter.log() == Log.EMPTY && !voter.isRunning()
                 && voter.process() != Process.SILENT);
             case LOOPBACK -> quorum.voters(voter -> voter.has(Trait.LOOPBACK));
+            case BORROWED_ADDRESS -> quorum.voters(voter -> voter.has(Trait.BORROWED_ADDRESS));
+            case DEAD_ADDRESS -> quorum.voters(voter -> voter.has(Trait.DEAD_ADDRESS));
+            case UNAUTHORIZED -> having(quorum, Trait.UNAUTHORIZED);
+            case STALE_BOOTSTRAP -> quorum.ids(member -> quorum.hasStaleBootstrap(member) && !member.has(Trait.WRONG_ADDRESSES));
             case REFUSED -> quorum.ids(member -> member.has(Trait.REFUSED) && (!member.has(Trait.RETIRED)
                 || isInUse(quorum, member)));
             case WRONG_ADDRESSES -> quorum.ids(member -> isInUse(quorum, member) && member.has(Trait.WRONG_ADDRESSES)

@@ -12,6 +12,7 @@ import kraftaudit.replay.members.Member.Process;
 import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Move.Kind;
+import kraftaudit.replay.members.Quorum.Ability;
 import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.members.Route.Obstacle;
 
@@ -80,6 +81,48 @@ final class Draft {
         take(new Move(kind, nodes, List.of(), !nodes.isEmpty() && Invariants.interrupts(quorum, nodes), quorum));
     }
 
+    /** The last check of a route. */
+    void finish() {
+        if (obstacle.isEmpty() && !Invariants.survivesFullRestart(quorum)) {
+            obstacle = Optional.of(Obstacle.UNFIT_FOR_RESTART);
+        }
+    }
+
+    /** Gives static voters a list in one rolling restart. Does nothing unless that is safe in every order, without an outage. */
+    void rollIfSafe(List<Integer> nodes, List<Integer> list) {
+        Draft trial = new Draft(quorum, target);
+        trial.take(Kind.CONFIGURE, among(nodes, member -> needsSettings(member, list)), list);
+        trial.take(Kind.ROLL, nodes);
+        if (trial.obstacle.isEmpty()) {
+            trial.moves.forEach(this::take);
+            take(Kind.AWAIT, nodes);
+        }
+    }
+
+    /** A controller reads its super users only when it starts. An ACL would not count after a restart of all controllers. */
+    void authorizeNewcomers() {
+        List<Integer> newcomers = among(target.voters(), member -> member.has(Trait.UNAUTHORIZED));
+        if (newcomers.isEmpty()) {
+            return;
+        }
+        List<Integer> controllers = quorum.ids(member -> !member.has(Trait.NEW_MACHINE)
+            && (target.wants(member) || quorum.isVoter(member) && member.counts()));
+        take(Kind.AUTHORIZE, controllers, newcomers);
+        for (int id : leaderLast(among(controllers, member -> quorum.isVoter(member) && member.counts()))) {
+            run(List.of(id));
+            take(Kind.AWAIT, id);
+        }
+    }
+
+    /** A registration limits metadata.version to what its controller supported, even when that is gone. */
+    void unregister(int node) {
+        Member member = quorum.member(node);
+        boolean hasEnded = member.process() == Process.DOWN || !member.isController() && !member.has(Trait.NEEDS_RESTART);
+        if (hasEnded && quorum.can(Ability.UNREGISTERS) && member.has(Trait.REGISTERED)) {
+            take(Kind.UNREGISTER, node);
+        }
+    }
+
     List<Integer> among(List<Integer> nodes, Predicate<Member> wanted) {
         return Ids.those(nodes, id -> wanted.test(quorum.member(id)));
     }
@@ -115,6 +158,9 @@ final class Draft {
 
     /** Makes a controller follow the leader with a sound disk and sound settings. */
     void bringIn(int node, List<Integer> list) {
+        if (quorum.member(node).has(Trait.UNAUTHORIZED)) {
+            authorizeNewcomers();
+        }
         // The only voter keeps even a cloned disk, because it can have records that nobody else has yet.
         boolean getsNewDisk = quorum.member(node).needsNewDisk() && !quorum.voters().equals(List.of(node));
         if (getsNewDisk) {
@@ -172,8 +218,13 @@ final class Draft {
 
     /** Starts or restarts nodes, unless they already run with their settings. */
     void run(List<Integer> nodes) {
+        run(nodes, !quorum.isDynamic());
+    }
+
+    /** @param needsList whether a node has to run with the very list that is in its settings */
+    private void run(List<Integer> nodes, boolean needsList) {
         Predicate<Member> outdated = member -> member.has(Trait.NEEDS_RESTART)
-            || !quorum.isDynamic() && !member.inForce().equals(member.configured());
+            || needsList && !member.inForce().equals(member.configured());
         List<Integer> restarting = among(nodes, outdated.and(member -> member.process() != Process.DOWN));
         take(Kind.VERIFY_PROCESS, among(restarting, Member::mayHaveCrashed));
         takeAnnounced(Kind.RESTART, restarting);
@@ -185,9 +236,10 @@ final class Draft {
     /** Gives nodes that do not vote the controllers to call. One that is down gets them for its next start. */
     void redirect(List<Integer> nodes, List<Integer> list) {
         List<Integer> blocked = among(nodes, member -> member.hasWrongSettings() || quorum.refusesStoredVoters(member)
-            || isSilentForItsList(member));
-        take(Kind.CONFIGURE, among(nodes, member -> member.hasWrongSettings() || !member.configured().equals(list)), list);
-        run(Ids.union(blocked, among(nodes, member -> !member.isAway())));
+            || isSilentForItsList(member) || quorum.hasStaleBootstrap(member));
+        take(Kind.CONFIGURE, among(nodes, member -> member.hasWrongSettings() || !member.configured().equals(list)
+            || quorum.isDynamic() && member.has(Trait.OTHER_KIND)), list);
+        run(Ids.union(blocked, among(nodes, member -> !member.isAway())), true);
         take(Kind.REWRITE_STATE, among(nodes, member -> member.process() == Process.DOWN && quorum.refusesStoredVoters(member)));
     }
 

@@ -1,6 +1,5 @@
 package kraftaudit.replay.members;
 
-import java.util.Collections;
 import java.util.List;
 import kraftaudit.replay.members.Member.Disk;
 import kraftaudit.replay.members.Member.Log;
@@ -17,39 +16,89 @@ import kraftaudit.replay.members.Quorum.Ability;
 final class DynamicChanges {
     private final Draft draft;
     private final Target target;
+    private final Quorum first;
     private final List<Integer> leaving;
+    private final BootstrapLists lists;
 
     DynamicChanges(Draft draft) {
         this.draft = draft;
         target = draft.target();
-        leaving = Ids.minus(draft.now().voters(), target.voters());
+        first = draft.now();
+        leaving = Ids.minus(first.voters(), target.voters());
+        lists = new BootstrapLists(draft);
     }
 
     void reachTarget() {
-        Quorum first = draft.now();
+        lists.verifyUnknown();
+        correctDeadAddresses();
+        bringBackVoters();
+        revealLeader();
+        lists.reconnectBrokers();
+        removeFailedVoters();
+        addVoters();
+        correctWorkingVoters();
+        renewSpares();
+        lists.redirectObservers();
+        removeWorkingVoters();
+        lists.updateSettings();
+    }
+
+    /** Kafka's tools cannot reach a leader at such an address. Any of these voters can be elected, so all restart first. */
+    private void correctDeadAddresses() {
+        List<Integer> unreachable = first.voters(voter -> voter.has(Trait.DEAD_ADDRESS) && follows(voter) && keepsItsSeat(voter));
+        unreachable.forEach(id -> draft.prepare(id, lists.current()));
+        draft.run(unreachable);
+        draft.take(Kind.AWAIT, unreachable);
+    }
+
+    /** Each voter that returns makes the later steps safer, and needs no voter change. */
+    private void bringBackVoters() {
         List<Integer> returning = first.voters(voter -> target.wants(voter) && !follows(voter) && keepsItsSeat(voter));
-        draft.emptyLast(returning).forEach(id -> draft.bringIn(id, bootstrap()));
-        first.leader().filter(this::isHiddenLeader).ifPresent(id -> draft.follow(id, bootstrap()));
-        draft.among(leaving, voter -> !follows(voter) || voter.hasMoved() && draft.now().survivesStopOf(List.of()))
-            .forEach(this::retire);
+        draft.emptyLast(returning).forEach(id -> draft.bringIn(id, lists.current()));
+    }
+
+    /** The voter changes need Kafka's tools, which find only a leader that has registered. */
+    private void revealLeader() {
+        first.leader().filter(this::isHiddenLeader).ifPresent(id -> draft.follow(id, lists.current()));
+    }
+
+    /** A failed voter only raises the majority. One of which the files show nothing may work, so it stays for now. */
+    private void removeFailedVoters() {
+        draft.among(leaving, voter -> !follows(voter) && !mayWorkUnseen(voter)
+            || voter.hasMoved() && draft.now().survivesStopOf(List.of())).forEach(this::retire);
+    }
+
+    private boolean mayWorkUnseen(Member voter) {
+        return voter.process() == Process.UNKNOWN && !first.missing().contains(voter.id());
+    }
+
+    /** A node that has caught up never costs the majority. Voters that need a new entry come first, as they do not work now. */
+    private void addVoters() {
         draft.among(target.voters(), member -> first.isVoter(member) && !follows(member)).forEach(this::admit);
         Ids.minus(target.voters(), first.voters()).forEach(this::admit);
+        draft.among(Ids.common(leaving, draft.now().voters()), this::mayWorkUnseen).forEach(this::retire);
+    }
+
+    /** A new disk, address or setting takes a voter away for a while, so it waits until the quorum is strongest. */
+    private void correctWorkingVoters() {
         for (int id : draft.leaderLast(target.voters())) {
             if (keepsItsSeat(draft.now().member(id))) {
-                draft.bringIn(id, bootstrap());
+                draft.bringIn(id, lists.current());
             } else {
                 admit(id);
             }
         }
+    }
+
+    /** An observer with a cloned or foreign disk would be a danger if somebody added it later. */
+    private void renewSpares() {
         draft.among(Ids.minus(first.spares(), target.voters()), spare -> spare.needsNewDisk() && !spare.has(Trait.AUTO_JOIN))
-            .forEach(id -> draft.bringIn(id, bootstrap()));
-        draft.redirect(draft.now().ids(member -> staysAsObserver(member) && losesTouch(member)), target.voters());
+            .forEach(id -> draft.bringIn(id, lists.current()));
+    }
+
+    /** By now their successors vote, and the brokers know them. */
+    private void removeWorkingVoters() {
         draft.leaderLast(Ids.common(leaving, draft.now().voters())).forEach(this::retire);
-        boolean movesAny = !first.ids(member -> member.has(Trait.MOVING) || member.has(Trait.NEW_MACHINE)).isEmpty();
-        if (!first.voters().equals(target.voters()) || target.becomesDynamic() || movesAny) {
-            draft.take(Kind.CONFIGURE, draft.now().ids(member -> (target.wants(member) || staysAsObserver(member))
-                && (member.has(Trait.OTHER_KIND) || !member.configured().containsAll(target.voters()))), target.voters());
-        }
     }
 
     private boolean isHiddenLeader(int leader) {
@@ -63,7 +112,8 @@ final class DynamicChanges {
     /** Whether its entry in the voters record is right, or becomes so by a start. */
     private boolean keepsItsSeat(Member voter) {
         boolean startUpdatesAddress = draft.now().can(Ability.UPDATES_ADDRESSES) && voter.process() == Process.DOWN;
-        boolean changesAddress = voter.hasMoved() || voter.has(Trait.MOVING) || voter.has(Trait.LOOPBACK);
+        boolean changesAddress = voter.hasMoved() || voter.has(Trait.MOVING) || voter.has(Trait.LOOPBACK)
+            || voter.has(Trait.BORROWED_ADDRESS);
         return voter.disk() != Disk.REPLACED && !voter.needsNewDisk() && (!changesAddress || startUpdatesAddress);
     }
 
@@ -72,7 +122,7 @@ final class DynamicChanges {
         Member member = draft.now().member(id);
         if (draft.now().voters().equals(List.of(id))) {
             // The only voter cannot leave, and records a new address itself.
-            draft.prepare(id, bootstrap());
+            draft.prepare(id, lists.current());
             draft.takeAnnounced(Kind.RESTART, List.of(id));
             draft.take(Kind.AWAIT, id);
             return;
@@ -84,12 +134,14 @@ final class DynamicChanges {
         if (member.has(Trait.AUTO_JOIN)) {
             draft.outgrowTails();
         }
-        draft.bringIn(id, bootstrap());
+        draft.bringIn(id, lists.current());
         draft.outgrowTails();
         draft.take(draft.now().member(id).has(Trait.AUTO_JOIN) ? Kind.AWAIT_JOIN : Kind.ADD, id);
+        confirmVoters();
     }
 
     private void remove(int id) {
+        lists.prepareRemovalOf(id);
         Member voter = draft.now().member(id);
         boolean hasToRun = voter.role() == Role.COMBINED && voter.isRunning() || Invariants.interrupts(draft.now(), List.of(id));
         if (voter.has(Trait.AUTO_JOIN) && hasToRun) {
@@ -101,38 +153,23 @@ final class DynamicChanges {
         }
         draft.outgrowTails();
         draft.take(Kind.REMOVE, id);
-        // A leader that has removed itself resigns, and any voter that worked can have been the leader.
-        if (draft.now().member(id).isRunning() && voter.counts()) {
-            draft.take(Kind.AWAIT, draft.now().voters(DynamicChanges::follows));
-        }
+        confirmVoters();
     }
 
-    /** A node that is also a broker keeps running. */
+    /** A change can fail unnoticed, because an observer catches up too. And a leader that has removed itself resigns. */
+    private void confirmVoters() {
+        draft.take(Kind.AWAIT, draft.now().voters(DynamicChanges::follows));
+    }
+
+    /** A node that is also a broker goes on as a broker only. */
     private void retire(int id) {
         remove(id);
         Member member = draft.now().member(id);
         if (member.role() == Role.CONTROLLER) {
             draft.take(Kind.STOP, draft.among(List.of(id), node -> node.process() != Process.DOWN));
-            if (draft.now().can(Ability.UNREGISTERS) && member.has(Trait.REGISTERED)) {
-                draft.take(Kind.UNREGISTER, id);
-            }
+        } else if (!member.needsNewDisk()) {
+            draft.take(Kind.DEMOTE, List.of(id), lists.current());
+            draft.run(draft.among(List.of(id), Member::mayServe));
         }
-    }
-
-    private boolean staysAsObserver(Member member) {
-        return !draft.now().isVoter(member) && !member.needsNewDisk() && (member.role() != Role.CONTROLLER || member.isRunning()
-            || member.hasWrongSettings() && !member.has(Trait.RETIRED) && !leaving.contains(member.id()));
-    }
-
-    /** An observer asks only its last leader and its bootstrap servers. */
-    private boolean losesTouch(Member member) {
-        return member.hasWrongSettings()
-            || !member.configured().isEmpty() && Collections.disjoint(member.configured(), target.voters());
-    }
-
-    /** The wanted voters, and today's too as long as none of the wanted ones votes. */
-    private List<Integer> bootstrap() {
-        List<Integer> working = draft.now().voters(Member::counts);
-        return Collections.disjoint(working, target.voters()) ? Ids.union(working, target.voters()) : target.voters();
     }
 }

@@ -15,35 +15,61 @@ import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.members.Route.Obstacle;
 
 /** What has to hold after every step. A danger that was there before may last, but no step may add one. */
-final class Invariants {
+public final class Invariants {
     private Invariants() {
     }
 
-    static Optional<Obstacle> brokenBy(Move move, Quorum after) {
+    public static Optional<Obstacle> brokenBy(Move move, Quorum after) {
+        if (move.kind() == Kind.ROLL) {
+            return brokenInAnyOrder(move.before(), move.nodes(), new HashSet<>());
+        }
+        return endangersRecords(move, after).or(() -> endangersQuorum(move, after)).or(() -> endangersBrokers(move, after));
+    }
+
+    /** The plan cannot know who leads by then, so every order of a rolling restart has to be safe. */
+    private static Optional<Obstacle> brokenInAnyOrder(Quorum quorum, List<Integer> left, Set<List<Integer>> seen) {
+        if (!seen.add(left)) {
+            return Optional.empty();
+        }
+        return left.stream().map(id -> new Move(Kind.RESTART, List.of(id), List.of(), false, quorum))
+            .flatMap(restart -> brokenBy(restart, restart.after())
+                .or(() -> brokenInAnyOrder(restart.after(), Ids.minus(left, restart.nodes()), seen)).stream()).findFirst();
+    }
+
+    /** The invariants that keep committed records. They also apply to a step whose other effects the model does not know. */
+    public static Optional<Obstacle> endangersRecords(Move move, Quorum after) {
         Quorum before = move.before();
         List<Member> members = move.nodes().stream().map(before::member).toList();
-        boolean starts = move.starts();
         if (!forgetfulLists(after).stream().allMatch(list -> forgetfulLists(before).contains(list))) {
             return Optional.of(Obstacle.FORGETFUL_MAJORITY);
         }
-        if (starts && (members.stream().anyMatch(member -> member.disk() == Disk.FOREIGN)
-            || !listsApart(before).containsAll(listsApart(after)))) {
+        if (!move.starts()) {
+            return Optional.empty();
+        }
+        if (members.stream().anyMatch(member -> member.disk() == Disk.FOREIGN)
+            || !listsApart(before).containsAll(listsApart(after))) {
             return Optional.of(Obstacle.TWO_MAJORITIES);
         }
+        if (members.stream().anyMatch(member -> member.log() == Log.UNSAVED)) {
+            return Optional.of(Obstacle.DROPS_RECORDS);
+        }
+        if (members.stream().anyMatch(member -> member.has(Trait.TWIN))) {
+            return Optional.of(Obstacle.TWO_PROCESSES);
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Obstacle> endangersQuorum(Move move, Quorum after) {
+        Quorum before = move.before();
+        List<Member> members = move.nodes().stream().map(before::member).toList();
         if (move.changesVoters() && !before.withLongTails().isEmpty()) {
             return Optional.of(Obstacle.MISSED_CHANGE);
         }
         if (losesLeader(move, after)) {
             return Optional.of(Obstacle.LOSES_LEADER);
         }
-        if (starts && members.stream().anyMatch(member -> member.log() == Log.UNSAVED)) {
-            return Optional.of(Obstacle.DROPS_RECORDS);
-        }
-        if (starts && move.kind() != Kind.BRING_BACK && members.stream().anyMatch(Member::mayHaveCrashed)) {
-            return Optional.of(Obstacle.SKIPS_GATE);
-        }
-        if (starts && members.stream().anyMatch(member -> member.has(Trait.TWIN))) {
-            return Optional.of(Obstacle.TWO_PROCESSES);
+        if (move.starts() && members.stream().anyMatch(member -> member.has(Trait.UNAUTHORIZED))) {
+            return Optional.of(Obstacle.NOT_AUTHORIZED);
         }
         if (!members.stream().allMatch(member -> isAccepted(move, member))) {
             return Optional.of(Obstacle.KAFKA_REFUSES);
@@ -52,6 +78,47 @@ final class Invariants {
             return Optional.of(Obstacle.NEEDLESS_RECOVERY);
         }
         return Optional.empty();
+    }
+
+    private static Optional<Obstacle> endangersBrokers(Move move, Quorum after) {
+        Quorum before = move.before();
+        List<Member> members = move.nodes().stream().map(before::member).toList();
+        if (move.starts() && move.kind() != Kind.BRING_BACK && members.stream().anyMatch(Member::mayHaveCrashed)) {
+            return Optional.of(Obstacle.SKIPS_GATE);
+        }
+        if (!after.voters(voter -> voter.has(Trait.LACKS_LISTENER) && !before.isVoter(voter)).isEmpty()) {
+            return Optional.of(Obstacle.MISSING_LISTENER);
+        }
+        return strandsBroker(move, after) ? Optional.of(Obstacle.STRANDS_BROKER) : Optional.empty();
+    }
+
+    /** Without a leader, no broker has anything to lose. */
+    private static boolean strandsBroker(Move move, Quorum after) {
+        boolean changesWhoAnswers = move.starts() || move.kind() == Kind.REMOVE || move.kind() == Kind.STOP;
+        if (!changesWhoAnswers || after.phase() != Phase.LED) {
+            return false;
+        }
+        boolean anyListIsUnknown = after.observingBrokers().stream().anyMatch(id -> after.member(id).inForce().isEmpty());
+        if (move.kind() == Kind.REMOVE && !move.member().isAway() && anyListIsUnknown) {
+            return true;
+        }
+        return !move.before().strandedBrokers().containsAll(after.strandedBrokers());
+    }
+
+    /** Whether every voter and every broker finds the quorum with the settings that it has on disk. */
+    static boolean survivesFullRestart(Quorum quorum) {
+        return quorum.members().stream().filter(member -> quorum.isVoter(member) || member.mayServe())
+            .allMatch(member -> !member.hasWrongSettings() && findsQuorum(quorum, member));
+    }
+
+    private static boolean findsQuorum(Quorum quorum, Member member) {
+        if (member.configured().isEmpty()) {
+            return true;
+        }
+        if (quorum.isDynamic()) {
+            return quorum.isVoter(member) || !Collections.disjoint(member.configured(), quorum.voters());
+        }
+        return member.configured().containsAll(quorum.voters());
     }
 
     private static boolean losesLeader(Move move, Quorum after) {
@@ -64,7 +131,7 @@ final class Invariants {
     }
 
     /** Whether a quorum that has a leader can be without one while some nodes are down. */
-    static boolean interrupts(Quorum quorum, List<Integer> nodes) {
+    public static boolean interrupts(Quorum quorum, List<Integer> nodes) {
         boolean anyVotes = quorum.listsInForce().stream().anyMatch(list -> !Collections.disjoint(quorum.counting(list), nodes));
         return quorum.phase() == Phase.LED && anyVotes && !quorum.survivesStopOf(nodes);
     }
@@ -107,7 +174,9 @@ final class Invariants {
             case ADD -> takesChanges && !quorum.isVoter(member) && member.counts() && member.log() == Log.CAUGHT_UP;
             case REMOVE -> takesChanges && quorum.isVoter(member) && quorum.voters().size() > 1
                 && (isDown || !member.has(Trait.AUTO_JOIN));
-            case UNREGISTER -> quorum.can(Ability.UNREGISTERS) && isDown && !quorum.isVoter(member);
+            case UNREGISTER -> quorum.can(Ability.UNREGISTERS) && (isDown || !member.isController())
+                && !quorum.isVoter(member);
+            case DEMOTE -> !quorum.isVoter(member);
             case MAKE_DYNAMIC -> quorum.can(Ability.BECOMES_DYNAMIC) && member.counts();
             case SET_ASIDE, REWRITE_STATE -> isDown;
             case FORMAT, FORMAT_FIRST -> isDown && member.disk() == Disk.BLANK;

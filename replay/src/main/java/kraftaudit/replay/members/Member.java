@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * One node, as far as the quorum is concerned.
  *
- * @param inForce    the static voters with which it last started; empty if it has none, or they are unknown
+ * @param inForce    the controllers that its settings named when it last started; empty if they are unknown
  * @param configured the controllers that its settings name: the static voters, or in a dynamic quorum the bootstrap servers.
  *                   Empty if they are unknown
  */
@@ -17,7 +17,7 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
                      Set<Trait> traits) {
     /** What a change of its settings puts right. */
     static final Set<Trait> IN_SETTINGS = Set.of(Trait.WRONG_ADDRESSES, Trait.LOOPBACK, Trait.NO_ROLE, Trait.OTHER_ID,
-        Trait.NEW_MACHINE, Trait.MOVING, Trait.REFUSED);
+        Trait.NEW_MACHINE, Trait.MOVING, Trait.REFUSED, Trait.BORROWED_ADDRESS, Trait.DEAD_ADDRESS);
 
     public Member {
         inForce = List.copyOf(inForce);
@@ -99,6 +99,14 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         REFUSED,
         /** It advertises a loopback address to controllers on other hosts. */
         LOOPBACK,
+        /** It advertises the address of another controller. */
+        BORROWED_ADDRESS,
+        /** It advertises an address at which the others cannot connect to it. */
+        DEAD_ADDRESS,
+        /** It lacks a controller listener that a broker may use. That broker halts when it leads. */
+        LACKS_LISTENER,
+        /** Its principal is not among the super users of the other controllers. It halts when they refuse its requests. */
+        UNAUTHORIZED,
         /** Its listener has no host name, so add-controller would announce localhost. */
         UNNAMED,
         /** It is a voter, but process.roles lacks controller. */
@@ -135,6 +143,16 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
     /** Whether the voters record has an address that is no longer its own. */
     public boolean hasMoved() {
         return has(Trait.NEW_PORT) || has(Trait.NEW_HOST);
+    }
+
+    /** Whether the address that it advertises does not lead to it. */
+    public boolean advertisesWrongly() {
+        return has(Trait.LOOPBACK) || has(Trait.BORROWED_ADDRESS) || has(Trait.DEAD_ADDRESS);
+    }
+
+    /** Whether it has a broker that may be running. */
+    boolean mayServe() {
+        return role != Role.CONTROLLER && !isAway() && !needsNewDisk();
     }
 
     /** Whether it has failed to register. While such a controller leads, Kafka's tools do not find the quorum. */

@@ -12,7 +12,7 @@ import kraftaudit.replay.members.Quorum.Phase;
 /**
  * One step of an operator.
  *
- * @param list       the controllers that it writes into settings or hands to a recovery; otherwise empty
+ * @param list       the controllers that it writes into settings, looks for there, or hands to a recovery; otherwise empty
  * @param interrupts whether it announces that the quorum is without a leader meanwhile
  * @param before     the quorum to which it is applied
  */
@@ -30,7 +30,9 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         VERIFY_DISK,
         /** Check that these nodes are running. */
         VERIFY_PROCESS,
-        /** Wait for a leader, and until these nodes have caught up. */
+        /** Check that these nodes started with bootstrap servers that include the list. */
+        VERIFY_LIST,
+        /** Wait for a leader with the expected voters, and until these nodes have caught up. */
         AWAIT,
         /** Wait until the leader's log is longer than the copies of these nodes. */
         OUTGROW,
@@ -42,6 +44,10 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         SET_ASIDE,
         /** Name the controllers in the settings, and correct what else is wrong there. */
         CONFIGURE,
+        /** Like {@link #CONFIGURE}, and take the controller role from a combined node that has left a dynamic quorum. */
+        DEMOTE,
+        /** Put the principals of the listed controllers into the super users of these nodes. */
+        AUTHORIZE,
         /** Make the address in the voters record work again. */
         RESTORE_ADDRESS,
         /** Put the static voters of the settings into quorum-state, keeping the epoch and the vote. */
@@ -55,6 +61,8 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         BRING_BACK,
         /** One node at a time. Where Kafka demands it, this includes {@link #REWRITE_STATE}. */
         RESTART,
+        /** Restart voters one at a time, and let each catch up. Whichever of them leads comes last. */
+        ROLL,
         ADD,
         /** Wait until a node with auto-join has made itself a voter. */
         AWAIT_JOIN,
@@ -73,8 +81,8 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
     }
 
     /** Whether its nodes take part in the quorum again. */
-    boolean starts() {
-        return kind == Kind.START || kind == Kind.BRING_BACK || kind == Kind.RESTART;
+    public boolean starts() {
+        return kind == Kind.START || kind == Kind.BRING_BACK || kind == Kind.RESTART || kind == Kind.ROLL;
     }
 
     /** Whether Kafka writes a voters record during this step, or can do so by itself right after it. */
@@ -93,6 +101,8 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         Quorum changed = before.changing(nodes, this::applied);
         return switch (kind) {
             case VERIFY, AWAIT -> changed.with(Phase.LED).withVoters(agreedVoters(changed));
+            case AUTHORIZE -> changed.changing(list, member -> member.without(Trait.UNAUTHORIZED));
+            case CONFIGURE -> before.isDynamic() ? withoutOldAddresses(changed) : changed;
             case STOP, RESTART -> interrupts ? changed.with(Phase.LEADERLESS) : changed;
             case ADD, AWAIT_JOIN -> changed.withVoters(Ids.union(before.voters(), nodes));
             case REMOVE -> changed.withVoters(Ids.minus(before.voters(), nodes));
@@ -103,13 +113,20 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         };
     }
 
+    /** The running nodes know a controller that moves only by its old address. */
+    private Quorum withoutOldAddresses(Quorum quorum) {
+        List<Integer> moved = Ids.those(nodes, id -> before.member(id).has(Trait.MOVING));
+        return moved.isEmpty() ? quorum : quorum.changing(quorum.ids(member -> true),
+            member -> member.withLists(Ids.minus(member.inForce(), moved), member.configured()));
+    }
+
     private static List<Integer> agreedVoters(Quorum quorum) {
         List<List<Integer>> lists = quorum.listsInForce();
         return lists.size() == 1 ? lists.get(0) : quorum.voters();
     }
 
     private static Member inDynamicQuorum(Member member) {
-        Member free = member.withLists(List.of(), member.configured()).without(Trait.DYNAMIC_FORMAT);
+        Member free = member.without(Trait.DYNAMIC_FORMAT);
         return member.has(Trait.OTHER_KIND) ? free.without(Trait.OTHER_KIND) : free.with(Trait.OTHER_KIND);
     }
 
@@ -125,12 +142,15 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
             case SET_ASIDE -> member.with(Disk.BLANK).with(Log.EMPTY)
                 .without(Trait.CLONE, Trait.EPOCH_AHEAD, Trait.DYNAMIC_FORMAT, Trait.LONG_TAIL)
                 .withLists(List.of(), member.configured());
+            case VERIFY_LIST -> member.withLists(list, member.configured());
             case CONFIGURE -> configured(member);
+            case DEMOTE -> configured(member).with(Role.BROKER);
+            case AUTHORIZE -> member.with(Trait.NEEDS_RESTART);
             case RESTORE_ADDRESS -> atOldAddress(member);
             case REWRITE_STATE -> member.withLists(member.configured(), member.configured());
             case FORMAT -> member.with(before.isDynamic() && before.isVoter(member) ? Disk.REPLACED : Disk.OWN);
             case FORMAT_FIRST -> member.with(Disk.OWN).with(Log.CAUGHT_UP);
-            case START, BRING_BACK, RESTART -> started(member);
+            case START, BRING_BACK, RESTART, ROLL -> started(member);
             case REMOVE, AWAIT_JOIN -> member.with(member.disk() == Disk.REPLACED ? Disk.OWN : member.disk())
                 .without(Trait.NEW_PORT, Trait.NEW_HOST);
             case UNREGISTER -> member.without(Trait.REGISTERED);
@@ -162,6 +182,9 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         if (!before.isDynamic()) {
             return running.withLists(member.configured(), member.configured());
         }
+        // New settings have the address that a controller gets when it has moved.
+        running = running.withLists(Ids.minus(member.configured(), before.ids(other -> other.has(Trait.MOVING))),
+            member.configured());
         boolean recordFollows = before.voters().size() == 1
             || before.can(Ability.UPDATES_ADDRESSES) && before.phase() == Phase.LED && !interrupts;
         return recordFollows ? running.without(Trait.NEW_PORT, Trait.NEW_HOST) : running;

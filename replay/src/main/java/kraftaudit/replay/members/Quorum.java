@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import kraftaudit.replay.members.Member.Disk;
 import kraftaudit.replay.members.Member.Log;
 import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
 
 /**
@@ -108,7 +109,7 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
 
     private static boolean isOut(Member voter) {
         boolean hasItsDisk = voter.disk() == Disk.OWN || voter.disk() == Disk.NOT_COPIED;
-        return voter.isAway() || !hasItsDisk || voter.log() == Log.EMPTY || voter.hasMoved() || voter.has(Trait.LOOPBACK)
+        return voter.isAway() || !hasItsDisk || voter.log() == Log.EMPTY || voter.hasMoved() || voter.advertisesWrongly()
             || voter.has(Trait.NO_ROLE);
     }
 
@@ -125,7 +126,8 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
     /** The controllers that could vote and do not. One that somebody removed or shut down is not waiting for that. */
     public List<Integer> spares() {
         return ids(member -> member.isController() && !isVoter(member) && !member.has(Trait.RETIRED)
-            && (member.isRunning() || member.has(Trait.CLONE) || member.disk() == Disk.FOREIGN
+            && (member.isRunning() || member.has(Trait.CLONE) || member.has(Trait.UNAUTHORIZED)
+            || member.disk() == Disk.FOREIGN
             || member.process() == Process.SILENT && member.has(Trait.WRONG_ADDRESSES)));
     }
 
@@ -143,6 +145,30 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
     public boolean refusesStoredVoters(Member member) {
         return !isDynamic && !can(Ability.IGNORES_STORED_VOTERS) && !member.inForce().isEmpty()
             && !member.configured().isEmpty() && !member.inForce().equals(member.configured());
+    }
+
+    /** The brokers that do not vote, and so depend on the list with which they started. */
+    List<Integer> observingBrokers() {
+        return ids(member -> member.mayServe() && (isDynamic ? !isVoter(member) : !member.isController()));
+    }
+
+    /**
+     * The brokers that may not find the next leader. In a dynamic quorum, a broker asks its bootstrap servers, so one of them has
+     * to be a running voter. In a static quorum, it can only use a leader that is in its list.
+     */
+    List<Integer> strandedBrokers() {
+        List<Integer> mayLead = isDynamic ? voters(voter -> !voter.isAway())
+            : ids(member -> member.counts() && member.inForce().contains(member.id()));
+        return Ids.those(observingBrokers(), id -> {
+            List<Integer> known = member(id).inForce();
+            return !known.isEmpty() && (isDynamic ? Collections.disjoint(known, mayLead) : !known.containsAll(mayLead));
+        });
+    }
+
+    /** Whether a node may still run with bootstrap servers of which none is a voter. */
+    public boolean hasStaleBootstrap(Member member) {
+        return isDynamic && member.role() != Role.CONTROLLER && member.process() != Process.DOWN && !isVoter(member)
+            && !member.needsNewDisk() && !member.inForce().isEmpty() && Collections.disjoint(member.inForce(), voters);
     }
 
     /** The lists of voters by which a running controller may stand for election. */
@@ -169,7 +195,8 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
 
     /** Whether enough voters run, and can be reached, to elect a leader while some nodes are down. */
     boolean survivesStopOf(List<Integer> nodes) {
-        List<Integer> cutOff = ids(member -> member.hasMoved() || !isDynamic && member.has(Trait.WRONG_ADDRESSES));
+        List<Integer> cutOff = ids(member -> member.hasMoved() || member.has(Trait.DEAD_ADDRESS)
+            || member.has(Trait.BORROWED_ADDRESS) || !isDynamic && member.has(Trait.WRONG_ADDRESSES));
         return changing(Ids.union(nodes, cutOff), member -> member.with(Process.DOWN)).hasMajority();
     }
 

@@ -31,6 +31,14 @@ public record Route(Target target, List<Move> moves, Optional<Obstacle> obstacle
         SKIPS_GATE,
         TWO_PROCESSES,
         KAFKA_REFUSES,
+        /** A running broker could no longer find the leader. */
+        STRANDS_BROKER,
+        /** A controller could lead that lacks the listener of a broker. */
+        MISSING_LISTENER,
+        /** The controllers would refuse the requests of a node. */
+        NOT_AUTHORIZED,
+        /** A node would not find the quorum after its next restart. */
+        UNFIT_FOR_RESTART,
         NEEDLESS_RECOVERY
     }
 
@@ -40,5 +48,10 @@ public record Route(Target target, List<Move> moves, Optional<Obstacle> obstacle
 
     public boolean interrupts() {
         return moves.stream().anyMatch(Move::interrupts);
+    }
+
+    /** Its moves of some kinds, in their order. */
+    public List<Move> moves(Kind... kinds) {
+        return moves.stream().filter(move -> List.of(kinds).contains(move.kind())).toList();
     }
 }

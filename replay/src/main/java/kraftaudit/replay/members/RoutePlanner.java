@@ -23,12 +23,13 @@ public final class RoutePlanner {
         if (impossible.isPresent()) {
             return new Route(target, List.of(), impossible);
         }
-        Route route = plan(quorum, target, StaticChanges::atOnce);
-        if (route.obstacle().isPresent() && !quorum.isDynamic()) {
-            route = plan(quorum, target, StaticChanges::oneByOne);
-        }
-        if (route.obstacle().isPresent() && !quorum.isDynamic()) {
-            route = plan(quorum, target, StaticChanges::outdatedFirst);
+        Route route = firstSafe(quorum, target, false);
+        if (route.interrupts() && !quorum.voters(voter -> voter.process() == Process.UNKNOWN).isEmpty()) {
+            // It is better to ask whether such a voter works than to plan an outage because it may not.
+            Route relying = firstSafe(quorum, target, true);
+            if (relying.obstacle().isEmpty() && !relying.interrupts()) {
+                return relying;
+            }
         }
         if (route.obstacle().isEmpty()) {
             return route;
@@ -36,6 +37,18 @@ public final class RoutePlanner {
         Draft urgent = new Draft(quorum, target);
         avertDangers(urgent);
         return new Route(target, urgent.route().moves(), route.obstacle());
+    }
+
+    /** @param reliesOnAll whether the first check includes every voter that may work */
+    private static Route firstSafe(Quorum quorum, Target target, boolean reliesOnAll) {
+        Route route = plan(quorum, target, reliesOnAll, StaticChanges::atOnce);
+        if (route.obstacle().isPresent() && !quorum.isDynamic()) {
+            route = plan(quorum, target, reliesOnAll, StaticChanges::oneByOne);
+        }
+        if (route.obstacle().isPresent() && !quorum.isDynamic()) {
+            route = plan(quorum, target, reliesOnAll, StaticChanges::outdatedFirst);
+        }
+        return route;
     }
 
     private static Optional<Obstacle> impossible(Quorum quorum, Target target) {
@@ -51,7 +64,7 @@ public final class RoutePlanner {
         return Optional.empty();
     }
 
-    private static Route plan(Quorum quorum, Target target, BiConsumer<Draft, List<Integer>> resize) {
+    private static Route plan(Quorum quorum, Target target, boolean reliesOnAll, BiConsumer<Draft, List<Integer>> resize) {
         Draft draft = new Draft(quorum, target);
         List<Integer> presumed = Ids.minus(quorum.voters(), quorum.voters(RoutePlanner::cannotFollow));
         boolean mayBeLed = quorum.phase() == Phase.LED || quorum.phase() == Phase.NOT_SHOWN;
@@ -59,7 +72,7 @@ public final class RoutePlanner {
             found(draft);
         } else if (mayBeLed && presumed.size() >= Quorum.majorityOf(quorum.voters())) {
             avertDangers(draft);
-            draft.take(Kind.VERIFY, toVerify(draft, presumed));
+            draft.take(Kind.VERIFY, Ids.union(toVerify(draft, presumed), reliesOnAll ? presumed : List.of()));
             draft.keepFromJoining(member -> !target.wants(member));
         } else {
             draft = new Draft(quorum.beforeElection(), target);
@@ -68,6 +81,10 @@ public final class RoutePlanner {
                 draft.take(Kind.RECOVER, quorum.voters(), target.voters());
                 return draft.route();
             }
+        }
+        if (!quorum.isDynamic() && draft.now().working().equals(quorum.voters())) {
+            // These restarts cost no outage as long as no voter has left.
+            draft.authorizeNewcomers();
         }
         if (!quorum.isDynamic() && target.becomesDynamic()) {
             // Kafka needs the directory id of every voter for this, so one that is gone has to leave first.
@@ -84,6 +101,8 @@ public final class RoutePlanner {
             draft.bringIn(broker, target.voters());
         }
         stopUnused(draft, quorum);
+        Ids.minus(quorum.voters(), target.voters()).forEach(draft::unregister);
+        draft.finish();
         return draft.route();
     }
 
@@ -106,10 +125,14 @@ public final class RoutePlanner {
             || voter.has(Trait.NO_ROLE);
     }
 
-    /** A voter that is to leave may be dead without a sign in the files, so the plan relies on it only if it has to. */
+    /**
+     * A controller that is to leave may be dead without a sign in the files, so the plan relies on it only if it has to. A
+     * combined node would have been fenced.
+     */
     private static List<Integer> toVerify(Draft draft, List<Integer> presumed) {
         List<Integer> needed = draft.among(presumed, voter -> voter.log() == Log.CAUGHT_UP && voter.isRunning()
-            || draft.target().wants(voter) && !voter.hasWrongSettings() && !voter.hasMoved());
+            || draft.target().wants(voter) && !voter.hasWrongSettings() && !voter.hasMoved()
+            || voter.role() == Role.COMBINED);
         List<Integer> joining = draft.among(draft.target().voters(), member -> member.counts() && member.log() == Log.CAUGHT_UP);
         return Ids.union(needed.size() >= Quorum.majorityOf(draft.now().voters()) ? needed : presumed, joining);
     }

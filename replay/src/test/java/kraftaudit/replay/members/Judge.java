@@ -1,6 +1,7 @@
 package kraftaudit.replay.members;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,20 @@ final class Judge {
     /** The nodes that halt if a static quorum elects them. */
     private int cannotLead;
     private int wanted;
+    /** The nodes with a broker, combined ones included. */
+    private final int serving;
+    /** The nodes that do not start as controllers until their settings are corrected. */
+    private int misconfigured;
+    /** The nodes that only become brokers, or controllers, with their next start. */
+    private int demoted;
+    private int roleless;
+    private int unauthorized;
+    /** The controllers that have not restarted since their super users changed, and the nodes that they so refuse. */
+    private int distrusting;
+    private int newlyTrusted;
+    private boolean changeIsUnconfirmed;
+    /** The place, among the nodes of a rolling restart, of the one that leads. */
+    private final int leaderPlace;
     /** The nodes that were not copied, and have lost their logs. */
     private final int secretlyEmpty;
 
@@ -64,8 +79,14 @@ final class Judge {
         private static final long serialVersionUID = 1;
     }
 
-    private Judge(Quorum quorum, int secretlyRunning, int secretlyEmpty) {
+    private Judge(Quorum quorum, int secretlyRunning, int secretlyEmpty, int guess) {
         first = quorum;
+        leaderPlace = guess;
+        serving = those(member -> member.role() != Role.CONTROLLER);
+        roleless = those(member -> member.has(Trait.NO_ROLE));
+        misconfigured = roleless | those(member -> member.has(Trait.OTHER_ID) || member.has(Trait.REFUSED)
+            || member.has(Trait.NEW_MACHINE));
+        unauthorized = those(member -> member.has(Trait.UNAUTHORIZED));
         this.secretlyEmpty = secretlyEmpty;
         dynamic = quorum.isDynamic();
         voters = mask(quorum.voters());
@@ -88,13 +109,18 @@ final class Judge {
         for (Member member : quorum.members()) {
             inForce[member.id()] = mask(member.inForce());
             configured[member.id()] = mask(member.configured());
+            if (dynamic && member.inForce().isEmpty()) {
+                // It has started with all voters as bootstrap servers, or with only one of them.
+                inForce[member.id()] = guess == 0 ? voters : 1 << guess;
+            }
         }
         holders.addAll(majorities(voters, voters));
         holders.addAll(majorities(mask(quorum.committed()), -1));
         forget(those(member -> member.log() == Log.EMPTY) | unlisted | secretlyEmpty);
-        led = quorum.phase() == Phase.LED && !electorates(0).isEmpty();
+        boolean mayBeLed = quorum.phase() == Phase.LED || quorum.phase() == Phase.NOT_SHOWN;
+        led = mayBeLed && !electorates(0).isEmpty();
         tails = those(member -> member.has(Trait.LONG_TAIL)
-            || quorum.phase() != Phase.LED && member.log() != Log.EMPTY && member.disk() != Disk.NOT_COPIED);
+            || !mayBeLed && member.log() != Log.EMPTY && member.disk() != Disk.NOT_COPIED);
         if (led) {
             learn(caughtUp);
             commit();
@@ -105,16 +131,19 @@ final class Judge {
     static Optional<String> fault(Quorum quorum, Route route) {
         int unsure = mask(quorum.ids(member -> member.process() == Process.UNKNOWN));
         int unseen = mask(quorum.ids(member -> member.disk() == Disk.NOT_COPIED));
+        int guesses = quorum.ids(member -> member.role() != Role.CONTROLLER).isEmpty() ? 0 : quorum.voters().size();
         for (int up : subsets(unsure)) {
             for (int empty : subsets(unseen & ~up)) {
-                try {
-                    new Judge(quorum, up, empty).follow(route);
-                } catch (CheckFails stopped) {
-                    if (up == unsure && empty == 0) {
-                        return Optional.of("a check fails although all is as copied");
+                for (int guess = 0; guess <= guesses; guess++) {
+                    try {
+                        new Judge(quorum, up, empty, guess).follow(route);
+                    } catch (CheckFails stopped) {
+                        if (up == unsure && empty == 0 && guess == 0) {
+                            return Optional.of("a check fails although all is as copied");
+                        }
+                    } catch (IllegalStateException wrong) {
+                        return Optional.of(wrong.getMessage());
                     }
-                } catch (IllegalStateException wrong) {
-                    return Optional.of(wrong.getMessage());
                 }
             }
         }
@@ -125,7 +154,10 @@ final class Judge {
         wanted = mask(route.target().voters());
         for (Move move : route.moves()) {
             Set<Integer> known = dangers();
+            int lost = led ? lostBrokers() : -1;
+            require(!changeIsUnconfirmed || move.kind() == Kind.AWAIT, "nothing checks a voter change");
             apply(move, mask(move.nodes()));
+            require(!led || (lostBrokers() & ~lost) == 0, "a broker cannot find the leader after " + move.kind() + move.nodes());
             commit();
             require(known.containsAll(dangers()) || isDoomed(known), "a majority without a committed record can form after "
                 + move.kind() + move.nodes());
@@ -135,9 +167,23 @@ final class Judge {
             require(dynamic || !route.target().becomesDynamic(), "the quorum is still static");
             require(twins == 0 && (foreign & running) == 0 && ((unreachable | misdirected) & wanted) == 0
                 && dangers().isEmpty(), "it is not sound");
+            require(!changeIsUnconfirmed, "nothing checks the last voter change");
+            require((misconfigured & wanted) == 0, "a voter cannot restart");
+            require((wanted & those(member -> member.has(Trait.LACKS_LISTENER) && !first.isVoter(member))) == 0,
+                "a new voter lacks the listener of a broker");
+            require(wanted == mask(first.voters()) || lostBrokers() == 0, "a broker ends without the leader");
             require(dynamic || (cannotLead & wanted) == 0, "a voter cannot lead");
             require((clones & wanted) == 0 || Integer.bitCount(wanted) == 1, "a clone votes");
         }
+    }
+
+    /** The running brokers that do not vote, and that some election would leave without a leader. */
+    private int lostBrokers() {
+        int candidates = IntStream.range(0, NODES).map(id -> counting() & inForce[id] & 1 << id).sum();
+        int observers = running & ~foreign & ~clones & (dynamic ? serving & ~voters : brokers);
+        return IntStream.range(0, NODES).filter(id -> (observers & 1 << id) != 0 && inForce[id] != 0)
+            .filter(id -> dynamic ? (inForce[id] & voters & running) == 0 : (candidates & ~inForce[id]) != 0)
+            .map(id -> 1 << id).sum();
     }
 
     /** While two static lists can elect apart, each restart changes which nodes could. The route has to end that. */
@@ -155,6 +201,26 @@ final class Judge {
                 check((nodes & ~running & ~mayHaveCrashed) == 0);
                 mayHaveCrashed &= ~nodes;
             }
+            case VERIFY_LIST -> move.nodes().forEach(id -> check(inForce[id] == 0 || (mask(move.list()) & ~inForce[id]) == 0));
+            case AUTHORIZE -> {
+                newlyTrusted = mask(move.list());
+                unauthorized &= ~newlyTrusted;
+                distrusting = running;
+            }
+            case DEMOTE -> {
+                require((nodes & voters) == 0, "a voter loses its controller role");
+                move.nodes().forEach(id -> configure(id, mask(move.list())));
+                demoted |= nodes;
+            }
+            case ROLL -> {
+                List<Integer> order = new ArrayList<>(move.nodes());
+                Collections.rotate(order, leaderPlace);
+                for (int id : order) {
+                    stop(move, 1 << id);
+                    start(id);
+                    await(1 << id);
+                }
+            }
             case OUTGROW -> {
                 require(led, "no log grows without a leader");
                 tails &= ~nodes;
@@ -170,7 +236,11 @@ final class Judge {
             case FORMAT, FORMAT_FIRST -> {
                 require((nodes & ~blank) == 0, "a directory in use is formatted");
                 blank &= ~nodes;
-                unlisted |= dynamic ? nodes & voters : 0;
+                if (move.kind() == Kind.FORMAT_FIRST) {
+                    voters = nodes;
+                } else if (dynamic) {
+                    unlisted |= nodes & voters;
+                }
             }
             case START -> move.nodes().forEach(this::start);
             case BRING_BACK -> {
@@ -188,7 +258,7 @@ final class Judge {
                 require((nodes & autoJoin & running) == 0, "auto-join undoes the removal");
                 change(voters & ~nodes, nodes);
             }
-            case UNREGISTER -> require((nodes & (voters | running)) == 0 && first.can(Ability.UNREGISTERS),
+            case UNREGISTER -> require((nodes & (wanted | running & ~brokers)) == 0 && first.can(Ability.UNREGISTERS),
                 "it stays registered");
             case MAKE_DYNAMIC -> {
                 voters = lists().iterator().next();
@@ -213,6 +283,7 @@ final class Judge {
             joinByThemselves(running);
         }
         led = true;
+        changeIsUnconfirmed = false;
         learn(nodes);
     }
 
@@ -248,6 +319,7 @@ final class Judge {
     private void configure(int id, int list) {
         configured[id] = list;
         wrongSettings &= ~(1 << id);
+        misconfigured &= ~(1 << id);
         if ((list & 1 << id) == 0) {
             autoJoin &= ~(1 << id);
             brokers |= dynamic ? 0 : 1 << id;
@@ -269,8 +341,15 @@ final class Judge {
                 "Kafka refuses its quorum-state");
             int mayLead = lists().stream().reduce(-1, (some, others) -> some & others) & counting();
             require(configured[id] == node || (mayLead & ~configured[id]) == 0, "a node's list lacks a possible leader");
-            inForce[id] = configured[id];
         }
+        require((node & misconfigured) == 0, "a node starts with settings that do not work");
+        require((node & unauthorized) == 0, "the controllers refuse a node");
+        require((node & newlyTrusted) == 0 || (distrusting & counting() & caughtUp & voters) == 0,
+            "a voter still runs with its old super users");
+        inForce[id] = configured[id];
+        brokers |= node & demoted;
+        roleless &= ~node;
+        distrusting &= ~node;
         joinByThemselves(node);
         misdirected &= ~node | wrongSettings;
         running |= node;
@@ -289,6 +368,7 @@ final class Judge {
         require(dynamic && led, "Kafka takes no voter change");
         require(tails == 0, "a node can miss a voter change");
         voters = next;
+        changeIsUnconfirmed = true;
         unlisted &= ~node;
         unreachable &= ~node;
         require(!electorates(0).isEmpty(), "a voter change takes the majority away");
@@ -321,7 +401,7 @@ final class Judge {
     }
 
     private int counting() {
-        return running & ~foreign & ~unlisted & ~brokers & ~ahead;
+        return running & ~foreign & ~unlisted & ~brokers & ~ahead & ~roleless;
     }
 
     private Set<Integer> lists() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,9 +15,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
 import kraftaudit.replay.members.Member.Role;
+import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Move.Kind;
 import kraftaudit.replay.members.Quorum.Ability;
+import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.members.Route.Obstacle;
 import kraftaudit.replay.members.States.Sort;
 import org.junit.jupiter.api.Test;
@@ -81,6 +87,70 @@ class RoutePlannerTest {
     }
 
     @Test
+    void seededStatesWithEveryTraitRoleAndPhase() {
+        Set<Object> unseen = new HashSet<>();
+        Stream.of(Trait.values(), Role.values(), Phase.values(), Process.values(), Disk.values(), Log.values(), Kind.values())
+            .forEach(all -> unseen.addAll(List.of(all)));
+        for (int i = 0; i < (WHOLE ? 60_000 : 3_000); i++) {
+            Quorum quorum = anyState();
+            int sets = 1 << quorum.ids(Member::isController).size();
+            Target chosen = States.target(quorum, random.nextInt(1, sets),
+                quorum.can(Ability.BECOMES_DYNAMIC) && random.nextInt(4) == 0);
+            for (Target target : List.of(Target.shownBy(quorum), chosen)) {
+                judge(quorum, target, quorum::toString).moves().forEach(move -> unseen.remove(move.kind()));
+            }
+            unseen.remove(quorum.phase());
+            for (Member member : quorum.members()) {
+                unseen.removeAll(member.traits());
+                unseen.removeAll(Set.of(member.role(), member.process(), member.disk(), member.log()));
+            }
+        }
+
+        assertEquals(Set.of(), unseen);
+        // No route exists for these two.
+        outcomes.keySet().removeAll(Set.of("SPLIT", "MISSING_LISTENER"));
+        assertSafeAndRarelyBlocked();
+    }
+
+    private Quorum anyState() {
+        boolean dynamic = random.nextBoolean();
+        Quorum quorum = States.of(dynamic, random.nextBoolean() ? States.OLDEST : States.NEWEST,
+            some(Sort.ofVoters(dynamic), 1 + random.nextInt(3)), some(Sort.ofOthers(dynamic), random.nextInt(4)));
+        if (random.nextBoolean()) {
+            quorum = States.combined(quorum);
+        }
+        for (Member member : quorum.members()) {
+            for (Trait trait : Trait.values()) {
+                if (random.nextInt(16) == 0 && States.fits(trait, quorum, member)) {
+                    quorum = quorum.changing(List.of(member.id()), same -> same.with(trait));
+                }
+            }
+        }
+        Sort broker = some(List.of(Sort.FOLLOWING, Sort.NOT_COPIED, Sort.DOWN, Sort.SILENT), 1).get(0);
+        quorum = States.withBroker(quorum, broker, anyList(quorum), anyList(quorum));
+        return States.in(random.nextBoolean() ? Phase.LED : Phase.values()[random.nextInt(Phase.values().length)], quorum);
+    }
+
+    private List<Integer> anyList(Quorum quorum) {
+        List<Integer> some = quorum.ids(member -> random.nextInt(3) == 0);
+        return random.nextBoolean() || some.isEmpty() && !quorum.isDynamic() ? quorum.voters() : some;
+    }
+
+    /** On real Kafka, this fenced the broker. An edited file does not help, and neither does an unknown list. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void removingTheLastVoterThatABrokerKnowsIsCaught(boolean isKnown) {
+        Quorum quorum = States.withBroker(States.of(true, States.NEWEST, SOUND, List.of()), Sort.FOLLOWING,
+            isKnown ? List.of(1) : List.of(), List.of(2, 3));
+        Move removal = new Move(Kind.REMOVE, List.of(1), List.of(), false, quorum);
+        Optional<Obstacle> obstacle = Invariants.brokenBy(removal, removal.after());
+
+        assertEquals(Optional.of(Obstacle.STRANDS_BROKER), obstacle);
+        assertEquals(Optional.of("a broker cannot find the leader after REMOVE[1]"),
+            Judge.fault(quorum, new Route(new Target(List.of(2, 3), false), List.of(removal), obstacle)));
+    }
+
+    @Test
     void aControllerThatWasFormattedForADynamicQuorumGetsANewDiskInAStaticOne() {
         for (int size = 2; size <= 3; size++) {
             Quorum sound = States.of(false, States.NEWEST, SOUND.subList(0, size), List.of(Sort.FOLLOWING));
@@ -138,12 +208,13 @@ class RoutePlannerTest {
         }
     }
 
-    private void judge(Quorum quorum, Target target, Supplier<String> name) {
+    private Route judge(Quorum quorum, Target target, Supplier<String> name) {
         Route route = RoutePlanner.plan(quorum, target);
         outcomes.merge(route.obstacle().map(Enum::name).orElse(route.recovers() ? "recovery" : "reached"), 1, Integer::sum);
         Judge.fault(quorum, route)
             .ifPresent(fault -> faults.computeIfAbsent(fault.replaceAll("\\[.*", ""), any -> fault + ": " + name.get() + " "
                 + quorum.phase() + " " + quorum.abilities().size() + " to " + target + ": " + shown(route)));
+        return route;
     }
 
     private static String shown(Route route) {

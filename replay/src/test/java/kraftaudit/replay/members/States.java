@@ -1,6 +1,7 @@
 package kraftaudit.replay.members;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -91,6 +92,47 @@ final class States {
             .map(Member::id).findFirst();
         Quorum quorum = new Quorum(dynamic, release, Phase.LED, ids, ids, leader, members);
         return leader.isPresent() && 2 * following.size() > ids.size() ? quorum : leaderless(quorum);
+    }
+
+    /** With one more node, which is only a broker. Its list is unknown if it is empty. */
+    static Quorum withBroker(Quorum quorum, Sort sort, List<Integer> inForce, List<Integer> configured) {
+        Member broker = new Member(quorum.members().size() + 1, Role.BROKER, sort.model.process(), sort.model.disk(),
+            sort.model.log(), inForce, configured, Set.of());
+        return quorum.withMembers(Stream.concat(quorum.members().stream(), Stream.of(broker)).toList());
+    }
+
+    /** Whether the files can show a further trait on a controller. Those that a {@link Sort} has come only with it. */
+    static boolean fits(Trait trait, Quorum quorum, Member member) {
+        boolean isCopied = member.disk() == Disk.OWN;
+        boolean isDown = isCopied && member.process() == Process.DOWN;
+        boolean isVoter = quorum.isVoter(member);
+        return switch (trait) {
+            case TWIN, CLONE, EPOCH_AHEAD, LONG_TAIL, AUTO_JOIN, NEW_PORT, NEW_HOST, WRONG_ADDRESSES, LOOPBACK, REGISTERED,
+                UNGATED -> false;
+            case PRESUMED_RUNNING, NEEDS_RESTART, UNNAMED, LACKS_LISTENER -> isCopied;
+            case MOVING, BORROWED_ADDRESS, DEAD_ADDRESS -> isCopied && isVoter;
+            case REFUSED, OTHER_ID -> isDown;
+            case NO_ROLE -> isDown && member.role() == Role.COMBINED;
+            case HAS_REPLICAS -> member.role() == Role.COMBINED;
+            case FORGOT_LEADING -> isVoter && member.log() == Log.EMPTY;
+            case DYNAMIC_FORMAT -> isCopied && !quorum.isDynamic() && quorum.leader().filter(id -> id != member.id()).isPresent();
+            case OTHER_KIND -> isCopied && quorum.isDynamic();
+            case RETIRED -> isCopied && !isVoter;
+            case REJOINED -> isVoter && member.has(Trait.AUTO_JOIN);
+            case NEW_MACHINE -> member.disk() == Disk.BLANK;
+            case UNAUTHORIZED -> !isVoter && member.process() == Process.DOWN;
+        };
+    }
+
+    /** The same quorum in a phase, as far as its members allow that. */
+    static Quorum in(Phase phase, Quorum quorum) {
+        return switch (phase) {
+            case LED -> quorum;
+            case LEADERLESS -> leaderless(quorum);
+            case NOT_SHOWN -> quorum.phase() == Phase.LED ? quorum.with(phase) : quorum;
+            case SPLIT -> quorum.with(phase);
+            case NEVER_FORMED -> of(true, OLDEST, Collections.nCopies(quorum.voters().size(), Sort.EMPTY), List.of()).with(phase);
+        };
     }
 
     /** With a broker in each voter. The crash gate knows of those that are down. */

@@ -1,0 +1,108 @@
+package kraftaudit.audit.members;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.members.Member;
+import kraftaudit.replay.members.Member.Role;
+import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.members.Move;
+import kraftaudit.replay.members.Move.Kind;
+import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.members.Quorum.Ability;
+import kraftaudit.replay.members.Route;
+
+/** What a route costs, as sentences that stand before its steps. */
+record RouteSummary(Members members, Route route) {
+    /** One entry for each time that a running node is stopped and started again. */
+    private List<Member> restarted() {
+        List<Member> restarted = new ArrayList<>();
+        Set<Integer> stopped = new HashSet<>();
+        for (Move move : route.moves(Kind.STOP, Kind.START, Kind.RESTART, Kind.ROLL)) {
+            for (Member member : move.nodes().stream().map(move.before()::member).toList()) {
+                if (move.kind() == Kind.STOP) {
+                    if (!member.isAway()) {
+                        stopped.add(member.id());
+                    }
+                } else if (stopped.remove(member.id()) || move.kind() != Kind.START) {
+                    restarted.add(member);
+                }
+            }
+        }
+        return restarted;
+    }
+
+    private List<Integer> restartedBrokers() {
+        return restarted().stream().filter(member -> member.role() != Role.CONTROLLER).map(Member::id).toList();
+    }
+
+    String restarts() {
+        List<Integer> nodes = restarted().stream().map(Member::id).toList();
+        if (nodes.isEmpty()) {
+            return "Restarts: none.";
+        }
+        int ofBrokers = restartedBrokers().size();
+        return "Restarts: " + nodes.size() + ", on " + Names.nodes("node", Ids.union(nodes, List.of())) + " ("
+            + (ofBrokers == 0 ? "none" : ofBrokers) + " with a broker).";
+    }
+
+    String outages() {
+        List<String> sentences = new ArrayList<>();
+        long interruptions = route.moves().stream().filter(Move::interrupts).count();
+        if (route.moves(Kind.VERIFY).isEmpty()) {
+            sentences.add("The quorum has no leader until the first steps are done.");
+        }
+        if (interruptions > 0) {
+            sentences.add("The quorum has no leader during " + Names.count(interruptions, "step") + ", as marked below.");
+        }
+        if (sentences.isEmpty()) {
+            sentences.add("A majority of the voters keeps working throughout.");
+        }
+        if (route.moves(Kind.RESTART, Kind.ROLL, Kind.CONFIGURE).stream().anyMatch(RouteSummary::hasBrokerWithOldList)) {
+            sentences.add("If a new or moved voter wins an election too early, the brokers that still have the old list are "
+                + "fenced until their restart.");
+        }
+        long unreplicated = unreplicatedPartitions();
+        if (unreplicated > 0) {
+            sentences.add(Names.count(unreplicated, "partition") + " with only one replica in sync will be offline while that "
+                + "broker restarts.");
+        }
+        return "Outages: " + String.join(" ", sentences);
+    }
+
+    private static boolean hasBrokerWithOldList(Move move) {
+        return !move.before().isDynamic() && move.nodes().stream().map(move.before()::member).anyMatch(member ->
+            member.role() == Role.COMBINED && !member.inForce().containsAll(member.configured())
+                || member.role() != Role.CONTROLLER && member.has(Trait.WRONG_ADDRESSES));
+    }
+
+    private long unreplicatedPartitions() {
+        Set<Integer> brokers = Set.copyOf(restartedBrokers());
+        return members.analysis().end().stream().flatMap(end -> end.entities(kraftaudit.replay.state.Kind.PARTITION))
+            .map(partition -> partition.partitionState().isr())
+            .filter(inSync -> inSync.count() == 1 && brokers.stream().anyMatch(inSync::has)).count();
+    }
+
+    /** A warning about the former voters that the route cannot unregister. */
+    Optional<String> leftRegistered() {
+        if (route.moves().isEmpty() || route.recovers() || route.obstacle().isPresent()) {
+            return Optional.empty();
+        }
+        Quorum end = route.moves().get(route.moves().size() - 1).after();
+        List<Integer> left = Ids.those(Ids.minus(route.moves().get(0).before().voters(), end.voters()),
+            id -> end.member(id).has(Trait.REGISTERED));
+        if (left.isEmpty()) {
+            return Optional.empty();
+        }
+        String remedy = end.can(Ability.UNREGISTERS) ? "Unregister a controller once it has stopped for good."
+            : "Kafka can only unregister a controller from metadata.version 4.4-IV2 on. Before the next upgrade, `kraft-audit "
+                + "audit --upgrade-to RELEASE` gives the steps.";
+        return Optional.of(IncidentWords.sentence(Names.nodes("controller", left) + Names.verb(left.size(), "stays", "stay")
+            + " registered, which will block the metadata.version of a newer release") + " " + remedy);
+    }
+}
