@@ -25,6 +25,7 @@ import kraftaudit.audit.explore.PartitionEntry;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.files.ArchiveLimits;
+import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.replay.health.Incident;
 
 /**
@@ -122,6 +123,9 @@ public final class AnswerBenchmark {
             int turn = round;
             time("select everything", exploration::showAll);
             time("select a diagnosis", () -> exploration.tell(Story.of(exploration.explorer().diagnoses().get(0))));
+            Timeline whole = view.model().whole();
+            time("select a time", () -> view.model().goToTime(whole.timeTo() - (whole.timeTo() - whole.timeFrom()) * turn / ROUNDS
+                - 1, Optional.empty()));
             time("sort partitions", () -> partitions.sortBy(turn));
             time("select an incident", () -> exploration.tell(Story.of(incidents.get(turn % incidents.size()))));
             for (String text : List.of("e", "events.j", "clickstream-" + round, "broker 10", "no such words")) {
@@ -174,6 +178,8 @@ public final class AnswerBenchmark {
     private boolean hasAnswered() {
         Exploration exploration = view.exploration();
         return exploration.excerpt().get().scope().equals(exploration.scope().get()) && window.tools().searchField().isCurrent()
+            && view.model().askedTime().get().stream()
+                .allMatch(time -> exploration.then().get().filter(then -> then.time() == time).isPresent())
             && Stream.of(view.tables().partitions(), view.tables().changes())
             .allMatch(table -> !table.isVisible() || table.isCurrent());
     }
