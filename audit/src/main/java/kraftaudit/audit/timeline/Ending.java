@@ -77,14 +77,17 @@ public record Ending(Map<String, List<Last>> byRow) {
         if (lane.shows(ChangeFigure.class)) {
             return lane.items().stream().filter(item -> !item.isPlaced()).toList();
         }
-        return lane.items().stream().reduce((one, next) -> one.timestampFrom() > next.timestampFrom() ? one : next)
-            .filter(item -> isShort(timeline, lane, item))
-            .filter(item -> matters(lane.figure(item).orElseThrow())).stream().toList();
+        return lane.items().stream().filter(item -> belongs(lane.figure(item).orElseThrow(), item, timeline, lane)).toList();
     }
 
-    private static boolean matters(Figure last) {
-        return last instanceof LeaderFigure || last.symbol().isAlarm()
-            || last instanceof StateFigure bar && bar.state().outage().isPresent();
+    private static boolean belongs(Figure figure, Item item, Timeline timeline, Lane lane) {
+        if (figure instanceof StateFigure bar) {
+            return bar.isLast() && bar.state().outage().isPresent();
+        }
+        if (figure instanceof LeaderFigure bar) {
+            return bar.isLast() && (bar.symbol().isAlarm() || isShort(timeline, lane, item));
+        }
+        return figure.symbol().isAlarm() && item.offsetTo() >= timeline.mainEnd() && isShort(timeline, lane, item);
     }
 
     private static boolean isShort(Timeline timeline, Lane lane, Item item) {

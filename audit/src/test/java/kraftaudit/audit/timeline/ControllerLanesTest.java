@@ -42,6 +42,13 @@ class ControllerLanesTest {
     }
 
     @Test
+    void theEndColumnHasEveryControllerThatMayBeDown() throws Exception {
+        Timeline timeline = timeline(Samples.folder("lost-voter-change"));
+        assertEquals(List.of("VOTERS/controller 1", "VOTERS/controller 4"),
+            Ending.of(timeline, timeline.mainEnd()).byRow().keySet().stream().filter(row -> row.startsWith("VOTERS")).toList());
+    }
+
+    @Test
     void anUndecidedAdditionMakesNoVoter() throws Exception {
         Timeline timeline = timeline(Samples.folder("lost-voter-change").resolve("node1"));
         assertEquals(List.of("undecided"), labels(timeline, "voter changes of controller 4"));
