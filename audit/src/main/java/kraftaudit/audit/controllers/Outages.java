@@ -13,21 +13,26 @@ import java.util.Set;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.controllers.Outage.Type;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
+import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.members.Member;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.nodes.NodeEnd.State;
 import kraftaudit.replay.nodes.Notice;
 
 /** Collects the outages of one controller from its processes, its faults and its state at the end. They can overlap. */
 final class Outages {
     /** How far the clock of a text log and that of a leader may differ before they contradict each other. */
     private static final long SKEW_MS = 2_500;
+    private static final Set<State> ENDED = EnumSet.of(State.DOWN, State.HALTED, State.FAILED_START);
     private static final Set<Notice.Type> RESTARTS = EnumSet.of(Notice.Type.NEW_CONTROLLER, Notice.Type.CONTROLLED_SHUTDOWN,
         Notice.Type.FAILURE, Notice.Type.DOWN);
 
@@ -126,21 +131,34 @@ final class Outages {
         long lastSign = Math.max(lastLine, aliveBefore(Outage.OPEN));
         long since = state.since() < 0 ? end : Math.min(state.since(), end);
         Optional<LogLine> line = Histories.of(analysis).node(node).last().flatMap(Outages::line);
-        switch (state.state()) {
-            case DOWN, HALTED, FAILED_START -> down(Math.min(lastSign, end), since, Outage.OPEN, state.cause(), line);
-            case UNHEARD, UNANSWERED -> {
-                add(Type.UNKNOWN, lastSign, since, CauseKind.NOT_SHOWN, line);
-                add(Type.UNREACHABLE, since, Outage.OPEN, state.cause(), line);
-            }
-            case NOT_SHOWN -> { }
-            default -> {
-                boolean isCopied = analysis.replicas().states().signs(node).isPresent();
-                boolean endsEarly = isCopied && analysis.last().timestamp() - lastSign > Histories.OUTLIVED_MS;
-                if (endsEarly || state.isLostVote() && state.vote() != NodeEnd.Vote.OTHER_SIDE) {
-                    add(Type.UNKNOWN, Math.min(lastSign, end), Outage.OPEN, CauseKind.NOT_SHOWN, line);
-                }
-            }
+        // Kafka fences a broker that it does not hear, whether or not its process has ended.
+        boolean isOnlyFenced = state.state() == State.DOWN && state.broker() == Broker.Phase.FENCED && !state.cause().isShown();
+        boolean isCopied = analysis.replicas().states().signs(node).isPresent();
+        boolean endsEarly = isCopied && state.state() != State.NOT_SHOWN
+            && analysis.last().timestamp() - lastSign > Histories.OUTLIVED_MS;
+        if (ENDED.contains(state.state()) && !isOnlyFenced) {
+            down(Math.min(lastSign, end), since, Outage.OPEN, state.cause(), line);
+        } else if (isOnlyFenced || state.state() == State.UNHEARD || state.state() == State.UNANSWERED || isSilent(state)) {
+            Optional<FailedCalls> calls = lastFailedCalls()
+                .filter(failed -> state.since() < 0 && failed.last().millis() > lastSign);
+            long missed = calls.map(failed -> Math.min(end, Math.max(lastSign, failed.first().millis()))).orElse(since);
+            add(Type.UNKNOWN, lastSign, missed, CauseKind.NOT_SHOWN, line);
+            add(Type.UNREACHABLE, missed, Outage.OPEN, state.cause(), line.or(() -> calls.map(FailedCalls::line)));
+        } else if (endsEarly || state.isLostVote() && state.vote() != NodeEnd.Vote.OTHER_SIDE) {
+            add(Type.UNKNOWN, Math.min(lastSign, end), Outage.OPEN, CauseKind.NOT_SHOWN, line);
         }
+    }
+
+    /** Only the model of the members knows that a voter which was not copied does not answer. */
+    private boolean isSilent(NodeEnd state) {
+        return state.vote() != NodeEnd.Vote.NONE && Members.of(analysis).quorum().flatMap(quorum -> quorum.find(node))
+            .filter(member -> member.process() == Member.Process.SILENT).isPresent();
+    }
+
+    private Optional<FailedCalls> lastFailedCalls() {
+        return analysis.textLogs().nodes().stream().flatMap(log -> log.failedCalls().stream())
+            .filter(calls -> calls.peer() == node && calls.first().utc().isPresent())
+            .max(Comparator.comparing(FailedCalls::last));
     }
 
     /** @param gone the first time at which it is known to have been down */

@@ -21,6 +21,8 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.controllers.ControllerState.Role;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.members.MemberRows;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
@@ -110,7 +112,7 @@ final class SideFinder {
         SortedMap<Integer, List<ControllerState>> states = new TreeMap<>();
         nodes.forEach(node -> states.put(node, recorded.getCount() == 0 ? List.of() : states(node, roles.of(node), end)));
         List<Leadership> all = new ArrayList<>(leaders.get(branch));
-        if (!all.isEmpty() && !cluster.conflict() && !ClusterEnd.of(analysis).mayHaveLeader()) {
+        if (!all.isEmpty() && !cluster.conflict() && endsWithoutLeader()) {
             Leadership last = all.get(all.size() - 1);
             // A leader that writes nothing when idle can have led for long after its last record.
             boolean paced = analysis.absences().terms().stream().anyMatch(Term::paced);
@@ -121,9 +123,13 @@ final class SideFinder {
         return new Controllers.Side(branch, List.copyOf(all), Collections.unmodifiableSortedMap(states));
     }
 
+    private boolean endsWithoutLeader() {
+        return !ClusterEnd.of(analysis).mayHaveLeader() || new MemberRows(Members.of(analysis)).isLeaderless();
+    }
+
     /** Roles can change after the copied log ends, unless the quorum has no leader. Only then do later lines count. */
     private long end() {
-        if (ClusterEnd.of(analysis).mayHaveLeader()) {
+        if (!endsWithoutLeader()) {
             return recorded.getMax();
         }
         return analysis.textLogs().nodes().stream().filter(log -> log.nodeId().isPresent())

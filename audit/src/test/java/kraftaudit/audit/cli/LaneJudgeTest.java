@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.LaneJudge.Bar;
 import kraftaudit.audit.cli.LaneJudge.Life;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Five controllers of Kafka 4.4.0, which the driver killed and restarted eleven times. */
 class LaneJudgeTest {
@@ -35,6 +38,16 @@ class LaneJudgeTest {
         assertFalse(passesWith("went down", "down"), "down from the last line of an idle node");
         assertFalse(passesWith("down", "leader"), "leading while it was down");
         assertFalse(passesWith("down", "voter"), "no outage at all");
+    }
+
+    /** The truth.md of each archive says what was done to the node. */
+    @ParameterizedTest
+    @CsvSource({"members/three-of-five-killed, 4, unreachable (voter)", "members/three-of-five-killed, 1, voter",
+        "causes/candidate-cut-off, 1, unreachable (voter)", "causes/killed-and-frozen, 1, frozen (voter)",
+        "causes/killed-and-frozen, 3, down (voter)"})
+    void onlyAnEndedProcessIsCalledDown(String capture, int node, String state) throws Exception {
+        assertEquals(state, LaneJudge.bars(Stream.of("src/test/" + capture + ".tar.xz")).stream()
+            .filter(bar -> bar.node() == node).max(Comparator.comparingLong(Bar::from)).orElseThrow().state());
     }
 
     private static boolean passesWith(String state, String instead) {
