@@ -13,6 +13,7 @@ import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.StaleVoters;
 
 /** Turns the steps of voters and kraft.version into the committed voters for every high watermark. */
 final class VoterSpans {
@@ -69,7 +70,9 @@ final class VoterSpans {
         Step<Integer> level = branch.state().kraftVersion().at(offset);
         OptionalInt kraftVersion = level.known() ? OptionalInt.of(level.value().orElse(0)) : OptionalInt.empty();
         long from = offset + 1;
-        if (step.value().isPresent()) {
+        Optional<String> stale = StaleVoters.contradiction(branch.state(), step,
+            branch.copies().stream().flatMap(name -> history.copy(name).stream()));
+        if (step.value().isPresent() && stale.isEmpty()) {
             Cause cause = step.cause();
             boolean record = cause.kind() == Cause.Kind.RECORD;
             Status status = cause.kind() == Cause.Kind.ZERO_CHECKPOINT ? Status.UNPROVEN
@@ -87,7 +90,7 @@ final class VoterSpans {
         String why = step.known() ? "kraft.version " + kraftVersion.orElse(0) + " without a voters record so far"
             : why(branch, step);
         return new VoterSpan(from, to, VoterSource.UNKNOWN, Optional.empty(), List.of(), Optional.empty(), Optional.empty(),
-            kraftVersion, branch.copies(), why);
+            kraftVersion, branch.copies(), stale.orElse(why));
     }
 
     /** Whether the quorum was static when the value at an offset began. It stays static until the first voters record. */

@@ -26,6 +26,7 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.traces.StaleVoters;
 import kraftaudit.replay.traces.StrayElection;
 
 /** The voter changes that the segments and checkpoints of one branch hold. */
@@ -53,6 +54,12 @@ final class RecordedChanges {
 
     /** The first voters of a cluster are no change, and neither are those of the oldest checkpoint. */
     private Optional<Effect> effect(Cause record, Transition.Voters voters) {
+        if (isStaleAt(record.offset())) {
+            return Optional.empty();
+        }
+        if (isStaleAt(record.offset() - 1)) {
+            return Effect.between(logged.before(record.offset(), voters.after()), voters.after());
+        }
         if (voters.before().isPresent()) {
             return voters.formatted() ? Optional.empty() : Effect.between(voters.before(), voters.after());
         }
@@ -69,6 +76,11 @@ final class RecordedChanges {
         }
         return record.kind() == Cause.Kind.CHECKPOINT ? Optional.empty()
             : Effect.between(logged.before(record.offset(), voters.after()), voters.after());
+    }
+
+    private boolean isStaleAt(long offset) {
+        return StaleVoters.contradiction(branch.state(), branch.state().voters().at(offset),
+            branch.copies().stream().flatMap(name -> cluster.copy(name).stream())).isPresent();
     }
 
     private Attempt attempt(Transition transition, Effect effect) {
