@@ -12,11 +12,11 @@ import java.util.OptionalInt;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.Cause;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.Proof;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -51,7 +51,7 @@ public final class Transitions {
     }
 
     /** The changes of a branch, including those that it shares with others. */
-    static List<Transition> all(CaptureHistory history, Branch branch) {
+    public static List<Transition> all(CaptureHistory history, Branch branch) {
         Transitions listing = new Transitions(history, branch);
         List<Transition> transitions = new ArrayList<>(listing.voters());
         transitions.addAll(listing.levels());

@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -98,7 +99,7 @@ public final class QuorumLines {
         Facts facts = row.facts().get();
         long first = row.first().orElseThrow();
         Optional<Reconfiguration> cause = recorded.getOrDefault(first, List.of()).stream().filter(change ->
-            change.epoch().isEmpty() || change.epoch().equals(facts.voters().branch().held().epochAt(first - 1))).findFirst();
+            change.epoch().isEmpty() || change.epoch().equals(epochBelow(facts.voters(), first))).findFirst();
         String outcome = standing.word();
         if (standing == Standing.FAILS) {
             outcome += " " + English.list(Stream.of(Family.E, Family.V).flatMap(one -> row.brokenRules(one).stream()).toList());
@@ -118,6 +119,12 @@ public final class QuorumLines {
         return new QuorumLine(change.timestamp().orElse(-1), Optional.empty(), Optional.of(change),
             standing == Standing.COMMITTED ? English.list(change.after()) : "", change.summary(), standing,
             QuorumWords.outcome(change), "", "");
+    }
+
+    /** The record can be in the log of another branch only. */
+    private static OptionalInt epochBelow(VoterAnswer answer, long highWatermark) {
+        return answer.span().record().filter(record -> record.offset() == highWatermark - 1)
+            .map(record -> OptionalInt.of(record.epoch())).orElseGet(() -> answer.branch().held().epochAt(highWatermark - 1));
     }
 
     private Optional<Facts> atBound(long highWatermark, Branch branch) {

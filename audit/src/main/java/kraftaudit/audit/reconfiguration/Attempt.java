@@ -1,5 +1,6 @@
 package kraftaudit.audit.reconfiguration;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -18,8 +19,30 @@ import kraftaudit.replay.cluster.LogLine;
  */
 record Attempt(long place, long latest, OptionalLong timestamp, OptionalInt epoch, Effect effect, Source source,
     Optional<LogLine> line, Fate fate) {
-    /** An outcome, with the texts of {@link Reconfiguration}. */
-    record Fate(Outcome outcome, String reason, String evidence) {
+    /**
+     * An outcome, with the texts of {@link Reconfiguration}.
+     *
+     * @param dropped whether it is known that the quorum went on without the change
+     */
+    record Fate(Outcome outcome, boolean dropped, String reason, String evidence) {
+        Fate(Outcome outcome, String reason, String evidence) {
+            this(outcome, outcome == Outcome.LOST, reason, evidence);
+        }
+    }
+
+    /** What identifies a written change in all sources. A retry can get the offset of a lost change, but not its epoch. */
+    record Identity(long offset, OptionalInt epoch, List<Integer> voters) {
+    }
+
+    Identity identity() {
+        return new Identity(place, epoch, effect.after());
+    }
+
+    /** Of two views of one change, the other is only taken if it knows more. */
+    Attempt orBetter(Attempt other) {
+        boolean showsLoss = fate.outcome() == Outcome.UNDECIDED && !fate.dropped() && other.fate.outcome() == Outcome.LOST;
+        boolean showsBefore = other.source == source && effect.before().isEmpty() && !other.effect.before().isEmpty();
+        return showsLoss || showsBefore ? other : this;
     }
 
     /** @param meant its effect in the light of the earlier changes */

@@ -50,7 +50,7 @@ final class Grounds {
     }
 
     static Fate perhapsCommitted(String evidence) {
-        return new Fate(Outcome.UNDECIDED, "dropped, but it may have been committed first", evidence);
+        return new Fate(Outcome.UNDECIDED, true, "dropped, but it may have been committed first", evidence);
     }
 
     static Fate open(String record) {

@@ -7,12 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
@@ -37,7 +39,7 @@ final class LoggedChanges {
     static final long FIRST_BATCH_END = 3;
     /** By how much the clocks of two nodes may differ. */
     private static final long SKEW_MS = 5000;
-
+    private static final int UNKNOWN_EPOCH = -1;
     private final CaptureHistory cluster;
     private final Branch main;
     /** For each record, the best witness first. */
@@ -89,30 +91,44 @@ final class LoggedChanges {
         return same.stream().flatMap(one -> one.before().stream()).findFirst();
     }
 
+    /** A record that a copy holds is only included if the text logs show its epoch and its loss. */
     List<Attempt> all() {
         List<Attempt> attempts = new ArrayList<>();
         sightings.forEach((record, same) -> {
-            // A change that is repeated can get the offset of the lost one, but only in a later epoch.
-            OptionalInt recorded = recordedIn(record);
-            int last = IntStream.concat(recorded.stream(), same.stream().filter(one -> one.arrival() == Sighting.Arrival.WRITTEN)
-                .mapToInt(Sighting::epoch)).max().orElse(-1);
-            boolean repeated = same.stream().anyMatch(one -> one.truncated().isPresent())
-                && same.stream().anyMatch(one -> one.epoch() >= 0 && one.epoch() < last);
-            Map<Boolean, List<Sighting>> isEarlier = same.stream().collect(Collectors.partitioningBy(
-                one -> repeated && one.epoch() < last && (one.epoch() >= 0 || one.truncated().isPresent())));
-            attempt(isEarlier.get(true)).ifPresent(attempts::add);
-            if (recorded.isEmpty()) {
-                attempt(isEarlier.get(false)).ifPresent(attempts::add);
-            }
+            Set<Integer> recorded = recordedIn(record);
+            byWritingEpoch(same, recorded).forEach((epoch, ofOneWrite) -> {
+                if (!recorded.contains(epoch)) {
+                    attempt(ofOneWrite).ifPresent(attempts::add);
+                } else if (!main.held().epochAt(record.offset()).equals(OptionalInt.of(epoch))) {
+                    attempt(ofOneWrite).filter(one -> one.epoch().isPresent() && one.fate().outcome() == Outcome.LOST)
+                        .ifPresent(attempts::add);
+                }
+            });
         });
         return attempts;
     }
 
-    /** The epoch in which a copy holds a record. */
-    private OptionalInt recordedIn(RaftMessage.Voters record) {
+    /**
+     * A change that is repeated can get the offset of the lost one, in a later epoch. Each sighting belongs to the last write
+     * that the node can have seen. A write that neither a copy nor its leader's log shows has the key {@link #UNKNOWN_EPOCH}.
+     */
+    private static Map<Integer, List<Sighting>> byWritingEpoch(List<Sighting> same, Set<Integer> recorded) {
+        NavigableSet<Integer> writes = new TreeSet<>(recorded);
+        same.stream().filter(one -> one.arrival() == Sighting.Arrival.WRITTEN).forEach(one -> writes.add(one.epoch()));
+        boolean earlierWrite = writes.isEmpty() || same.stream().anyMatch(one -> one.truncated().isPresent())
+            && same.stream().anyMatch(one -> one.latestEpoch() < writes.first());
+        if (earlierWrite) {
+            writes.add(UNKNOWN_EPOCH);
+        }
+        return same.stream().collect(Collectors.groupingBy(one -> writes.floor(Math.max(one.latestEpoch(), writes.first())),
+            TreeMap::new, Collectors.toList()));
+    }
+
+    /** The epochs in which copies hold a record. */
+    private Set<Integer> recordedIn(RaftMessage.Voters record) {
         return cluster.branches().stream().map(branch -> branch.state().voters().at(record.offset()))
             .filter(step -> step.offset() == record.offset() && step.cause().kind() == Cause.Kind.RECORD && has(step, record))
-            .mapToInt(step -> step.cause().epoch()).max();
+            .map(step -> step.cause().epoch()).collect(Collectors.toSet());
     }
 
     private static boolean has(Step<VoterSet> step, RaftMessage.Voters record) {

@@ -54,9 +54,7 @@ final class NodeReplay {
             forget();
             checkpointEnd = checkpoint.endOffset();
         } else if (message instanceof RaftMessage.Truncated truncation) {
-            held.tailMap(truncation.endOffset()).clear();
-            drain(open.tailMap(truncation.endOffset()), dropped -> truncated
-                .computeIfAbsent(truncation.endOffset(), end -> new ArrayList<>()).add(dropped.truncatedBy(line, false)));
+            truncate(line, truncation.endOffset());
         } else if (message instanceof RaftMessage.Committed commit && !line.mayBeForged()) {
             commit(line, commit);
         } else if (message instanceof RaftMessage.Entered entered) {
@@ -76,6 +74,14 @@ final class NodeReplay {
         followsSince = line.time().millis();
     }
 
+    /** A leader only makes a node drop the records of earlier leaders. */
+    private void truncate(RaftLine line, long endOffset) {
+        int earlierEpoch = epoch < 0 ? Integer.MAX_VALUE : epoch - 1;
+        held.tailMap(endOffset).clear();
+        drain(open.tailMap(endOffset), dropped -> truncated.computeIfAbsent(endOffset, end -> new ArrayList<>())
+            .add(dropped.writtenBy(Math.max(dropped.epoch(), earlierEpoch)).truncatedBy(line, false)));
+    }
+
     private void read(RaftLine line, RaftMessage.Voters voters) {
         if (!held.isEmpty() && held.lastKey() >= voters.offset()) {
             // Lines are missing: only a start makes a node read an offset again.
@@ -88,8 +94,8 @@ final class NodeReplay {
                 .filter(set -> set.changeTo(voters.voters()).steps() <= 1);
             Sighting.Arrival fetched = line.time().millis() - followsSince > CATCHING_UP_MS ? Sighting.Arrival.AT_ONCE
                 : Sighting.Arrival.LATER;
-            open.put(voters.offset(), new Sighting(line, voters, before, epoch, leads ? Sighting.Arrival.WRITTEN : fetched,
-                Optional.empty(), Optional.empty(), false));
+            open.put(voters.offset(), new Sighting(line, voters, before, epoch, epoch < 0 ? Integer.MAX_VALUE : epoch,
+                leads ? Sighting.Arrival.WRITTEN : fetched, Optional.empty(), Optional.empty(), false));
         }
         held.put(voters.offset(), voters.voters());
     }

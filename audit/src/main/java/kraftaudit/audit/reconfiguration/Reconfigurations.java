@@ -5,19 +5,21 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.LogState;
@@ -45,13 +47,13 @@ public record Reconfigurations(List<Reconfiguration> all, List<Integer> unobserv
             return new Reconfigurations(List.of(), List.of());
         }
         LoggedChanges logged = new LoggedChanges(cluster, logs);
-        List<Attempt> attempts = new ArrayList<>(logged.all());
+        Map<Attempt.Identity, Attempt> written = new LinkedHashMap<>();
+        Stream<Attempt> recorded = cluster.branches().stream()
+            .flatMap(branch -> new RecordedChanges(cluster, branch, logged).all().stream());
+        Stream.concat(recorded, logged.all().stream()).forEach(one -> written.merge(one.identity(), one, Attempt::orBetter));
+        List<Attempt> attempts = new ArrayList<>(written.values());
         attempts.addAll(AbortedAdditions.of(cluster, logged.aborts()));
-        // Two branches can share records that the main one lacks.
-        Set<List<Object>> records = new HashSet<>();
-        cluster.branches().stream().flatMap(branch -> new RecordedChanges(cluster, branch, logged).all().stream())
-            .filter(one -> records.add(List.of(one.place(), one.epoch(), one.effect()))).forEach(attempts::add);
-        return new Reconfigurations(listed(inOrder(attempts)), unobserved(cluster.main().get().state(), logs));
+        return new Reconfigurations(listed(inOrder(attempts), cluster.main().get()), unobserved(cluster.main().get().state(), logs));
     }
 
     /** Any voter can have led an epoch that left no record. */
@@ -79,17 +81,17 @@ public record Reconfigurations(List<Reconfiguration> all, List<Integer> unobserv
         return ordered;
     }
 
-    private static List<Reconfiguration> listed(List<Attempt> attempts) {
+    private static List<Reconfiguration> listed(List<Attempt> attempts, Branch main) {
         List<Reconfiguration> list = new ArrayList<>();
         Map<Integer, Voter> removed = new HashMap<>();
         Optional<Attempt> last = Optional.empty();
         for (Attempt attempt : attempts) {
             Effect effect = attempt.effect();
-            boolean toldByText = attempt.source() == Source.CHECKPOINT && last.filter(text -> text.source() == Source.TEXT_LOG
-                && text.effect().after().equals(effect.after())).isPresent();
+            boolean explained = attempt.source() == Source.CHECKPOINT && last.filter(inGap -> inGap.source() != Source.CHECKPOINT
+                && main.held().epochAt(inGap.place()).isEmpty() && inGap.effect().after().equals(effect.after())).isPresent();
             boolean newDisk = effect.kind() == Kind.ADD
                 && effect.voter().filter(voter -> !removed.getOrDefault(voter.id(), voter).sameVoter(voter)).isPresent();
-            if (!toldByText) {
+            if (!explained) {
                 list.add(attempt.listed(newDisk ? new Effect(Kind.NEW_DISK, effect.voter(), effect.before(), effect.after())
                     : effect));
             }

@@ -44,8 +44,11 @@ final class RecordedChanges {
 
     List<Attempt> all() {
         List<Attempt> attempts = new ArrayList<>(staticLists());
-        for (Transition transition : Transitions.of(cluster, branch)) {
-            if (transition.change() instanceof Transition.Voters voters) {
+        for (Transition transition : Transitions.all(cluster, branch)) {
+            // Below its fork, a branch can still have records that retention has deleted from the main one.
+            boolean own = transition.appended().kind() == Cause.Kind.RECORD
+                || transition.offset() >= branch.forkOffset().orElse(-1);
+            if (own && transition.change() instanceof Transition.Voters voters) {
                 effect(transition.appended(), voters).ifPresent(effect -> attempts.add(attempt(transition, effect)));
             }
         }

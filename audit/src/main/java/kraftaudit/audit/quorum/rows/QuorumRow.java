@@ -29,7 +29,7 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
     }
 
     /** Where a stretch lies, relative to the records that the copies hold. */
-    public enum Place { BEFORE_CLUSTER, BEFORE_LOG, IN_LOG, GAP, AFTER_LOG, NO_LOG }
+    public enum Place { BEFORE_CLUSTER, BEFORE_LOG, IN_LOG, GAP, DIVERGED, AFTER_LOG, NO_LOG }
 
     /** The result of a stretch. */
     public enum Result { PASS, FAIL, UNDECIDED, NOT_EXAMINED }

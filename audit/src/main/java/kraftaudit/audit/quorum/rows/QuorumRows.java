@@ -2,7 +2,9 @@ package kraftaudit.audit.quorum.rows;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -35,6 +37,7 @@ public final class QuorumRows {
     private final Branch branch;
     private final LogClock clock;
     private final ClusterIdSpans clusterIds;
+    private final Map<Branch, ClusterIdSpans> ofOtherBranches = new LinkedHashMap<>();
     /** The findings that can fail a row. */
     private final List<Finding> findings;
 
@@ -44,6 +47,10 @@ public final class QuorumRows {
         this.branch = branch;
         clock = new LogClock(cluster, branch);
         clusterIds = new ClusterIdSpans(cluster, branch, report.analysis().profile());
+        if (branch.isMain() && !cluster.conflict()) {
+            cluster.branches().stream().skip(1)
+                .forEach(other -> ofOtherBranches.put(other, new ClusterIdSpans(cluster, other, report.analysis().profile())));
+        }
         findings = report.findings().stream()
             .filter(finding -> finding.rule().family() != Family.V || failsTheTable(finding)).toList();
     }
@@ -81,6 +88,7 @@ public final class QuorumRows {
     /** The high watermarks at which anything but the voters changes. */
     private NavigableSet<Long> borders() {
         NavigableSet<Long> borders = new TreeSet<>(clusterIds.borders());
+        ofOtherBranches.values().forEach(other -> borders.addAll(other.borders()));
         for (EpochRange gap : branch.held().gaps()) {
             borders.addAll(List.of(gap.baseOffset() + 1, gap.endOffset(), gap.endOffset() + 1));
         }
@@ -115,7 +123,22 @@ public final class QuorumRows {
     }
 
     private Place placeOfMissing(long highWatermark) {
-        return branch.held().isEmpty() || highWatermark <= branch.held().startOffset() ? Place.BEFORE_LOG : Place.GAP;
+        if (cluster.branches().stream().anyMatch(other -> other.held().epochAt(highWatermark - 1).isPresent())) {
+            return Place.DIVERGED;
+        }
+        boolean beforeAll = cluster.branches().stream().map(Branch::held)
+            .allMatch(held -> held.isEmpty() || highWatermark <= held.startOffset());
+        return branch.held().isEmpty() || beforeAll ? Place.BEFORE_LOG : Place.GAP;
+    }
+
+    /** There is one committed history, so what another branch proves also holds where this one has no records. */
+    private ClusterIdSpans clusterIdsAt(long highWatermark) {
+        if (isHeld(highWatermark - 1)) {
+            return clusterIds;
+        }
+        return ofOtherBranches.keySet().stream()
+            .filter(other -> other.isProven(highWatermark - 1) || other.isProven(highWatermark)).findFirst()
+            .map(ofOtherBranches::get).orElse(clusterIds);
     }
 
     private boolean isHeld(long offset) {
@@ -123,14 +146,14 @@ public final class QuorumRows {
     }
 
     private Facts facts(VoterAnswer answer, long highWatermark) {
-        ClusterIdSpans.InForce then = clusterIds.at(highWatermark);
+        ClusterIdSpans.InForce then = clusterIdsAt(highWatermark).at(highWatermark);
         return new Facts(answer, then.level(), then.required(), then.id(), then.check(), report.analysis().profile());
     }
 
     private long begins(QuorumRow row) throws IOException {
         long first = row.first().orElseThrow();
         if (row.facts().isEmpty()) {
-            return row.place() == Place.GAP ? clock.timeAt(first - 2) : -1;
+            return row.place() == Place.BEFORE_LOG ? -1 : timeInAnyCopy(first - 2);
         }
         Optional<Cause> record = row.facts().get().voters().span().record()
             .filter(cause -> cause.kind() == Cause.Kind.RECORD && cause.offset() == first - 1);
@@ -141,6 +164,12 @@ public final class QuorumRows {
             return clock.timeAt(isHeld(first - 1) ? first - 1 : first);
         }
         return timeOfCheckpoint(row);
+    }
+
+    private long timeInAnyCopy(long offset) throws IOException {
+        Optional<Branch> other = ofOtherBranches.keySet().stream().filter(one -> one.held().epochAt(offset).isPresent())
+            .findFirst();
+        return isHeld(offset) || other.isEmpty() ? clock.timeAt(offset) : new LogClock(cluster, other.get()).timeAt(offset);
     }
 
     private long ends(QuorumRow row) throws IOException {
