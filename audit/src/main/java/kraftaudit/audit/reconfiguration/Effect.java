@@ -40,6 +40,11 @@ record Effect(Kind kind, Optional<Voter> voter, List<Integer> before, List<Integ
             .map(voter -> new Effect(changed.get(voter), Optional.of(voter), other.before(), other.after()));
     }
 
+    /** Kafka refuses the upgrade unless the recorded voters are the static ones. */
+    static Effect toDynamic(VoterSet voters) {
+        return new Effect(Kind.TO_DYNAMIC, Optional.empty(), ids(voters), ids(voters));
+    }
+
     /** Kafka keeps a voter's listeners in a map with names in upper case, so neither their order nor their case counts. */
     static VoterSet comparable(VoterSet set) {
         return new VoterSet(set.voters().stream().map(voter -> new Voter(voter.id(), voter.directoryId(),
@@ -61,7 +66,7 @@ record Effect(Kind kind, Optional<Voter> voter, List<Integer> before, List<Integ
             case NEW_ADDRESS -> "new address for " + controller;
             case NEW_VERSIONS -> "new kraft.version range for " + controller;
             case STATIC_LIST -> "static list changed from " + English.list(before);
-            case TO_DYNAMIC -> "from a static to a dynamic quorum";
+            case TO_DYNAMIC -> (done ? "upgraded" : "upgrading") + " to a dynamic quorum";
             case OTHER -> (done ? "voters set to " : "setting the voters to ") + English.list(after);
         };
     }

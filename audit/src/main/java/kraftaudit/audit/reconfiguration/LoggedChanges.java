@@ -3,6 +3,7 @@ package kraftaudit.audit.reconfiguration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.cluster.TextLogs;
@@ -47,6 +49,8 @@ final class LoggedChanges {
     private final List<NodeReplay.Abort> aborts = new ArrayList<>();
     /** For each epoch, the lines that show a commit in it, by their end offset. */
     private final Map<Integer, NavigableMap<Long, RaftLine>> commits = new HashMap<>();
+    private final List<UnchangedOffsets> unchanged = new ArrayList<>();
+    private final Set<RaftMessage.Voters> upgrades = new HashSet<>();
     private final List<RaftLine> wentBack = new ArrayList<>();
     private final NavigableMap<Long, Event.LeaderChange> elections = new TreeMap<>();
 
@@ -64,6 +68,8 @@ final class LoggedChanges {
             NodeReplay node = new NodeReplay(lines);
             node.sightings().forEach(one -> sightings.computeIfAbsent(one.record(), first -> new ArrayList<>()).add(one));
             aborts.addAll(node.aborts());
+            upgrades.addAll(node.upgrades());
+            unchanged.add(new UnchangedOffsets(lines));
             lines.forEach(this::note);
         }
         sightings.values().forEach(same -> same.sort(Comparator.comparing((Sighting one) -> one.line().mayBeForged())
@@ -151,7 +157,9 @@ final class LoggedChanges {
         if (before.isEmpty() && main.held().epochAt(record.offset() - 1).isPresent() && inLog.cause().epoch() <= best.epoch()) {
             before = inLog.value().filter(set -> Effect.comparable(set).changeTo(record.voters()).isOneStep());
         }
-        return Effect.between(before, record.voters()).map(effect -> new Attempt(record.offset(), time.orElse(Long.MAX_VALUE),
+        Optional<Effect> meant = before.isEmpty() && upgrades.contains(record) ? Optional.of(Effect.toDynamic(record.voters()))
+            : Effect.between(before, record.voters());
+        return meant.map(effect -> new Attempt(record.offset(), time.orElse(Long.MAX_VALUE),
             best.arrival() == Sighting.Arrival.LATER ? OptionalLong.empty() : time,
             best.arrival() == Sighting.Arrival.WRITTEN ? OptionalInt.of(best.epoch()) : OptionalInt.empty(), effect,
             Source.TEXT_LOG, Optional.of(best.line().line()), fate(same)));
@@ -176,8 +184,12 @@ final class LoggedChanges {
         if (commit.isPresent()) {
             return new Fate(Outcome.COMMITTED, "by the text logs", seen + "; " + commit.get());
         }
-        if (!dropped || cluster.conflict()) {
+        Optional<LogLine> without = unchanged.stream().flatMap(node -> node.shownBy(offset).stream()).findFirst();
+        if (cluster.conflict() || !dropped && without.isEmpty()) {
             return Grounds.open(seen);
+        }
+        if (!dropped) {
+            seen += "; " + without.get() + " shows this offset committed without a voters record";
         }
         Optional<Event.LeaderChange> next = elections.headMap(offset, true).descendingMap().values().stream().limit(1)
             .filter(election -> main.held().epochAt(offset).equals(OptionalInt.of(election.at().epoch()))).findFirst();

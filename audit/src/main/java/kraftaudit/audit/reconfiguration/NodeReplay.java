@@ -1,11 +1,13 @@
 package kraftaudit.audit.reconfiguration;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
@@ -24,6 +26,9 @@ final class NodeReplay {
     private final NavigableMap<Long, Sighting> open = new TreeMap<>();
     /** Those that it has truncated. Another leader can still bring them back, until something else is committed. */
     private final NavigableMap<Long, List<Sighting>> truncated = new TreeMap<>();
+    private final Set<RaftMessage.Voters> upgrades = new HashSet<>();
+    /** The offset of the last kraft.version record that it has read. */
+    private long dynamicAt = Long.MIN_VALUE;
     private long checkpointEnd = -1;
     private int epoch = -1;
     private boolean leads;
@@ -46,10 +51,17 @@ final class NodeReplay {
         return aborts;
     }
 
+    /** The voters records that came together with kraft.version 1. */
+    Set<RaftMessage.Voters> upgrades() {
+        return upgrades;
+    }
+
     private void accept(RaftLine line) {
         RaftMessage message = line.message();
         if (message instanceof RaftMessage.Voters voters) {
             read(line, voters);
+        } else if (message instanceof RaftMessage.Dynamic dynamic) {
+            dynamicAt = dynamic.offset();
         } else if (message instanceof RaftMessage.LoadsCheckpoint checkpoint) {
             forget();
             checkpointEnd = checkpoint.endOffset();
@@ -87,6 +99,9 @@ final class NodeReplay {
             // Lines are missing: only a start makes a node read an offset again.
             forget();
             enter(line, -1, false);
+        }
+        if (voters.offset() == dynamicAt + 1 && held.isEmpty()) {
+            upgrades.add(voters);
         }
         if (voters.offset() != checkpointEnd - 1) {
             // A node can miss records after a truncation, and Kafka changes one voter at a time.

@@ -9,7 +9,6 @@ import java.util.Set;
 import kraftaudit.audit.Check;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
-import kraftaudit.audit.Severity;
 
 /** V: voters and kraft.version. */
 final class VoterRules {
@@ -31,7 +30,7 @@ final class VoterRules {
         (Check.OnCluster) KraftVersionRules::together),
         new Rule("V09", "kraft.version is a known level and never goes down", IRREGULAR, Set.of(), List.of(),
         (Check.OnCluster) KraftVersionRules::known),
-        new Rule("V10", "No voter change was lost", NOTE, Set.of(Need.VOTERS), List.of(),
+        new Rule("V10", "No voter change was lost", NOTE, Set.of(), List.of(),
         (Check.OnCluster) VoterChangeRules::notLost),
         new Rule("V11", "Every voter has an endpoint on the common listener", IRREGULAR, Set.of(Need.VOTERS), List.of(),
             (Check.OnCluster) VoterSetRules::commonListener),

@@ -27,6 +27,7 @@ final class RaftMessages {
         + INT + "\\]\\)(?:, )?");
     private static final Pattern ENDPOINT =
         Pattern.compile("ListenerName\\(([\\w.-]{1,255})\\)=([^/, ]{0,255})(?:/[^, ]{0,64})?:([0-9]{1,5})(?:,|$)");
+    private static final Pattern DYNAMIC = Pattern.compile("Latest kraft.version is KRAFT_VERSION_1 at offset " + NUMBER);
     private static final Pattern CHECKPOINT = Pattern.compile("Loading snapshot \\(OffsetAndEpoch.offset=" + NUMBER);
     private static final Pattern TRUNCATED = Pattern.compile("Truncated to offset " + NUMBER + " from Fetch response");
     private static final Pattern HIGH_WATERMARK = Pattern.compile("High watermark set to [\\w\\[]+\\(offset=" + NUMBER
@@ -40,6 +41,7 @@ final class RaftMessages {
     private static final Map<Pattern, Function<Matcher, RaftMessage>> PARSERS = Map.of(
         Pattern.compile("Reading KRaft snapshot and log as part"), line -> RaftMessage.Break.START,
         VOTERS, RaftMessages::voters,
+        DYNAMIC, line -> new RaftMessage.Dynamic(Long.parseLong(line.group(1))),
         CHECKPOINT, line -> new RaftMessage.LoadsCheckpoint(Long.parseLong(line.group(1))),
         TRUNCATED, line -> new RaftMessage.Truncated(Long.parseLong(line.group(1))),
         HIGH_WATERMARK, RaftMessages::committed,

@@ -9,6 +9,10 @@ public sealed interface RaftMessage {
     record Voters(VoterSet voters, long offset) implements RaftMessage {
     }
 
+    /** It has read a record that sets kraft.version 1. */
+    record Dynamic(long offset) implements RaftMessage {
+    }
+
     /** It reads a checkpoint, whose voters it logs with the last offset that the checkpoint covers. */
     record LoadsCheckpoint(long endOffset) implements RaftMessage {
     }
