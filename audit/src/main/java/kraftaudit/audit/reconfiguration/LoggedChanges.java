@@ -24,6 +24,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
@@ -61,8 +62,9 @@ final class LoggedChanges {
         main.state().events().only(Event.LeaderChange.class).forEach(election -> elections.put(election.at().offset(), election));
         // Older lines are of a history that was formatted away.
         long created = elections.containsKey(0L) ? elections.get(0L).at().timestamp() - SKEW_MS : 0;
+        LogClock clock = new LogClock(cluster, main);
         for (NodeLog log : logs.nodes()) {
-            List<RaftLine> lines = log.raftLines().stream()
+            List<RaftLine> lines = CheckedZones.of(log, main, clock).stream()
                 .filter(line -> line.message() instanceof RaftMessage.Break || line.time().utc().orElse(created) >= created)
                 .toList();
             NodeReplay node = new NodeReplay(lines);
@@ -147,7 +149,10 @@ final class LoggedChanges {
         }
         Sighting best = same.get(0);
         RaftMessage.Voters record = best.record();
-        OptionalLong time = best.line().time().utc();
+        Sighting timed = best.line().time().utc().isPresent() ? best : same.stream()
+            .filter(one -> one.arrival() == Sighting.Arrival.AT_ONCE && one.line().time().utc().isPresent()).findFirst()
+            .orElse(best);
+        OptionalLong time = timed.line().time().utc();
         Step<VoterSet> inLog = main.state().voters().at(record.offset() - 1);
         Optional<VoterSet> before = before(same);
         if (before.isEmpty() && has(inLog, record)) {
@@ -160,7 +165,7 @@ final class LoggedChanges {
         Optional<Effect> meant = before.isEmpty() && upgrades.contains(record) ? Optional.of(Effect.toDynamic(record.voters()))
             : Effect.between(before, record.voters());
         return meant.map(effect -> new Attempt(record.offset(), time.orElse(Long.MAX_VALUE),
-            best.arrival() == Sighting.Arrival.LATER ? OptionalLong.empty() : time,
+            timed.arrival() == Sighting.Arrival.LATER ? OptionalLong.empty() : time,
             best.arrival() == Sighting.Arrival.WRITTEN ? OptionalInt.of(best.epoch()) : OptionalInt.empty(), effect,
             Source.TEXT_LOG, Optional.of(best.line().line()), fate(same)));
     }

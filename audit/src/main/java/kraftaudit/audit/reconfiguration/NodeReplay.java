@@ -17,7 +17,7 @@ import kraftaudit.replay.traces.RaftMessage;
 /** Follows the voters of one node through its text log, as Kafka's VoterSetHistory did while the node ran. */
 final class NodeReplay {
     /** A node that has followed a leader for this long is taken to have caught up. */
-    private static final long CATCHING_UP_MS = 60_000;
+    static final long CATCHING_UP_MS = 60_000;
 
     private final List<Sighting> sightings = new ArrayList<>();
     private final List<Abort> aborts = new ArrayList<>();
@@ -83,7 +83,7 @@ final class NodeReplay {
     private void enter(RaftLine line, int next, boolean asLeader) {
         epoch = next;
         leads = asLeader;
-        followsSince = line.time().millis();
+        followsSince = line.time().written();
     }
 
     /** A leader only makes a node drop the records of earlier leaders. */
@@ -107,7 +107,7 @@ final class NodeReplay {
             // A node can miss records after a truncation, and Kafka changes one voter at a time.
             Optional<VoterSet> before = Optional.ofNullable(held.lastEntry()).map(Map.Entry::getValue)
                 .filter(set -> set.changeTo(voters.voters()).steps() <= 1);
-            Sighting.Arrival fetched = line.time().millis() - followsSince > CATCHING_UP_MS ? Sighting.Arrival.AT_ONCE
+            Sighting.Arrival fetched = line.time().written() - followsSince > CATCHING_UP_MS ? Sighting.Arrival.AT_ONCE
                 : Sighting.Arrival.LATER;
             open.put(voters.offset(), new Sighting(line, voters, before, epoch, epoch < 0 ? Integer.MAX_VALUE : epoch,
                 leads ? Sighting.Arrival.WRITTEN : fetched, Optional.empty(), Optional.empty(), false));
