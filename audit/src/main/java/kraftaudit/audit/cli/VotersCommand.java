@@ -115,7 +115,7 @@ final class VotersCommand extends CaptureCommand {
         if (format.format() == FormatOption.Format.JSON) {
             return Json.write(document);
         }
-        tellOfMissing(document.notes());
+        tellOfMissing(document.coverage());
         return document.csv(output().csvRaw());
     }
 

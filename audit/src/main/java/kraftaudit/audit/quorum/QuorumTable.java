@@ -31,22 +31,22 @@ import kraftaudit.audit.quorum.rows.QuorumRows;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
-import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /**
- * The central table of one cluster.
+ * The history of one cluster's quorum. The text, the tables, the window, the picture and the compliance check all print this.
  *
  * @param rows   along the main branch, without overlap or hole; at least one
  * @param others the rows of the other branches from their forks on, as far as they are examined and not lost
  * @param lost   the changes of the voters that were written and never committed, as far as copies hold them
  * @param changes every change of the voters, from all sources
+ * @param period  empty for all of the log
  */
 public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<QuorumRow> others, List<Transition> lost,
-    List<Reconfiguration> changes) implements CheckedLog {
+    List<Reconfiguration> changes, Optional<Period> period) implements CheckedLog {
     /** People give the ends of the log in whole seconds. */
     private static final long SECOND = 1000;
 
@@ -72,7 +72,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         others.removeIf(row -> row.facts().isEmpty());
         List<Transition> lost = history.branches().stream().flatMap(branch -> Transitions.of(history, branch).stream())
             .filter(change -> change.status() == Status.LOST).toList();
-        return new QuorumTable(cluster, rows, others, lost, Reconfigurations.of(cluster.analysis()).all());
+        return new QuorumTable(cluster, rows, others, lost, Reconfigurations.of(cluster.analysis()).all(), Optional.empty());
     }
 
     /** The cluster id check of nodes that were only formatted. No row has it, because there is no record yet. */
@@ -94,15 +94,20 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
 
     /** A sentence if changes can be missing for want of text logs. */
     public Optional<String> blindSpot() {
-        List<Integer> unobserved = Reconfigurations.of(cluster.analysis()).unobserved();
-        if (unobserved.isEmpty()) {
-            return Optional.empty();
-        }
-        if (cluster.analysis().textLogs().nodes().isEmpty()) {
-            return Optional.of("Without the controllers' server.log, a change that was truncated or aborted would not show.");
-        }
-        return Optional.of("Without the server.log of " + Names.nodes("controller", unobserved)
-            + ", a change that was truncated or aborted may not show.");
+        return CoverageSentences.blindSpots(this);
+    }
+
+    public HistoryCoverage coverage() {
+        return HistoryCoverage.of(this);
+    }
+
+    boolean hasGivenStart() {
+        return period.filter(given -> given.timeFrom().orElse(given.from()) > 0).isPresent();
+    }
+
+    /** Whether the copies have at most checkpoints. */
+    public boolean hasNoSegment() {
+        return cluster.cluster().branches().stream().allMatch(branch -> branch.held().isEmpty());
     }
 
     /** The rows of all branches, the main branch first. */
@@ -127,7 +132,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         QuorumRow newest = rows.get(rows.size() - 1);
         if (oldest.place() == Place.NO_LOG) {
             return new QuorumTable(cluster, List.of(QuorumRow.outsideLog(Place.NO_LOG, since > 0 ? since : -1,
-                until < Long.MAX_VALUE ? until : -1)), others, lost, changes);
+                until < Long.MAX_VALUE ? until : -1)), others, lost, changes, Optional.of(period));
         }
         List<QuorumRow> chosen = new ArrayList<>();
         if (oldest.place() == Place.IN_LOG && (since > 0 && since + SECOND < oldest.from() || until <= oldest.from())) {
@@ -147,7 +152,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         }
         return new QuorumTable(cluster, chosen, others.stream().filter(row -> isIn(row, period)).toList(),
             lost.stream().filter(change -> isIn(change.appended().timestamp(), change.offset(), period)).toList(),
-            changesIn(period));
+            changesIn(period), Optional.of(period));
     }
 
     /** A logged change without a time can lie anywhere between its neighbours. */

@@ -52,6 +52,7 @@ final class LoggedChanges {
     private final Map<Integer, NavigableMap<Long, RaftLine>> commits = new HashMap<>();
     private final List<UnchangedOffsets> unchanged = new ArrayList<>();
     private final Set<RaftMessage.Voters> upgrades = new HashSet<>();
+    private final Map<Integer, List<RaftLine>> linesByNode = new HashMap<>();
     private final List<RaftLine> wentBack = new ArrayList<>();
     private final NavigableMap<Long, Event.LeaderChange> elections = new TreeMap<>();
 
@@ -73,6 +74,7 @@ final class LoggedChanges {
             upgrades.addAll(node.upgrades());
             unchanged.add(new UnchangedOffsets(lines));
             lines.forEach(this::note);
+            log.nodeId().ifPresent(id -> linesByNode.computeIfAbsent(id, first -> new ArrayList<>()).addAll(lines));
         }
         sightings.values().forEach(same -> same.sort(Comparator.comparing((Sighting one) -> one.line().mayBeForged())
             .thenComparing(one -> one.arrival() != Sighting.Arrival.WRITTEN).thenComparing(one -> one.line().time())));
@@ -88,6 +90,10 @@ final class LoggedChanges {
 
     List<NodeReplay.Abort> aborts() {
         return aborts;
+    }
+
+    List<BlindSpot> blindSpots() {
+        return BlindSpot.all(main.state(), linesByNode);
     }
 
     /** The voters that a node had before a record. */

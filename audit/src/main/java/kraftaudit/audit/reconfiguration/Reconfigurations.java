@@ -22,19 +22,17 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.copy.LogState;
 
 /**
  * Every change of a cluster's voters.
  *
  * @param all        the oldest first
- * @param unobserved the voters of a dynamic quorum whose text logs have no line of the Raft client. A change that failed
- *                   may show only there
+ * @param blindSpots where a change that failed may be missing from the list
  */
-public record Reconfigurations(List<Reconfiguration> all, List<Integer> unobserved) {
+public record Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindSpots) {
     public Reconfigurations {
         all = List.copyOf(all);
-        unobserved = List.copyOf(unobserved);
+        blindSpots = List.copyOf(blindSpots);
     }
 
     /** Worked out once for each analysis. */
@@ -53,13 +51,7 @@ public record Reconfigurations(List<Reconfiguration> all, List<Integer> unobserv
         Stream.concat(recorded, logged.all().stream()).forEach(one -> written.merge(one.identity(), one, Attempt::orBetter));
         List<Attempt> attempts = new ArrayList<>(written.values());
         attempts.addAll(AbortedAdditions.of(cluster, logged.aborts()));
-        return new Reconfigurations(listed(inOrder(attempts), cluster.main().get()), unobserved(cluster.main().get().state(), logs));
-    }
-
-    /** Any voter can have led an epoch that left no record. */
-    private static List<Integer> unobserved(LogState state, TextLogs logs) {
-        return state.voters().steps().stream().flatMap(step -> step.value().stream()).flatMap(set -> set.ids().stream())
-            .distinct().sorted().filter(id -> logs.ofNode(id).stream().allMatch(log -> log.raftLines().isEmpty())).toList();
+        return new Reconfigurations(listed(inOrder(attempts), cluster.main().get()), logged.blindSpots());
     }
 
     /** Offsets order the committed changes, whatever the clocks say. The others go between them by their time, if it is known. */

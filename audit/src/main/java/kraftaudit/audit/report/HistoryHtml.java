@@ -14,6 +14,7 @@ import kraftaudit.audit.answers.When;
 import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.AccessSummary;
 import kraftaudit.audit.casefile.ClusterCase;
+import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -74,7 +75,7 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
             page.table("changes", rows, List.of(), List.of());
             more(table.changes().size() - TABLE_ROWS, "voter-changes.csv has them all");
         }
-        table.blindSpot().ifPresent(page::prose);
+        CoverageSentences.all(table).forEach(page::prose);
     }
 
     private void more(int count, String where) {

@@ -3,6 +3,7 @@ package kraftaudit.audit.voters;
 import java.util.List;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
@@ -28,8 +29,9 @@ public final class ChangeListText {
             Split.all(table.cluster().cluster()).forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
             page.line(0, 2, QuorumWords.outcomes(table.changes()));
             table.changes().forEach(change -> change(page, change));
+            page.blank();
+            CoverageSentences.all(table).forEach(sentence -> page.line(0, 2, sentence));
         }
-        tables.stream().flatMap(table -> table.blindSpot().stream()).distinct().forEach(note -> page.blank().line(0, 2, note));
         return page;
     }
 

@@ -5,13 +5,19 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
 
-/** The list of voter changes in JSON. Its rows are also those of the CSV. */
-public record ChangesDocument(int schemaVersion, List<Row> changes, List<String> notes) {
+/**
+ * The list of voter changes in JSON. Its rows are also those of the CSV.
+ *
+ * @param notes    warnings about missing text logs
+ * @param coverage sentences about the period that the list covers, and about each gap in it
+ */
+public record ChangesDocument(int schemaVersion, List<Row> changes, List<String> notes, List<String> coverage) {
     public static final List<String> HEADER = List.of("cluster_id", "timestamp", "offset", "epoch", "change", "voter_id",
         "directory_id", "voters_before", "voters_after", "outcome", "source", "evidence");
 
@@ -24,7 +30,8 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
     public static ChangesDocument of(List<QuorumTable> tables) {
         return new ChangesDocument(Documents.SCHEMA_VERSION,
             tables.stream().flatMap(table -> table.changes().stream().map(one -> row(table.cluster().clusterId(), one))).toList(),
-            tables.stream().flatMap(table -> table.blindSpot().stream()).distinct().toList());
+            tables.stream().flatMap(table -> table.blindSpot().stream()).distinct().toList(),
+            tables.stream().flatMap(table -> CoverageSentences.all(table).stream()).distinct().toList());
     }
 
     private static Row row(String clusterId, Reconfiguration change) {

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.reader.text.Stamp;
@@ -55,15 +56,22 @@ final class RaftLines {
         Set<String> families = runs.stream().filter(run -> !run.raft.seen.isEmpty()).map(Owners::family)
             .collect(Collectors.toSet());
         List<NodeLog.RaftLine> gaps = new ArrayList<>();
-        long covered = Long.MIN_VALUE;
+        Optional<NodeLog.RaftLine> end = Optional.empty();
         for (Run run : runs.stream().filter(any -> families.contains(Owners.family(any)))
             .sorted(Comparator.comparing(any -> clock.time(any, any.first))).toList()) {
             LogTime first = clock.time(run, run.first);
+            LogTime last = clock.time(run, run.last);
+            long covered = end.map(line -> line.time().millis()).orElse(Long.MIN_VALUE);
             if (first.millis() - MISSING_FILE_MS > covered) {
+                end.ifPresent(gaps::add);
                 gaps.add(new NodeLog.RaftLine(first, run.line, RaftMessage.Break.GAP, false));
             }
-            covered = Math.max(covered, clock.time(run, run.last).millis());
+            if (last.millis() > covered) {
+                LogLine line = new LogLine(run.line.file(), run.lastLine);
+                end = Optional.of(new NodeLog.RaftLine(last, line, new RaftMessage.LastLine(), false));
+            }
         }
+        end.ifPresent(gaps::add);
         return gaps;
     }
 }

@@ -68,12 +68,12 @@ final class RaftMessages {
                     return Optional.of(parser.getValue().apply(line));
                 }
             } catch (NumberFormatException tooLarge) {
-                return Optional.of(RaftMessage.Break.GAP);
+                return Optional.of(RaftMessage.Break.UNREADABLE);
             }
         }
         // A voters record may be missing, as where a collector has cut long lines. Only a zero checkpoint has offset -1.
         boolean unread = entry.startsWith("Latest set of voters is ", from) && !entry.contains(" at offset -1");
-        return unread ? Optional.of(RaftMessage.Break.GAP) : Optional.empty();
+        return unread ? Optional.of(RaftMessage.Break.UNREADABLE) : Optional.empty();
     }
 
     private static RaftMessage voters(Matcher line) {
@@ -88,7 +88,7 @@ final class RaftMessages {
                 new VersionRange(Integer.parseInt(voter.group(4)), Integer.parseInt(voter.group(5)))));
             end = voter.end();
         }
-        return end < line.group(1).length() ? RaftMessage.Break.GAP
+        return end < line.group(1).length() ? RaftMessage.Break.UNREADABLE
             : new RaftMessage.Voters(new VoterSet(voters), Long.parseLong(line.group(2)));
     }
 

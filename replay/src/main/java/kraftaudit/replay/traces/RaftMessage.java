@@ -38,11 +38,17 @@ public sealed interface RaftMessage {
     record WentBack(int node) implements RaftMessage {
     }
 
+    /** The text logs end here, or go on only after a time that they lack. */
+    record LastLine() implements RaftMessage {
+    }
+
     /** What the node held before is no longer known from here on. */
     enum Break implements RaftMessage {
         /** A process starts, and reads its log again. */
         START,
         /** The text logs begin, or go on after a time that they lack. */
-        GAP
+        GAP,
+        /** A line about the voters cannot be read, as where a collector has cut long lines. */
+        UNREADABLE
     }
 }

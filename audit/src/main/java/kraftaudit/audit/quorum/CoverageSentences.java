@@ -1,0 +1,113 @@
+package kraftaudit.audit.quorum;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import kraftaudit.audit.English;
+import kraftaudit.audit.answers.When;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.reconfiguration.BlindSpot;
+import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.nodes.Interval;
+
+/** Says which period the list of voter changes covers, and where changes can be missing. */
+public final class CoverageSentences {
+    private static final int NAMED = 4;
+    /** A quiet controller writes about one line an hour, so a log that ends this much earlier can still be complete. */
+    private static final long QUIET_MS = Duration.ofHours(1).toMillis();
+    private static final String MAY_NOT_SHOW = "a change that was truncated or aborted may not show.";
+
+    private CoverageSentences() {
+    }
+
+    /** About the metadata log, and then about the text logs. */
+    public static List<String> all(QuorumTable table) {
+        HistoryCoverage coverage = table.coverage();
+        if (coverage.examined().isEmpty() || table.hasNoSegment()) {
+            return List.of("The copies hold no record of the metadata log for this period, so any change may be missing.");
+        }
+        List<String> sentences = new ArrayList<>();
+        boolean startsLate = coverage.examined().get(0).first().orElse(0) > 0 && !table.hasGivenStart();
+        sentences.add("The list covers " + times(coverage.from(), coverage.until()) + "."
+            + (startsLate ? " The older metadata log is not in the copies, so earlier changes may be missing." : ""));
+        if (!coverage.missing().isEmpty()) {
+            sentences.add("The copied metadata log does not cover " + gaps(coverage)
+                + ". Changes from that time may be missing, even committed ones.");
+        }
+        textLogs(table, coverage.blindSpots()).ifPresent(sentences::add);
+        return sentences;
+    }
+
+    /** About the text logs, unless they only end with a quiet time. */
+    static Optional<String> blindSpots(QuorumTable table) {
+        HistoryCoverage coverage = table.coverage();
+        return textLogs(table, coverage.blindSpots().stream().filter(spot -> spot.reason() != BlindSpot.Reason.ENDS_EARLIER
+            || spot.time().first() < coverage.until() - QUIET_MS).toList());
+    }
+
+    /** The parts of the period that no copy holds. */
+    public static String gaps(HistoryCoverage coverage) {
+        List<String> named = new ArrayList<>(coverage.missing().stream().limit(NAMED).map(CoverageSentences::gap).toList());
+        if (coverage.missing().size() > NAMED) {
+            named.add(Names.count(coverage.missing().size() - NAMED, "more gap"));
+        }
+        return English.and(named);
+    }
+
+    private static String gap(QuorumRow row) {
+        String times = times(row.from(), row.until());
+        if (row.first().isEmpty() || row.place() == QuorumRow.Place.BEFORE_LOG) {
+            return times;
+        }
+        return times + " (high watermarks " + Names.range(row.first().getAsLong(), row.last().orElseThrow()) + ")";
+    }
+
+    public static String times(long from, long until) {
+        if (TimeWords.isTime(from) && TimeWords.isTime(until)) {
+            return When.text(from) + " to " + When.text(until);
+        }
+        if (TimeWords.isTime(from)) {
+            return "the time after " + When.text(from);
+        }
+        return TimeWords.isTime(until) ? "the time before " + When.text(until) : "an unknown period";
+    }
+
+    private static Optional<String> textLogs(QuorumTable table, List<BlindSpot> spots) {
+        if (spots.isEmpty()) {
+            return Optional.empty();
+        }
+        if (table.cluster().analysis().textLogs().nodes().isEmpty()) {
+            return Optional.of("Without the controllers' server.log, a change that was truncated or aborted would not show.");
+        }
+        Map<BlindSpot.Reason, List<BlindSpot>> byReason = spots.stream()
+            .collect(Collectors.groupingBy(BlindSpot::reason, TreeMap::new, Collectors.toList()));
+        if (byReason.keySet().equals(Set.of(BlindSpot.Reason.NO_LOG))) {
+            return Optional.of("Without the server.log of " + controllers(spots) + ", " + MAY_NOT_SHOW);
+        }
+        return Optional.of(byReason.values().stream().map(CoverageSentences::sentence).collect(Collectors.joining(" "))
+            + " Where lines are missing, " + MAY_NOT_SHOW);
+    }
+
+    private static String sentence(List<BlindSpot> alike) {
+        Interval all = alike.stream().map(BlindSpot::time).reduce(Interval::with).orElseThrow();
+        String times = times(all.first(), all.last());
+        return "The server.log of " + controllers(alike) + switch (alike.get(0).reason()) {
+            case NO_LOG -> " is missing.";
+            case BEGINS_LATER, ENDS_EARLIER -> " does not cover " + (alike.size() > 1 ? "all of " : "") + times + ".";
+            case GAP -> " has " + Names.count(alike.size(), "gap") + " from " + times + ".";
+            case UNREADABLE_LINE -> " has " + Names.count(alike.size(), "line")
+                + " about the voters that could not be read, from " + times + ".";
+            case NO_TIME_ZONE -> " covers an unknown period; give its time zone with --log-zone.";
+        };
+    }
+
+    private static String controllers(List<BlindSpot> spots) {
+        return QuorumWords.controllers(spots.stream().map(BlindSpot::node).distinct().toList());
+    }
+}
