@@ -284,6 +284,13 @@ final class Clusters {
 
     /** The cluster of a directory without a log: among those with its cluster id, the one whose folders are nearest. */
     private static Optional<Group> home(List<Group> groups, DirectoryScan copy) {
+        List<Group> withLog = groups.stream().filter(group -> !group.logs().isEmpty()).toList();
+        // KIP-1262 lets a broker start without a cluster id. It learns the id from the quorum.
+        boolean learnsId = copy.metaProperties().flatMap(file -> file.value())
+            .filter(meta -> meta.version() >= 2 && meta.clusterId().isEmpty()).isPresent();
+        if (learnsId && withLog.size() == 1) {
+            return Optional.of(withLog.get(0));
+        }
         return groups.stream()
             .filter(g -> g.logs().stream().anyMatch(log -> clusterId(log).equals(clusterId(copy)))
                 || g.logs().isEmpty() && g.others().stream().anyMatch(o -> clusterId(o).equals(clusterId(copy))))
