@@ -38,8 +38,9 @@ final class InputOptions {
     private List<Path> paths = List.of();
 
     @Option(names = "--profile", paramLabel = "NAME|FILE",
-        description = "which record key and metadata.version level carry KIP-1262: kip-1262 (default), kip-1262-draft, "
-            + "numbers such as key=29,level=31, or a JSON file with name, apiKey, schema, firstLevel")
+        description = "which record key and metadata.version level carry KIP-1262: kip-1262, kip-1262-draft, "
+            + "numbers such as key=29,level=31, or a JSON file with name, apiKey, schema, firstLevel. With a profile, a missing "
+            + "record fails the check; by default it fails only if the files show that this Kafka writes the record")
     private Optional<String> profile = Optional.empty();
 
     @Option(names = "--schemas", paramLabel = "DIR",

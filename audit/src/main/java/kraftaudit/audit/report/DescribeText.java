@@ -20,6 +20,7 @@ import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
@@ -170,6 +171,11 @@ public final class DescribeText {
                 : "last known: " + proven.answer() + " (" + proven.reason() + ")");
         } else if (answer.committed() instanceof Description.Fixed fixed && answer.committedVoters().isEmpty()) {
             page.line(NAME, NAME, "(by the settings: " + QuorumWords.voters(fixed.span()) + ")");
+        } else if (described.ofTime()) {
+            then(described, answer).filter(voters -> voters.standing() == Standing.UNDECIDED)
+                .ifPresent(voters -> page.line(NAME, NAME, "(not proven for that time)"));
+        } else if (open) {
+            page.line(NAME, NAME, "(if this high watermark was reached)");
         }
         nodes(page, "CurrentObservers", answer.current().voters().map(known -> answer.observers().stream()
             .map(o -> idsOnly ? Integer.toString(o.id()) : node(o.id(), o.directoryId().map(Object::toString), List.of()))
