@@ -15,8 +15,8 @@ final class JoinedRows {
 
     /** A row begins wherever one of its words or the metadata.version changes. */
     static List<QuorumRow> byLevel(List<QuorumRow> rows) {
-        return joined(rows, (one, next) -> one.standing() == next.standing() && facts(one).level().equals(facts(next).level())
-            && facts(one).voters().below() == facts(next).voters().below());
+        return joined(rows, (one, next) -> continues(one, next) && one.standing() == next.standing()
+            && facts(one).level().equals(facts(next).level()) && facts(one).voters().below() == facts(next).voters().below());
     }
 
     /**
@@ -24,7 +24,7 @@ final class JoinedRows {
      * cluster, unproven last records that change nothing, and the stretches between checkpoints that have no log at all.
      */
     static List<QuorumRow> byVoters(QuorumTable table) {
-        List<QuorumRow> rows = joined(table.allRows(), (one, next) -> one.standing() == next.standing());
+        List<QuorumRow> rows = joined(table.allRows(), (one, next) -> continues(one, next) && one.standing() == next.standing());
         boolean onlyCheckpoints = table.cluster().cluster().main().filter(main -> main.held().isEmpty()).isPresent();
         List<QuorumRow> telling = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
@@ -36,14 +36,18 @@ final class JoinedRows {
                 telling.add(row);
             }
         }
-        return telling.isEmpty() ? rows : telling;
+        if (telling.isEmpty()) {
+            return rows;
+        }
+        return onlyCheckpoints ? joined(telling, (one, next) -> saySame(one, next) && one.standing() == next.standing())
+            : telling;
     }
 
     private static List<QuorumRow> joined(List<QuorumRow> rows, BiPredicate<QuorumRow, QuorumRow> alike) {
         List<QuorumRow> joined = new ArrayList<>();
         for (QuorumRow row : rows) {
             int end = joined.size() - 1;
-            if (end >= 0 && continues(joined.get(end), row) && alike.test(joined.get(end), row)) {
+            if (end >= 0 && alike.test(joined.get(end), row)) {
                 QuorumRow first = joined.remove(end);
                 joined.add(new QuorumRow(first.from(), row.until(), first.first(), row.last(), row.place(), row.facts(),
                     row.brokenRules()));
@@ -62,9 +66,10 @@ final class JoinedRows {
     }
 
     private static boolean continues(QuorumRow one, QuorumRow next) {
-        if (!adjoins(one, next)) {
-            return false;
-        }
+        return adjoins(one, next) && saySame(one, next);
+    }
+
+    private static boolean saySame(QuorumRow one, QuorumRow next) {
         VoterAnswer voters = facts(one).voters();
         VoterAnswer later = facts(next).voters();
         return voters.bootstrap() == later.bootstrap() && voters.span().voters().equals(later.span().voters())

@@ -237,6 +237,9 @@ public final class QuorumWords {
         if (main.provenEnd() == 0) {
             return "The files do not prove that any metadata record was committed.";
         }
+        if (main.held().isEmpty()) {
+            return "No segment of the metadata log was copied. The rows show only the checkpoints, not the time between them.";
+        }
         long open = main.held().endOffset() - main.provenEnd();
         boolean whole = main.undecidedBeforeGaps().isEmpty();
         Set<Optional<VoterSet>> lastSets = main.spans().stream().filter(span -> span.to() >= main.provenEnd())

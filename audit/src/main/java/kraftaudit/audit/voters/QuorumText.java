@@ -1,6 +1,5 @@
 package kraftaudit.audit.voters;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import kraftaudit.audit.answers.CommittedVoters;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
-import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
@@ -41,9 +39,7 @@ import kraftaudit.replay.ProofKind;
 
 /** The text of {@code voters}: the two answers, and the central table below them. */
 public final class QuorumText {
-    private static final int CHANGE_COLUMN = 3;
-    private static final int SHORT_CHANGE = 28;
-
+    private final Style style;
     private final Page page;
     private final OptionalLong at;
     private final AskedFor askedFor;
@@ -51,6 +47,7 @@ public final class QuorumText {
 
     /** @param everyRow whether a new metadata.version begins a line of its own */
     public QuorumText(Style style, AskedFor askedFor, boolean everyRow) {
+        this.style = style;
         page = new Page(style);
         at = askedFor.highWatermark();
         this.askedFor = askedFor;
@@ -159,34 +156,11 @@ public final class QuorumText {
             page.line(0, 2, QuorumWords.noHighWatermark(table.cluster().cluster(), at.orElseThrow()));
             return;
         }
-        // If all times are on one day, its date is the heading of their column.
-        List<String> days = lines.stream().map(line -> When.text(line.from()).split(" ")[0]).filter(day -> !day.isEmpty())
-            .distinct().toList();
-        String day = days.size() == 1 ? days.get(0) : "";
-        List<List<String>> rows = new ArrayList<>();
         // The line above the table has a check that is the same throughout.
         boolean checks = everyRow || at.isPresent()
             || lines.stream().map(QuorumLine::check).filter(check -> !check.isEmpty()).distinct().count() > 1;
-        // Only the last column wraps, so long words about a change go there.
-        boolean changeLast = lines.stream().anyMatch(line -> line.change().length() > SHORT_CHANGE
-            || checks && line.row().isEmpty());
-        rows.add(new ArrayList<>(List.of(day.isEmpty() ? "from" : day, "high watermarks", "voters", "change", "outcome",
-            "cluster id")));
-        for (QuorumLine line : lines) {
-            String reason = line.row().isEmpty() && changeLast ? line.cause().orElseThrow().reason() : "";
-            rows.add(new ArrayList<>(List.of(When.text(line.from()).replace(day, "").strip(), line.highWatermarks(),
-                line.voters(), line.change() + (reason.isEmpty() ? "" : "; " + reason),
-                reason.isEmpty() ? line.outcome() : line.standing().word(), line.check())));
-        }
-        for (List<String> row : rows) {
-            if (!checks) {
-                row.remove(row.size() - 1);
-            }
-            if (changeLast) {
-                row.add(row.remove(CHANGE_COLUMN));
-            }
-        }
-        page.blank().table(0, rows).blank();
+        LinesText.write(page.blank(), style, lines, checks);
+        page.blank();
     }
 
     private void doubts(QuorumTable table) {
