@@ -143,11 +143,22 @@ final class NodeClock {
         if (byRegion.size() == 1) {
             return Optional.of(byRegion.get(0));
         }
+        if (followsChangeOfOffset(written)) {
+            return Optional.of(ZoneOffset.ofTotalSeconds(samples.ceilingEntry(written).getValue()));
+        }
         Optional<Integer> ofRun = Stream.concat(run.derived.stream(), run.named.stream())
             .min(Comparator.comparingLong(stamp -> Math.abs(stamp.written() - written))).map(Stamp::offsetSeconds);
         Map.Entry<Long, Integer> nearby = Optional.ofNullable(samples.floorEntry(written)).orElse(samples.firstEntry());
         return ofRun.or(() -> Optional.ofNullable(nearby).map(Map.Entry::getValue)).map(ZoneOffset::ofTotalSeconds)
             .or(() -> regions.stream().findFirst().map(rules -> rules.getOffset(local(written))));
+    }
+
+    /** Whether the offset of the previous sample would put a line after the next sample, which was written later. */
+    private boolean followsChangeOfOffset(long written) {
+        Map.Entry<Long, Integer> previous = samples.lowerEntry(written);
+        Map.Entry<Long, Integer> next = samples.ceilingEntry(written);
+        return previous != null && next != null && next.getValue() - previous.getValue() == HOUR
+            && next.getKey() - written < HOUR * 1000L;
     }
 
     private static LocalDateTime local(long written) {
