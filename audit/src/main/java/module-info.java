@@ -32,6 +32,7 @@ module kraftaudit.audit {
     exports kraftaudit.audit.access to kraftaudit.gui;
     exports kraftaudit.audit.advice to kraftaudit.gui;
     exports kraftaudit.audit.controllers to kraftaudit.gui;
+    exports kraftaudit.audit.compliance to kraftaudit.gui;
     exports kraftaudit.audit.diagnosis to kraftaudit.gui;
     exports kraftaudit.audit.explore to kraftaudit.gui;
     exports kraftaudit.audit.figures to kraftaudit.gui;
@@ -48,6 +49,7 @@ module kraftaudit.audit {
     opens kraftaudit.audit.access to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.report to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.changes to com.fasterxml.jackson.databind;
+    opens kraftaudit.audit.check to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.compare to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.incidents to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.logs to com.fasterxml.jackson.databind;

@@ -3,6 +3,7 @@ package kraftaudit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,6 +18,8 @@ import kraftaudit.audit.access.ClusterAccess;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.CommittedSpan;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.QuorumSpan;
@@ -24,6 +27,8 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.changes.ClusterChanges;
 import kraftaudit.audit.changes.KnownMoment;
 import kraftaudit.audit.changes.LoggedChange;
+import kraftaudit.audit.check.Checked;
+import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.disk.Usage;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
@@ -169,6 +174,33 @@ public final class KraftAudit implements AutoCloseable {
     /** Every change of the voters with its outcome, the oldest first. Truncated and aborted ones show only in text logs. */
     public List<Reconfiguration> voterChanges(CaptureHistory cluster) {
         return Reconfigurations.of(capture.analysis(cluster)).all();
+    }
+
+    /**
+     * The compliance verdict on each cluster, for everything that the copies cover. The list is never empty.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public List<Compliance> check() throws IOException {
+        return check(ComplianceRequest.DEFAULT);
+    }
+
+    /**
+     * Like {@link #check()}, for a period or with optional controls.
+     *
+     * @throws IllegalArgumentException if the period ends before it begins
+     */
+    public List<Compliance> check(ComplianceRequest request) throws IOException {
+        List<Period> periods = new ArrayList<>();
+        if (request.since().isPresent() || request.until().isPresent()) {
+            for (CaptureHistory cluster : clusters()) {
+                periods.add(Period.between(request.since(), request.until(), cluster));
+            }
+        }
+        if (request.until().isPresent() && periods.stream().anyMatch(Period::isReversed)) {
+            throw new IllegalArgumentException("the period ends before it begins");
+        }
+        return Checked.all(ComplianceCheck.applyRules(capture), periods, request).stream().map(Checked::compliance).toList();
     }
 
     private QuorumTable table(CaptureHistory cluster) throws IOException {

@@ -16,7 +16,6 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
-import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.files.CompliancePackage;
@@ -230,14 +229,8 @@ final class AuditCommand extends CaptureCommand {
 
     private PeriodTables chosen(CaptureInput capture) throws IOException, WrongUsage {
         PeriodTables chosen = period.tables(capture, authorizer.given(), output().csvRaw());
-        if (chosen.accounts().stream().map(PeriodAccount::period).anyMatch(this::isReversed)) {
-            throw new WrongUsage("the period ends before it begins");
-        }
+        period.refuseReversed(chosen.accounts().stream().map(PeriodAccount::period).toList());
         return chosen;
-    }
-
-    private boolean isReversed(Period one) {
-        return isGiven("--until") && (one.timeFrom().orElse(0) >= one.timeTo().orElse(1) || one.from() > one.to());
     }
 
     // ---- many captures ----

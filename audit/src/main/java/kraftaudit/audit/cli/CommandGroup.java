@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The groups in which the help and the manual list the commands. */
 enum CommandGroup {
-    START("Start here", "audit", "voters", "logs", "collect", "gui"),
+    START("Start here", "audit", "voters", "check", "logs", "collect", "gui"),
     REPAIR("Repair a cluster", "plan", "partitions", "compare", "recover"),
     ASK("Ask about one thing", "explain", "incidents", "changes", "state", "timeline", "disk", "describe", "access"),
     MORE("More", "verify", "dump", "rules", "schema", "completion", "man");

@@ -43,6 +43,7 @@ public final class CommandLineTool {
     static {
         COMMANDS.put("audit", AuditCommand.class);
         COMMANDS.put("voters", VotersCommand.class);
+        COMMANDS.put("check", CheckCommand.class);
         COMMANDS.put("logs", LogsCommand.class);
         COMMANDS.put("collect", CollectCommand.class);
         COMMANDS.put("gui", GuiCommand.class);
@@ -157,12 +158,13 @@ public final class CommandLineTool {
             return commandLine(List.of(args), out, bytes, err, terminal).execute(args);
         }
         String[] rest = Arrays.copyOfRange(args, 1, args.length);
-        List<Path> paths = List.of("audit", "voters", "describe").contains(args[0]) ? onlyPaths(rest) : List.of();
+        List<Path> paths = List.of("audit", "voters", "check", "describe").contains(args[0]) ? onlyPaths(rest) : List.of();
         if (paths.isEmpty()) {
             return alone(args[0], out, bytes, err, terminal).execute(rest);
         }
         CaptureCommand command = switch (args[0]) {
             case "voters" -> new VotersCommand();
+            case "check" -> new CheckCommand();
             case "describe" -> new DescribeCommand();
             default -> new AuditCommand();
         };

@@ -10,13 +10,13 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.compliance.Age;
 import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.period.Stretch;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.report.Words;
-import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -62,16 +62,8 @@ final class EvidenceOptions {
             if (strict) {
                 doubts(periods.accounts().get(i), cluster).forEach(doubt -> unmet.add(name + " fails --strict: " + doubt));
             }
-            long newest = cluster.analysis().last().timestamp();
-            if (maxAge.isPresent() && now.minus(maxAge.get()).isAfter(Instant.ofEpochMilli(newest))) {
-                unmet.add(name + " fails --max-age: "
-                    + (TimeWords.isTime(newest) ? "its newest record is from " + TimeWords.second(newest) : "it has no record"));
-            }
-            // Such a record would pass for a new one until its day has come.
-            if (maxAge.isPresent() && now.plus(maxAge.get()).isBefore(Instant.ofEpochMilli(newest))) {
-                unmet.add(name + " fails --max-age: its newest record is dated " + TimeWords.second(newest)
-                    + ", so a clock is wrong");
-            }
+            maxAge.flatMap(age -> Age.objection(cluster.analysis(), age, now))
+                .ifPresent(why -> unmet.add(name + " fails --max-age: " + why));
         }
         return unmet;
     }

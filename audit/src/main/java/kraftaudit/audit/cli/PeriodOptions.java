@@ -35,6 +35,12 @@ final class PeriodOptions {
         }
     }
 
+    void refuseReversed(List<Period> periods) throws WrongUsage {
+        if (until.isPresent() && periods.stream().anyMatch(Period::isReversed)) {
+            throw new WrongUsage("the period ends before it begins");
+        }
+    }
+
     boolean isGiven() {
         return at.isPresent() || since.isPresent() || until.isPresent();
     }

@@ -20,7 +20,7 @@ final class Preloader extends Thread {
 
     /** Starts if the command will need both, and a second processor is there. */
     static void startIfUseful(String[] args) {
-        if (args.length > 1 && List.of("audit", "incidents", "voters", "describe").contains(args[0])
+        if (args.length > 1 && List.of("audit", "incidents", "voters", "check", "describe").contains(args[0])
             && Runtime.getRuntime().availableProcessors() > 1) {
             new Preloader().start();
         }

@@ -14,6 +14,7 @@ final class Rehearsal {
     /** The last word of each is a sample. */
     private static final List<String> COMMANDS = List.of("audit reconfiguration", "audit lost-voter-change",
         "audit --color never short-retention", "voters reconfiguration", "voters lost-voter-change", "describe reconfiguration",
+        "check short-retention", "check --format csv lost-voter-change",
         "compare reconfiguration", "timeline reconfiguration", "dump reconfiguration", "logs emergencies/full-disk.tar.xz",
         "plan emergencies/power-loss.tar.xz");
 

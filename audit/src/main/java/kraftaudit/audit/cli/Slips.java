@@ -12,7 +12,8 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Hints for words that other tools have taught people to type. Each hint continues a message, and is empty if there is none. */
 final class Slips {
     /** What people call a command, and the command that does it here. */
-    private static final Map<String, String> COMMANDS = Map.ofEntries(Map.entry("check", "audit"), Map.entry("analyze", "audit"),
+    private static final Map<String, String> COMMANDS = Map.ofEntries(Map.entry("compliance", "check"),
+        Map.entry("analyze", "audit"),
         Map.entry("status", "audit"), Map.entry("report", "audit --output DIR"), Map.entry("quorum", "voters"),
         Map.entry("fix", "plan"), Map.entry("repair", "plan"), Map.entry("restore", "recover"), Map.entry("diff", "compare"),
         Map.entry("acls", "access"), Map.entry("topics", "state --kind topic"), Map.entry("history", "changes"),

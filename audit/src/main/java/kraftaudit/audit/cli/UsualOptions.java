@@ -11,6 +11,7 @@ final class UsualOptions {
     /** A command that is not here has few options of its own, and shows them all. */
     private static final Map<String, String> BY_COMMAND = Map.ofEntries(
         Map.entry("audit", "--stopped --details --since --output --format"),
+        Map.entry("check", "--since --until --expect-voters --history --format"),
         Map.entry("voters", "--at --changes --stopped --details --format"),
         Map.entry("logs", "--since --node --details --log-zone --format"),
         Map.entry("plan", "--stopped --output --voters --format"),

@@ -3,8 +3,10 @@ package kraftaudit.audit.quorum;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -29,7 +31,7 @@ public final class CoverageSentences {
     /** About the metadata log, and then about the text logs. */
     public static List<String> all(QuorumTable table) {
         HistoryCoverage coverage = table.coverage();
-        if (coverage.examined().isEmpty() || table.hasNoSegment()) {
+        if (coverage.examined().isEmpty()) {
             return List.of("The copies hold no record of the metadata log for this period, so any change may be missing.");
         }
         List<String> sentences = new ArrayList<>();
@@ -58,6 +60,15 @@ public final class CoverageSentences {
             named.add(Names.count(coverage.missing().size() - NAMED, "more gap"));
         }
         return English.and(named);
+    }
+
+    /** Such as {@code 7.5%}. */
+    public static String share(HistoryCoverage coverage) {
+        OptionalDouble percent = coverage.percent();
+        if (percent.isEmpty()) {
+            return "a part";
+        }
+        return percent.getAsDouble() > 0 ? String.format(Locale.ROOT, "%.1f%%", percent.getAsDouble()) : "a tiny part";
     }
 
     private static String gap(QuorumRow row) {

@@ -34,7 +34,10 @@ public record HistoryCoverage(long from, long until, List<QuorumRow> examined, L
         long from = rows.get(0).from();
         long until = rows.get(rows.size() - 1).until();
         Interval period = new Interval(from, until < 0 ? Long.MAX_VALUE : until);
-        return new HistoryCoverage(from, until, rows.stream().filter(row -> row.facts().isPresent()).toList(),
+        // A checkpoint alone shows a moment, and no period.
+        List<QuorumRow> examined = table.hasNoSegment() ? List.of()
+            : rows.stream().filter(row -> row.facts().isPresent()).toList();
+        return new HistoryCoverage(from, until, examined,
             rows.stream().filter(row -> row.facts().isEmpty() && !isBeforeCluster(row, table)).toList(),
             Reconfigurations.of(table.cluster().analysis()).blindSpots().stream().filter(spot -> spot.time().overlaps(period))
                 .toList());

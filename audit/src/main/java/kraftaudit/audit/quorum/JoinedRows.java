@@ -24,14 +24,24 @@ final class JoinedRows {
      * cluster, unproven last records that change nothing, and the stretches between checkpoints that have no log at all.
      */
     static List<QuorumRow> byVoters(QuorumTable table) {
-        List<QuorumRow> rows = joined(table.allRows(), (one, next) -> continues(one, next) && one.standing() == next.standing());
+        return telling(table, JoinedRows::saySame);
+    }
+
+    /** Like {@link #byVoters}, and each new metadata.version begins a row too. */
+    static List<QuorumRow> byVotersAndLevel(QuorumTable table) {
+        return telling(table, (one, next) -> saySame(one, next) && facts(one).level().equals(facts(next).level()));
+    }
+
+    private static List<QuorumRow> telling(QuorumTable table, BiPredicate<QuorumRow, QuorumRow> same) {
+        BiPredicate<QuorumRow, QuorumRow> alike = same.and((one, next) -> one.standing() == next.standing());
+        List<QuorumRow> rows = joined(table.allRows(), (one, next) -> adjoins(one, next) && alike.test(one, next));
         boolean onlyCheckpoints = table.cluster().cluster().main().filter(main -> main.held().isEmpty()).isPresent();
         List<QuorumRow> telling = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             QuorumRow row = rows.get(i);
             boolean firstBatch = row.facts().isPresent() && facts(row).voters().bootstrap();
-            boolean tail = i > 0 && row.standing() == Standing.UNDECIDED && continues(rows.get(i - 1), row)
-                && (i + 1 == rows.size() || !adjoins(row, rows.get(i + 1)));
+            boolean tail = i > 0 && row.standing() == Standing.UNDECIDED && adjoins(rows.get(i - 1), row)
+                && same.test(rows.get(i - 1), row) && (i + 1 == rows.size() || !adjoins(row, rows.get(i + 1)));
             if (row.result() == QuorumRow.Result.FAIL || !(firstBatch || tail || onlyCheckpoints && row.facts().isEmpty())) {
                 telling.add(row);
             }
@@ -39,8 +49,7 @@ final class JoinedRows {
         if (telling.isEmpty()) {
             return rows;
         }
-        return onlyCheckpoints ? joined(telling, (one, next) -> saySame(one, next) && one.standing() == next.standing())
-            : telling;
+        return onlyCheckpoints ? joined(telling, alike) : telling;
     }
 
     private static List<QuorumRow> joined(List<QuorumRow> rows, BiPredicate<QuorumRow, QuorumRow> alike) {

@@ -54,6 +54,11 @@ public final class QuorumLines {
         return new QuorumLines(table, AskedFor.ALL).withOtherChanges(JoinedRows.byVoters(table));
     }
 
+    /** The history behind the compliance check: the same lines, and one for each new metadata.version. */
+    public static List<QuorumLine> ofHistory(QuorumTable table) {
+        return new QuorumLines(table, AskedFor.ALL).withOtherChanges(JoinedRows.byVotersAndLevel(table));
+    }
+
     /** The lines of one moment. */
     public static List<QuorumLine> at(QuorumTable table, AskedFor asked) {
         return JoinedRows.byLevel(table.allRows()).stream().filter(asked::includes).map(new QuorumLines(table, asked)::line)

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Family;
+import kraftaudit.audit.Locator;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Undecided;
@@ -29,6 +30,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
 
 /** The cells of the central table in words. */
@@ -128,6 +130,19 @@ public final class QuorumWords {
     public static String terms(VoterAnswer answer) {
         boolean durable = answer.isOnlyDurable() && answer.standing() == Standing.COMMITTED;
         return terms(answer, durable ? "proven final, though no file shows this high watermark" : proof(answer));
+    }
+
+    /** The record or file that names the voters of an answer, and the kind of its proof. */
+    public static String source(VoterAnswer answer) {
+        VoterSpan span = answer.span();
+        if (span.record().isEmpty()) {
+            return span.voters().isEmpty() ? span.why() : "static voters, from " + span.why();
+        }
+        Cause record = span.record().get();
+        String where = record.kind() == Cause.Kind.RECORD
+            ? "the record at " + Locator.offset(record.copy(), record.offset()).text()
+            : "the checkpoint " + record.place().file();
+        return where + (answer.votersAreKnown() && !span.proofs().isEmpty() ? "; proven by " + span.proofs().get(0) : "");
     }
 
     private static String terms(VoterAnswer answer, String proof) {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
@@ -52,6 +53,28 @@ public record Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindS
         List<Attempt> attempts = new ArrayList<>(written.values());
         attempts.addAll(AbortedAdditions.of(cluster, logged.aborts()));
         return new Reconfigurations(listed(inOrder(attempts), cluster.main().get()), logged.blindSpots());
+    }
+
+    /** COMMITTED if a later change achieved what a lost one was meant to, UNDECIDED if one may have, and otherwise empty. */
+    public Optional<Outcome> outcomeOfRetry(Reconfiguration lost) {
+        int place = all.indexOf(lost);
+        // A leader that is cut off can still write its change after its successor has committed the same one.
+        Set<Outcome> outcomes = IntStream.range(0, all.size())
+            .filter(i -> i > place || all.get(i).epoch().orElse(-1) > lost.epoch().orElse(Integer.MAX_VALUE)).mapToObj(all::get)
+            .filter(later -> achieves(later, lost)).map(Reconfiguration::outcome).collect(Collectors.toSet());
+        return Stream.of(Outcome.COMMITTED, Outcome.UNDECIDED).filter(outcomes::contains).findFirst();
+    }
+
+    private static boolean achieves(Reconfiguration later, Reconfiguration lost) {
+        boolean votes = lost.voterId().stream().anyMatch(later.after()::contains);
+        return switch (lost.kind()) {
+            case ADD, NEW_DISK -> votes;
+            case REMOVE -> !votes;
+            // A voter sends its address and its versions together.
+            case NEW_ADDRESS, NEW_VERSIONS -> !votes || later.voterId().equals(lost.voterId());
+            case TO_DYNAMIC -> later.kind() != Kind.STATIC_LIST;
+            case STATIC_LIST, OTHER -> later.after().equals(lost.after());
+        };
     }
 
     /** Offsets order the committed changes, whatever the clocks say. The others go between them by their time, if it is known. */

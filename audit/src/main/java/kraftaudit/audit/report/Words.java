@@ -124,7 +124,7 @@ public final class Words {
     }
 
     /** @param id empty if it is not known */
-    static String cluster(String id) {
+    public static String cluster(String id) {
         return "Cluster " + (id.isEmpty() ? "of unknown id" : id);
     }
 

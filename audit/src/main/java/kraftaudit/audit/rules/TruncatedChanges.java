@@ -49,9 +49,8 @@ final class TruncatedChanges {
 
     /** Whoever changed the voters afterwards has seen what they were. */
     private static Assessment assess(Analysis analysis, Reconfiguration change, List<Reconfiguration> later) {
-        boolean repeated = later.stream().anyMatch(next -> next.outcome() == Reconfiguration.Outcome.COMMITTED
-            && (change.voterId().isEmpty() ? next.after().equals(change.after())
-                : next.kind() == change.kind() && next.voterId().equals(change.voterId())));
+        boolean repeated = Reconfigurations.of(analysis).outcomeOfRetry(change)
+            .equals(Optional.of(Reconfiguration.Outcome.COMMITTED));
         // A voter asks for an update of its own entry until it has one.
         boolean open = !change.before().equals(change.after())
             && later.stream().allMatch(next -> next.before().equals(next.after()));

@@ -13,14 +13,15 @@ import kraftaudit.audit.report.Style;
 public final class LinesText {
     private static final int CHANGE = 3;
     private static final int OUTCOME = 4;
+    private static final int CHECK = 5;
     private static final int NARROWEST = 16;
     private static final int SPACING = 2;
 
     private LinesText() {
     }
 
-    /** @param checks whether to add a column for the cluster id check */
-    public static void write(Page page, Style style, List<QuorumLine> lines, boolean checks) {
+    /** The header, and a row for each line. */
+    public static List<List<String>> cells(List<QuorumLine> lines) {
         // If all times are on one day, its date is the heading of their column.
         List<String> days = lines.stream().map(line -> When.text(line.from()).split(" ")[0]).filter(day -> !day.isEmpty())
             .distinct().toList();
@@ -31,9 +32,13 @@ public final class LinesText {
             rows.add(List.of(When.text(line.from()).replace(day, "").strip(), line.highWatermarks(), line.voters(), line.change(),
                 line.outcome(), line.check()));
         }
-        if (!checks) {
-            rows.replaceAll(row -> row.subList(0, OUTCOME + 1));
-        }
+        return rows;
+    }
+
+    /** @param checks whether to show the cluster id check even if it is the same throughout */
+    public static void write(Page page, Style style, List<List<String>> cells, boolean checks) {
+        boolean varies = cells.stream().skip(1).map(row -> row.get(CHECK)).filter(cell -> !cell.isEmpty()).distinct().count() > 1;
+        List<List<String>> rows = checks || varies ? cells : cells.stream().map(row -> row.subList(0, CHECK)).toList();
         int[] widths = widths(rows, style.width());
         page.compact(rows.stream().flatMap(row -> wrapped(row, widths)).toList());
     }

@@ -127,7 +127,7 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
         return cells.toString();
     }
 
-    static String joined(List<?> values) {
+    public static String joined(List<?> values) {
         return values.stream().map(String::valueOf).collect(Collectors.joining(";"));
     }
 }

@@ -156,10 +156,7 @@ public final class QuorumText {
             page.line(0, 2, QuorumWords.noHighWatermark(table.cluster().cluster(), at.orElseThrow()));
             return;
         }
-        // The line above the table has a check that is the same throughout.
-        boolean checks = everyRow || at.isPresent()
-            || lines.stream().map(QuorumLine::check).filter(check -> !check.isEmpty()).distinct().count() > 1;
-        LinesText.write(page.blank(), style, lines, checks);
+        LinesText.write(page.blank(), style, LinesText.cells(lines), everyRow || at.isPresent());
         page.blank();
     }
 

@@ -80,6 +80,8 @@ final class JsonSchemas {
             return JSON.createObjectNode();
         } else if (type == Integer.TYPE || type == Integer.class) {
             return JSON.createObjectNode().put("type", "integer");
+        } else if (type == Double.class) {
+            return JSON.createObjectNode().put("type", "number");
         } else if (type == Boolean.TYPE || type == Boolean.class) {
             return JSON.createObjectNode().put("type", "boolean");
         } else if (type == Long.TYPE || type == Long.class) {

@@ -1,0 +1,85 @@
+package kraftaudit.audit.check;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.Compliance.Result;
+import kraftaudit.audit.report.Cells;
+import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Times;
+import kraftaudit.audit.voters.QuorumDocument;
+
+/** The compliance check in JSON. Both CSV tables are written from it. */
+public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clusters) {
+    public static final List<String> CONTROLS = List.of("cluster_id", "control", "title", "result", "from", "until",
+        "covered_percent", "details", "evidence", "verdict");
+    public static final List<String> HISTORY = List.of("cluster_id", "from", "until", "high_watermark_from", "high_watermark_to",
+        "committed_voters", "change", "outcome", "metadata_version", "cluster_id_check", "evidence");
+
+    /** @param capture null without {@code --each} */
+    public record Cluster(String clusterId, Optional<String> capture, Result verdict, String summary, Optional<String> from,
+        Optional<String> until, Optional<Double> coveredPercent, List<ControlRow> controls, List<HistoryRow> history,
+        List<String> notes) {
+    }
+
+    /** The result of one control. */
+    public record ControlRow(String control, String title, Result result, String details, String evidence) {
+    }
+
+    public static CheckDocument of(List<Checked> clusters) {
+        return new CheckDocument(Documents.SCHEMA_VERSION, Checked.verdictOf(clusters),
+            clusters.stream().map(CheckDocument::cluster).toList());
+    }
+
+    private static Cluster cluster(Checked checked) {
+        Compliance result = checked.compliance();
+        List<ControlRow> controls = result.controls().stream()
+            .map(one -> new ControlRow(one.id(), one.title(), one.result(), one.details(), one.evidence())).toList();
+        return new Cluster(result.clusterId(), checked.capture(), result.verdict(), result.summary(), iso(result.from()),
+            iso(result.until()), result.coveredPercent().stream().boxed().findFirst(), controls, checked.rows(), checked.notes());
+    }
+
+    private static Optional<String> iso(Optional<Instant> time) {
+        return time.flatMap(known -> Times.iso(known.toEpochMilli()));
+    }
+
+    /** @param raw whether text that a spreadsheet would take for a formula is left as it is */
+    public String controlsCsv(boolean raw) {
+        Cells cells = table(raw, CONTROLS);
+        for (Cluster cluster : clusters) {
+            for (ControlRow row : cluster.controls()) {
+                cells.text(cluster.clusterId()).text(row.control()).text(row.title()).text(row.result().name())
+                    .text(cluster.from()).text(cluster.until()).text(cluster.coveredPercent().map(String::valueOf))
+                    .text(row.details()).text(row.evidence()).text(cluster.verdict().name());
+                end(cells, cluster);
+            }
+        }
+        return cells.toString();
+    }
+
+    public String historyCsv(boolean raw) {
+        Cells cells = table(raw, HISTORY);
+        for (Cluster cluster : clusters) {
+            for (HistoryRow row : cluster.history()) {
+                cells.text(cluster.clusterId()).text(row.from()).text(row.until()).number(row.highWatermarkFrom())
+                    .number(row.highWatermarkTo()).text(row.committedVoters().map(QuorumDocument::joined)).text(row.change())
+                    .text(row.outcome().name()).text(row.metadataVersion()).text(row.clusterIdCheck().map(Enum::name))
+                    .text(row.evidence());
+                end(cells, cluster);
+            }
+        }
+        return cells.toString();
+    }
+
+    private Cells table(boolean raw, List<String> columns) {
+        boolean named = clusters.stream().anyMatch(cluster -> cluster.capture().isPresent());
+        return new Cells(raw, named ? Stream.concat(columns.stream(), Stream.of("capture")).toList() : columns);
+    }
+
+    private static void end(Cells cells, Cluster cluster) {
+        cluster.capture().ifPresent(cells::text);
+        cells.end();
+    }
+}

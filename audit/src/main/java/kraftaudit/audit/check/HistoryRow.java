@@ -1,0 +1,75 @@
+package kraftaudit.audit.check;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.audit.answers.Compliance.Result;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.quorum.QuorumLine;
+import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
+import kraftaudit.audit.report.Times;
+import kraftaudit.audit.watermarks.VoterAnswer;
+
+/**
+ * A row of {@code quorum-history.csv}: a range of high watermarks, a gap, or a change that took effect in no such range. What
+ * does not apply is empty.
+ */
+public record HistoryRow(Optional<String> from, Optional<String> until, OptionalLong highWatermarkFrom,
+    OptionalLong highWatermarkTo, Optional<List<Integer>> committedVoters, String change, Outcome outcome,
+    Optional<String> metadataVersion, Optional<Result> clusterIdCheck, String evidence) {
+    /** What became of the voters or the change in a row. */
+    public enum Outcome { COMMITTED, LOST, ABORTED, UNDECIDED, SPLIT, NOT_EXAMINED }
+
+    static HistoryRow of(QuorumLine line) {
+        if (line.row().isEmpty()) {
+            return ofChange(line.cause().orElseThrow());
+        }
+        QuorumRow row = line.row().get();
+        Optional<Facts> facts = row.facts();
+        Outcome outcome = facts.map(known -> outcome(known.voters())).orElse(Outcome.NOT_EXAMINED);
+        Optional<List<Integer>> voters = facts.filter(Facts::nodesAreKnown).flatMap(known -> known.voters().ids());
+        return new HistoryRow(Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(), voters,
+            facts.isPresent() ? line.change() : "", outcome,
+            facts.filter(known -> known.level().isPresent()).map(Facts::levelName),
+            facts.map(known -> check(row)), facts.isPresent() ? evidence(line, row) : line.change());
+    }
+
+    static HistoryRow notExamined(String reason) {
+        return new HistoryRow(Optional.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(), Optional.empty(),
+            "", Outcome.NOT_EXAMINED, Optional.empty(), Optional.empty(), reason);
+    }
+
+    private static HistoryRow ofChange(Reconfiguration change) {
+        Outcome outcome = Outcome.valueOf(change.outcome().name());
+        return new HistoryRow(Times.iso(change.timestamp()), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
+            outcome == Outcome.COMMITTED ? Optional.of(change.after()) : Optional.empty(), change.summary(), outcome,
+            Optional.empty(), Optional.empty(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence());
+    }
+
+    private static Outcome outcome(VoterAnswer answer) {
+        if (answer.disputed()) {
+            return Outcome.SPLIT;
+        }
+        return answer.isProven() ? Outcome.COMMITTED : Outcome.UNDECIDED;
+    }
+
+    private static Result check(QuorumRow row) {
+        return switch (row.clusterIdResult()) {
+            case PASS -> Result.PASS;
+            case FAIL -> Result.FAIL;
+            case UNDECIDED -> Result.INCOMPLETE;
+            case NOT_APPLICABLE -> Result.NOT_APPLICABLE;
+        };
+    }
+
+    private static String evidence(QuorumLine line, QuorumRow row) {
+        VoterAnswer answer = row.facts().orElseThrow().voters();
+        if (answer.ids().isEmpty()) {
+            return QuorumWords.note(row);
+        }
+        String source = line.cause().map(Reconfiguration::evidence).orElseGet(() -> QuorumWords.source(answer));
+        return row.result() == QuorumRow.Result.PASS && !answer.assumed() ? source : source + "; " + QuorumWords.note(row);
+    }
+}

@@ -1,0 +1,156 @@
+package kraftaudit.audit.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.Compliance.Result;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.check.CheckDocument;
+import kraftaudit.audit.check.CheckText;
+import kraftaudit.audit.check.Checked;
+import kraftaudit.audit.compliance.ComplianceCheck;
+import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.report.Json;
+import kraftaudit.audit.shell.Formats;
+import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.reader.capture.SystemReason;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The verdict for a compliance file or a pipeline. */
+@Command(addMethodSubcommands = false, name = "check", header = "a compliance verdict: PASS, FAIL or INCOMPLETE",
+    synopsisHeading = "Usage: ", customSynopsis = "kraft-audit check [options] PATH...",
+    description = {"", "Checks the quorum's history, the cluster id and the metadata files, and gives one verdict.",
+        "Exits with 0 for PASS, and with 1 for FAIL or INCOMPLETE.", ""},
+    footer = {"", "Examples:", "  kraft-audit check /captures/today", "  kraft-audit check --expect-voters 1,2,4 /captures/today",
+        "  kraft-audit check --since 2026-10-01 --until 2026-12-31 --format csv /captures",
+        "  kraft-audit check --each --max-age 26h /clusters"})
+final class CheckCommand extends CaptureCommand {
+    @Mixin
+    private FormatOption format = new FormatOption();
+
+    @Mixin
+    private PeriodOptions period = new PeriodOptions();
+
+    @Option(names = "--expect-voters", paramLabel = "ID,...",
+        description = "pass only if exactly these voters are committed at the end of the period, and no change is in progress")
+    private Optional<String> expected = Optional.empty();
+
+    @Option(names = "--max-age", paramLabel = "DURATION", converter = EvidenceOptions.AgeConverter.class,
+        description = "INCOMPLETE if the newest metadata record is older than this, such as 26h, by this machine's clock")
+    private Optional<Duration> maxAge = Optional.empty();
+
+    @Option(names = "--history", description = "print the history of the quorum instead of the controls; JSON always has both")
+    private boolean history;
+
+    @Option(names = "--each", description = "check every folder and archive directly below a PATH on its own, and print one "
+        + "table; one that cannot be read is INCOMPLETE")
+    private boolean each;
+
+    @Override
+    public Formats formats() {
+        return new Formats(CheckDocument.CONTROLS, Map.of("check", CheckDocument.class),
+            List.of("With --history the columns are " + String.join(", ", CheckDocument.HISTORY) + ".",
+                "With --each both tables end with a column capture."));
+    }
+
+    @Override
+    void check() throws WrongUsage {
+        period.check();
+        expectedVoters();
+    }
+
+    private List<Integer> expectedVoters() throws WrongUsage {
+        if (expected.isEmpty()) {
+            return List.of();
+        }
+        List<Integer> ids;
+        try {
+            ids = Stream.of(expected.get().strip().split("\\s*[,;]\\s*|\\s+", -1))
+                .map(new InputOptions.NodeIdConverter()::convert).toList();
+        } catch (TypeConversionException notAnId) {
+            throw new WrongUsage("--expect-voters: expected node ids such as 1,2,4, got '" + expected.get() + "'");
+        }
+        if (Set.copyOf(ids).size() < ids.size()) {
+            throw new WrongUsage("--expect-voters: '" + expected.get() + "' names a node twice");
+        }
+        return ids;
+    }
+
+    @Override
+    boolean tellsUnread() {
+        return true;
+    }
+
+    @Override
+    boolean drawsProgress() {
+        return super.drawsProgress() && !each;
+    }
+
+    @Override
+    int run(Pipe.Settings settings) throws Exception {
+        if (!each) {
+            return super.run(settings);
+        }
+        List<Checked> all = new ArrayList<>();
+        for (EachCapture.Named capture : EachCapture.find(input().paths())) {
+            checkedAlone(capture.path(), settings).forEach(cluster -> all.add(cluster.in(capture.name())));
+        }
+        return report(all);
+    }
+
+    private List<Checked> checkedAlone(Path path, Pipe.Settings settings) throws WrongUsage {
+        try (Archives archives = input().archives()) {
+            return checked(load(CaptureFinder.findGiven(archives.given(List.of(path))), settings, false));
+        } catch (NothingFound nothing) {
+            return List.of(Checked.unreadable(String.join("; ", nothing.lines())));
+        } catch (ArchiveRefused refused) {
+            return List.of(Checked.unreadable(refused.getMessage()));
+        } catch (IOException unreadable) {
+            return List.of(Checked.unreadable(SystemReason.of(unreadable)));
+        }
+    }
+
+    @Override
+    int answer(CaptureInput capture) throws WrongUsage, IOException {
+        return report(checked(capture));
+    }
+
+    private List<Checked> checked(CaptureInput capture) throws WrongUsage, IOException {
+        List<Period> periods = period.isGiven() ? period.of(capture.clusters()) : List.of();
+        period.refuseReversed(periods);
+        return Checked.all(ComplianceCheck.applyRules(capture), periods,
+            new ComplianceRequest(Optional.empty(), Optional.empty(), expectedVoters(), maxAge));
+    }
+
+    private int report(List<Checked> clusters) {
+        CheckDocument document = CheckDocument.of(clusters);
+        print(switch (format.format()) {
+            case TEXT -> text(clusters);
+            case CSV -> history ? document.historyCsv(output().csvRaw()) : document.controlsCsv(output().csvRaw());
+            case JSON -> Json.write(document);
+        });
+        return document.verdict() == Result.PASS ? ExitCode.NOTHING : ExitCode.FINDINGS;
+    }
+
+    private String text(List<Checked> clusters) {
+        CheckText text = new CheckText(output().style());
+        if (history) {
+            return text.history(clusters);
+        }
+        return each ? text.overview(clusters) : text.controls(clusters);
+    }
+}

@@ -1,0 +1,39 @@
+package kraftaudit.audit.compliance;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import kraftaudit.audit.English;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.Compliance.Result;
+import kraftaudit.audit.quorum.CoverageSentences;
+import kraftaudit.audit.words.Names;
+
+/** Words that the terminal, the report and the window share. */
+public final class ComplianceWords {
+    private ComplianceWords() {
+    }
+
+    public static String word(Result result) {
+        return result.name().replace('_', ' ');
+    }
+
+    public static String period(Compliance result) {
+        return CoverageSentences.times(result.from().map(Instant::toEpochMilli).orElse(-1L),
+            result.until().map(Instant::toEpochMilli).orElse(-1L));
+    }
+
+    /** The reason for the verdict on one cluster, or how many of several have each verdict. */
+    public static String summary(List<Compliance> clusters) {
+        boolean oneReason = clusters.stream().map(Compliance::summary).distinct().count() == 1;
+        if (oneReason) {
+            return clusters.get(0).summary();
+        }
+        Map<Result, Long> counts = clusters.stream()
+            .collect(Collectors.groupingBy(Compliance::verdict, TreeMap::new, Collectors.counting()));
+        return Names.count(clusters.size(), "cluster") + ": "
+            + English.list(counts.entrySet().stream().map(count -> count.getValue() + " " + count.getKey()).toList()) + ".";
+    }
+}

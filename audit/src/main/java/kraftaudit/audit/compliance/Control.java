@@ -1,0 +1,27 @@
+package kraftaudit.audit.compliance;
+
+import java.util.Locale;
+import kraftaudit.audit.answers.Compliance;
+
+/** What must hold for a cluster to pass. */
+public enum Control {
+    ONE_HISTORY("The controllers agree on one history"),
+    VOTERS_KNOWN("The committed voters are known"),
+    CHANGES_COMPLETED("Every voter change was completed"),
+    CLUSTER_ID_RECORDED("The cluster id is recorded"),
+    CLUSTER_ID_SAME("All nodes have the same cluster id"),
+    FILES_INTACT("The metadata files are intact"),
+    EXPECTED_VOTERS("The voters are the expected ones"),
+    COPIES_RECENT("The copies are recent");
+
+    private final String title;
+
+    Control(String title) {
+        this.title = title;
+    }
+
+    Compliance.Control with(Judgement judgement) {
+        return new Compliance.Control(name().toLowerCase(Locale.ROOT).replace('_', '-'), title, judgement.result(),
+            judgement.details(), judgement.evidence());
+    }
+}

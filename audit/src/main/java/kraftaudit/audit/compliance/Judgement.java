@@ -1,0 +1,31 @@
+package kraftaudit.audit.compliance;
+
+import java.util.List;
+import kraftaudit.audit.answers.Compliance.Result;
+
+/** A result with its reason. */
+record Judgement(Result result, String details, String evidence) {
+    static Judgement pass(String details) {
+        return new Judgement(Result.PASS, details, "");
+    }
+
+    static Judgement fail(String details) {
+        return new Judgement(Result.FAIL, details, "");
+    }
+
+    static Judgement incomplete(String details) {
+        return new Judgement(Result.INCOMPLETE, details, "");
+    }
+
+    Judgement shownBy(String source) {
+        return new Judgement(result, details, source);
+    }
+
+    /** A failure outranks missing evidence, which outranks a pass. Between equals, this one gives the reason. */
+    Judgement orWorse(Judgement other) {
+        if (result != Result.verdictOf(List.of(result, other.result))) {
+            return other;
+        }
+        return evidence.isEmpty() && result == other.result ? shownBy(other.evidence) : this;
+    }
+}
