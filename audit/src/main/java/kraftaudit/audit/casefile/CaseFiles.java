@@ -7,8 +7,10 @@ import java.util.Optional;
 public final class CaseFiles {
     /** In the order in which a reader is likely to need them. */
     public static final List<Entry> ALL = List.of(
+        always("controls.csv", "The verdict, and the result of each control with its evidence."),
+        always("quorum-history.csv", "The history behind the verdict: the voters over time, with every change and gap."),
         always("columns.html", "What each column of the CSV files means."),
-        always("quorum.csv", "The table of page one, with every row of the main branch."),
+        always("quorum.csv", "For programs: the voters and their proofs at every high watermark of the main branch."),
         always("quorum-branches.csv", "The same table for the other side of a split, and for other logs that are not lost."),
         always("voter-changes.csv", "Every change of the voters, with its outcome and its evidence."),
         always("diagnoses.csv", "What is wrong, the most urgent first."),

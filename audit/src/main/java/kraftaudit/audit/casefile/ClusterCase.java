@@ -2,8 +2,12 @@ package kraftaudit.audit.casefile;
 
 import java.io.IOException;
 import java.util.Optional;
+import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.quorum.QuorumTable;
 
 /**
@@ -11,14 +15,16 @@ import kraftaudit.audit.quorum.QuorumTable;
  *
  * @param period empty for all of the log
  */
-public record ClusterCase(ClusterReport report, Optional<Period> period, QuorumTable table, AccessSummary access) {
+public record ClusterCase(ClusterReport report, Optional<Period> period, QuorumTable table, AccessSummary access,
+    Compliance compliance) {
     /**
      * @param period its offsets must include the whole of a gap in which it begins or ends
      * @throws IOException if a file can no longer be read
      */
-    public static ClusterCase of(ClusterReport report, Optional<Period> period) throws IOException {
+    public static ClusterCase of(AuditReport capture, ClusterReport report, Optional<Period> period) throws IOException {
         QuorumTable whole = QuorumTable.of(report);
         QuorumTable table = period.map(whole::within).orElse(whole);
-        return new ClusterCase(report, period, table, AccessSummary.of(report.analysis(), period, table));
+        return new ClusterCase(report, period, table, AccessSummary.of(report.analysis(), period, table),
+            ComplianceCheck.of(capture, table, ComplianceRequest.DEFAULT));
     }
 }

@@ -1,8 +1,9 @@
 package kraftaudit.audit.casefile;
 
+import static kraftaudit.audit.quorum.HistoryCoverage.duration;
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import kraftaudit.audit.English;
@@ -12,13 +13,14 @@ import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.quorum.CoverageSentences;
+import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
-import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -32,77 +34,47 @@ public final class QuorumSentences {
     private static final int DAYS_NAMED = 16;
 
     private final ClusterCase cluster;
-    /** Without what came before the log, unless the period asks for it. */
-    private final List<QuorumRow> rows;
+    private final HistoryCoverage coverage;
     private final List<QuorumRow> examined;
 
     public QuorumSentences(ClusterCase cluster) {
         this.cluster = cluster;
-        rows = cluster.table().rows().stream().filter(row -> row.place() != Place.BEFORE_LOG || row.from() >= 0).toList();
-        examined = rows.stream().filter(row -> row.facts().isPresent()).toList();
+        coverage = cluster.table().coverage();
+        examined = cluster.table().rows().stream().filter(row -> row.facts().isPresent()).toList();
     }
 
     /** From when until when, and how much of that the copies cover. */
     public String period() {
-        if (examined.isEmpty()) {
+        if (coverage.examined().isEmpty()) {
             return cluster.period().map(period -> English.sentences(List.of(period.given().strip())) + ". ").orElse("")
                 + (isAllBeforeCluster() ? "That is before the cluster's first record." : "The copies hold no record of it.");
         }
-        long from = rows.get(0).from();
-        long until = rows.get(rows.size() - 1).until();
-        if (!TimeWords.isTime(from) || !TimeWords.isTime(until)) {
+        if (!TimeWords.isTime(coverage.from()) || !TimeWords.isTime(coverage.until())) {
             return "The copies do not show its dates.";
         }
-        String bounds = When.text(from) + " to " + When.text(until)
+        String bounds = CoverageSentences.times(coverage.from(), coverage.until())
             + (cluster.period().isEmpty() ? " (all that the copies hold)" : "");
-        if (isBeforeCluster(rows.get(0))) {
-            bounds += ". The cluster wrote its first record at " + When.text(rows.get(0).until());
+        if (beginsBeforeCluster()) {
+            bounds += ". The cluster wrote its first record at " + When.text(cluster.table().rows().get(0).until());
         }
-        if (missing().isEmpty()) {
-            return bounds + (examined.size() == rows.size() ? ". The copies cover all of it." : ". The copies cover the rest.");
+        if (coverage.isComplete()) {
+            return bounds + (beginsBeforeCluster() ? ". The copies cover the rest." : ". The copies cover all of it.");
         }
-        return bounds + ". The copies cover " + TimeWords.lasted(duration(examined)) + " (" + percent() + ").";
+        return bounds + ". The copies cover " + TimeWords.lasted(duration(coverage.examined())) + " ("
+            + CoverageSentences.share(coverage) + ").";
     }
 
-    /** Rounded down, so that a gap never disappears in 100%. */
-    private String percent() {
-        long covered = duration(examined);
-        long all = Math.max(1, covered + duration(missing()));
-        return String.format(Locale.ROOT, "%.1f%%", Math.min(99.9, Math.floor(1000.0 * covered / all) / 10));
-    }
-
-    /** How much of the period the result is about; empty if it is all of it. */
-    public Optional<String> share() {
-        if (examined.isEmpty()) {
-            return Optional.of("none");
-        }
-        if (missing().isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(missing().stream().allMatch(row -> row.from() >= 0 && row.until() >= 0) ? percent() : "only a part");
-    }
-
-    private List<QuorumRow> missing() {
-        return rows.stream().filter(row -> row.facts().isEmpty() && !isBeforeCluster(row)).toList();
-    }
-
-    /** A cluster that came from ZooKeeper is older than its first record. */
-    private boolean isBeforeCluster(QuorumRow row) {
-        return row.place() == Place.BEFORE_CLUSTER && cluster.report().analysis().migration().isEmpty();
+    private boolean beginsBeforeCluster() {
+        return HistoryCoverage.isBeforeCluster(cluster.table().rows().get(0), cluster.table());
     }
 
     private boolean isAllBeforeCluster() {
-        return rows.size() == 1 && isBeforeCluster(rows.get(0));
-    }
-
-    private static long duration(List<QuorumRow> rows) {
-        return rows.stream().filter(row -> row.from() >= 0 && row.until() > row.from()).mapToLong(row -> row.until() - row.from())
-            .sum();
+        return cluster.table().rows().size() == 1 && beginsBeforeCluster();
     }
 
     /** The times of the period that no copy holds; empty if there are none. */
     public Optional<String> notCovered() {
-        List<QuorumRow> missing = missing();
+        List<QuorumRow> missing = coverage.missing();
         if (missing.isEmpty() || examined.isEmpty()) {
             return Optional.empty();
         }
@@ -185,7 +157,7 @@ public final class QuorumSentences {
         }
         String lastLost = changes.stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
             .reduce((earlier, later) -> later)
-            .map(lost -> " The last to be written and then lost: " + lost.summary() + "; " + lost.reason() + ".").orElse("");
+            .map(lost -> " The last lost change was " + lost.summary() + ": " + lost.reason() + ".").orElse("");
         return " " + QuorumWords.outcomes(changes) + lastLost;
     }
 

@@ -34,6 +34,8 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.Reading;
+import kraftaudit.audit.check.CheckDocument;
+import kraftaudit.audit.check.Checked;
 import kraftaudit.audit.evidence.Evidence;
 import kraftaudit.audit.incidents.ChosenIncidents;
 import kraftaudit.audit.incidents.IncidentsCsv;
@@ -151,7 +153,7 @@ public final class CompliancePackage {
         List<ClusterCase> clusters = new ArrayList<>();
         try {
             for (PeriodAccount account : period.accounts()) {
-                clusters.add(ClusterCase.of(report.clusters().get(clusters.size()),
+                clusters.add(ClusterCase.of(report, report.clusters().get(clusters.size()),
                     account.isWhole() ? Optional.empty() : Optional.of(account.offsets())));
             }
         } catch (IOException failed) {
@@ -218,6 +220,9 @@ public final class CompliancePackage {
         Map<String, String> outputs = new LinkedHashMap<>();
         outputs.put("report.txt", period.sections().stream().map(PeriodSection::text).collect(Collectors.joining())
             + AuditText.render(report, NextCommand.paths(List.of(), caseFile.options()), Style.PLAIN));
+        CheckDocument check = CheckDocument.of(clusters.stream().map(one -> Checked.of(one.compliance(), one.table())).toList());
+        outputs.put("controls.csv", check.controlsCsv(csvRaw));
+        outputs.put("quorum-history.csv", check.historyCsv(csvRaw));
         QuorumDocument quorum = QuorumDocument.of(clusters.stream().map(ClusterCase::table).toList(), AskedFor.ALL);
         outputs.put("quorum.csv", QuorumDocument.csv(quorum.rows(), csvRaw));
         if (!quorum.otherBranches().isEmpty()) {

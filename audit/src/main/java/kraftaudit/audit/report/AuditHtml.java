@@ -14,6 +14,7 @@ import kraftaudit.audit.casefile.CaseFiles;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.Terms;
 import kraftaudit.audit.timeline.Axis;
+import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
@@ -56,7 +57,7 @@ public final class AuditHtml {
         List<ClusterCase> clusters = new ArrayList<>();
         try {
             for (ClusterReport cluster : report.clusters()) {
-                clusters.add(ClusterCase.of(cluster, Optional.empty()));
+                clusters.add(ClusterCase.of(report, cluster, Optional.empty()));
             }
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
@@ -93,7 +94,7 @@ public final class AuditHtml {
         page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft audit of " + ids,
             caseFile.date().map(date -> "Audit of " + date).orElse(""));
         PageOneHtml pageOne = new PageOneHtml(page, answers, clusters);
-        pageOne.write(caseFile, !files.isEmpty(), evidence);
+        pageOne.write(caseFile, !files.isEmpty(), evidence, quorumPicture(timelines));
         int contents = page.mark();
 
         TriageHtml.write(page, answers.triage());
@@ -115,13 +116,23 @@ public final class AuditHtml {
         return page.end();
     }
 
+    private static Optional<String> quorumPicture(List<Timeline> timelines) {
+        if (timelines.size() != 1 || timelines.get(0).lanes().stream().noneMatch(Lane::hasFigures)) {
+            return Optional.empty();
+        }
+        return Optional.of(svg(timelines, Set.of(Subject.Type.VOTER_SETS)));
+    }
+
     private void timeline(List<Timeline> timelines) {
+        page.section("timeline", "Timeline").open("figure").raw(svg(timelines, LANES)).close("figure").close("section");
+    }
+
+    /** The lanes of the quorum, and those of these types. */
+    private static String svg(List<Timeline> timelines, Set<Subject.Type> types) {
         List<Timeline> shown = timelines.stream().map(whole -> new Timeline(whole.clusterId(),
-            whole.lanes().stream().filter(lane -> lane.hasFigures() || LANES.contains(lane.subject().type())).toList(),
+            whole.lanes().stream().filter(lane -> lane.hasFigures() || types.contains(lane.subject().type())).toList(),
             whole.offsetFrom(), whole.offsetTo(), whole.timeFrom(), whole.timeTo(), whole.clock(), whole.curve())).toList();
-        page.section("timeline", "Timeline");
-        page.open("figure").raw(TimelineSvg.svg(shown, Axis.TIME, TIMELINE_WIDTH, Palette.LIGHT)).close("figure");
-        page.close("section");
+        return TimelineSvg.svg(shown, Axis.TIME, TIMELINE_WIDTH, Palette.LIGHT);
     }
 
     private void files(Set<String> written) {

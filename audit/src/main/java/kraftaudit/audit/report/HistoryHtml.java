@@ -33,19 +33,32 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
     private static final int ACCESS_CHANGES = 25;
 
     /** Lines of the central table, and why those that were examined did not pass. */
-    static void lines(HtmlPage page, List<QuorumLine> lines) {
+    private static void lines(HtmlPage page, List<QuorumLine> lines) {
         List<List<String>> cells = new ArrayList<>(List.of(List.of("from", "high watermarks", "committed voters", "what changed",
             "outcome", "metadata.version", "cluster id check")));
         lines.forEach(line -> cells.add(List.of(When.text(line.from()), line.highWatermarks(), line.voters(), line.change(),
             line.outcome(), line.level(), line.check())));
-        page.table("central", cells, List.of(), lines.stream()
-            .map(line -> line.row().map(QuorumRow::result).orElse(line.isTrouble() ? QuorumRow.Result.FAIL
-                : QuorumRow.Result.NOT_EXAMINED).name().toLowerCase(Locale.ROOT)).toList());
+        page.table("central", cells, List.of(), styles(lines));
         lines.stream().flatMap(line -> line.row().stream())
             .filter(row -> row.result() == QuorumRow.Result.UNDECIDED || row.result() == QuorumRow.Result.FAIL)
             .map(row -> (row.result() == QuorumRow.Result.FAIL ? "Fails" : "Undecided") + " at "
                 + Names.range(row.first().orElseThrow(), row.last().orElseThrow()) + ": " + QuorumWords.note(row) + ".")
             .limit(NOTES).forEach(note -> page.open("p", "small").text(note).close("p"));
+    }
+
+    /** For page one, where a control has the result of the cluster id check. */
+    static void briefLines(HtmlPage page, List<QuorumLine> lines) {
+        List<List<String>> cells = new ArrayList<>(List.of(List.of("from", "high watermarks", "voters", "what changed",
+            "outcome")));
+        lines.forEach(line -> cells.add(List.of(When.text(line.from()), line.highWatermarks(), line.voters(), line.change(),
+            line.outcome() + (line.row().filter(QuorumRow::failsByProfile).isPresent() ? "; cluster id " + line.check() : ""))));
+        page.table("central", cells, List.of(), styles(lines));
+    }
+
+    private static List<String> styles(List<QuorumLine> lines) {
+        return lines.stream().map(line -> line.row().map(QuorumRow::result)
+            .orElse(line.isTrouble() ? QuorumRow.Result.FAIL : QuorumRow.Result.NOT_EXAMINED).name().toLowerCase(Locale.ROOT))
+            .toList();
     }
 
     private void heading(ClusterCase cluster) {

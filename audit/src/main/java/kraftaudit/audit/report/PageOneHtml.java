@@ -1,19 +1,15 @@
 package kraftaudit.audit.report;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
-import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.FindingLine;
 import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.ClusterCase;
@@ -21,8 +17,6 @@ import kraftaudit.audit.casefile.QuorumSentences;
 import kraftaudit.audit.evidence.Evidence;
 import kraftaudit.audit.quorum.Excerpt;
 import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.quorum.rows.ClusterIdWords;
-import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.Names;
 
@@ -30,20 +24,17 @@ import kraftaudit.audit.words.Names;
  * The first page of the HTML report, for a reader who may read nothing else. It prints what others have concluded.
  *
  * <p>It is one printed page for any input: every text has a limit of lines, and the limits add up to less than the page. A text
- * that may be longer is repeated later. The room that is left goes to further diagnoses, and then to the table.
+ * that may be longer is repeated later. The room that is left goes to the picture, and then to the history.
  */
 final class PageOneHtml {
-    private static final int ROWS = 5;
-    private static final int FURTHER_DIAGNOSES = 20;
+    private static final int ROWS = 6;
+    private static final int DIAGNOSES = 3;
     private static final int CAPTURES = 4;
     private static final int CLUSTERS = 7;
     /** A longer name would make the row of its signature higher. */
     private static final int SIGNER = 24;
     /** Letters that are sure to fit on a line of ordinary text. Other scripts than Latin take twice the room. */
     private static final int LETTERS = 75;
-    private static final String VOTERS = "Committed voters";
-    private static final String CLUSTER_ID = "Cluster id check";
-
     /**
      * @param lines how many of them are printed on page one
      * @param ours  whether it is a sentence of ours, which can name a command, rather than the names that users gave
@@ -81,33 +72,20 @@ final class PageOneHtml {
     /**
      * @param inFolder whether the report is part of a case folder
      * @param evidence the SHA-256 of that folder's list of evidence
+     * @param picture  the SVG of the quorum, if there is one cluster
      */
-    void write(CaseFile caseFile, boolean inFolder, Optional<String> evidence) {
-        boolean single = clusters.size() == 1;
+    void write(CaseFile caseFile, boolean inFolder, Optional<String> evidence, Optional<String> picture) {
         page.open("header").element("h1", "Audit of a Kafka cluster's metadata log");
-        page.clamped("h2", 1).text(single ? Words.cluster(clusters.get(0).report().clusterId())
-            : Names.count(clusters.size(), "cluster")).close("h2");
-        page.open("div", "checks");
-        limited(single ? checks(clusters.get(0)) : checksOfEach());
-        page.close("div");
-        result();
-        if (single) {
-            limited(facts(0));
+        if (clusters.size() == 1) {
+            oneCluster(clusters.get(0), picture);
+        } else {
+            severalClusters();
         }
-        page.open("div", "spare").open("p", "small").link("#table", single ? "Committed voters at every high watermark (the "
-            + "full table is on a later page)" : "The tables of committed voters are on the next pages.").close("p");
-        if (single) {
-            page.open("div");
-            Excerpt excerpt = Excerpt.of(QuorumLines.ofVoters(clusters.get(0).table()), ROWS);
-            excerpt.omission().ifPresent(sentence -> page.open("p", "small").text(sentence).close("p"));
-            HistoryHtml.lines(page, excerpt.shown());
-            page.close("div");
-        }
-        page.close("div");
         limited(scope(caseFile));
         page.open("p", "small").coded("Kafka records its configuration and access rules in a log, on which a few nodes must "
             + "agree: the voters, also called controllers. This audit read copies of their files, not the running cluster."
-            + (inFolder ? " `kraft-audit verify` checks that this folder and the copies are unchanged." : "")).close("p");
+            + (inFolder ? " An auditor needs only this page, `controls.csv` and `quorum-history.csv`. `kraft-audit verify` "
+                + "checks that this folder and the copies are unchanged." : "")).close("p");
         evidence.ifPresent(hash -> page.open("p", "small").text("SHA-256 of the list of evidence (" + Evidence.TABLE + "): ")
             .inline("code", hash).close("p"));
         String signer = caseFile.examiner().filter(name -> name.length() <= SIGNER).orElse("");
@@ -116,16 +94,53 @@ final class PageOneHtml {
         page.close("header");
     }
 
-    /** What page one has no room for: the texts that it may have cut, and the facts of each of several clusters. */
+    private void oneCluster(ClusterCase cluster, Optional<String> picture) {
+        page.clamped("h2", 1).text(Words.cluster(cluster.report().clusterId())).close("h2");
+        limited(period(cluster));
+        ControlsHtml.verdict(page, List.of(cluster.compliance()));
+        ControlsHtml.brief(page, cluster.compliance());
+        page.open("div", "spare").open("p", "small")
+            .link("#table", "The history of the quorum (the full table is on a later page)").close("p");
+        picture.ifPresent(svg -> page.open("figure").raw(svg).close("figure"));
+        page.open("div");
+        Excerpt excerpt = Excerpt.of(QuorumLines.ofVoters(cluster.table()), ROWS);
+        excerpt.omission().ifPresent(sentence -> page.open("p", "small").text(sentence).close("p"));
+        HistoryHtml.briefLines(page, excerpt.shown());
+        page.close("div").close("div");
+        entries(incidents(), true);
+        limited(access(cluster));
+    }
+
+    /** Those that fail come first, and those that pass last. */
+    private void severalClusters() {
+        page.clamped("h2", 1).text(Names.count(clusters.size(), "cluster")).close("h2");
+        ControlsHtml.verdict(page, clusters.stream().map(ClusterCase::compliance).toList());
+        limited(Stream.of(Compliance.Result.FAIL, Compliance.Result.INCOMPLETE, Compliance.Result.PASS)
+            .flatMap(verdict -> clusters.stream().filter(cluster -> cluster.compliance().verdict() == verdict)).limit(CLUSTERS)
+            .map(cluster -> new Entry(cluster.compliance().verdict().name(), "Cluster " + nameAmongOthers(cluster.report()) + ". "
+                + cluster.compliance().summary(), 4, false)).toList());
+        entries(incidents(), true);
+        page.open("div", "spare").open("p", "small").link("#controls", "The next pages have the controls, the period and the "
+            + "history of each cluster.").close("p").close("div");
+    }
+
+    /** What page one has no room for: the evidence of the controls, what was examined, and the texts that it may have cut. */
     void writeRest() {
+        page.section("controls", "The controls in detail");
+        for (int i = 0; i < clusters.size(); i++) {
+            ClusterCase cluster = clusters.get(i);
+            if (clusters.size() > 1) {
+                page.element("h3", Words.cluster(cluster.report().clusterId()));
+                entries(Stream.concat(period(cluster).stream(), access(cluster).stream()).toList(), false);
+            }
+            ControlsHtml.full(page, cluster.compliance());
+            entries(basis(i), false);
+        }
+        page.close("section");
         if (!cut.isEmpty()) {
             page.section("in-full", "The longer entries of page one in full");
             entries(cut, false);
             page.close("section");
-        }
-        for (int i = 0; clusters.size() > 1 && i < clusters.size(); i++) {
-            page.element("h2", Words.cluster(clusters.get(i).report().clusterId()));
-            entries(Stream.concat(checks(clusters.get(i)).stream(), facts(i).stream()).toList(), false);
         }
     }
 
@@ -148,26 +163,6 @@ final class PageOneHtml {
         page.close("dl");
     }
 
-    private static List<Entry> checks(ClusterCase cluster) {
-        QuorumSentences sentences = new QuorumSentences(cluster);
-        return List.of(new Entry(VOTERS, sentences.voters(), 5, true), new Entry(CLUSTER_ID, sentences.clusterId(), 4, true));
-    }
-
-    /** Those that fail a check come first. */
-    private List<Entry> checksOfEach() {
-        List<Entry> entries = new ArrayList<>();
-        clusters.stream().sorted(Comparator.comparing(cluster -> !fails(cluster))).limit(CLUSTERS)
-            .forEach(cluster -> entries.add(new Entry("Cluster", nameAmongOthers(cluster.report()) + ". " + CLUSTER_ID + ": "
-                + ClusterIdWords.result(cluster.table()) + ". " + VOTERS + ": " + new QuorumSentences(cluster).voters(), 4,
-                false)));
-        if (clusters.size() > 1) {
-            entries.add(new Entry("More", "The next pages have the period, the changes of access and the findings of "
-                + (clusters.size() > CLUSTERS ? "all " + clusters.size() + " clusters, with their checks." : "each cluster."), 2,
-                true));
-        }
-        return entries;
-    }
-
     /** Two histories can have the same cluster id. */
     private String nameAmongOthers(ClusterReport cluster) {
         boolean shared = clusters.stream().filter(other -> name(other.report()).equals(name(cluster))).count() > 1;
@@ -175,19 +170,24 @@ final class PageOneHtml {
             : name(cluster) + ", as in " + Names.some(cluster.cluster().copies().stream().map(copy -> copy.id().name()));
     }
 
-    private static boolean fails(ClusterCase cluster) {
-        return ClusterIdWords.fails(cluster.table())
-            || cluster.table().rows().stream().anyMatch(row -> row.result() == QuorumRow.Result.FAIL);
+    private static List<Entry> period(ClusterCase cluster) {
+        QuorumSentences sentences = new QuorumSentences(cluster);
+        return Stream.concat(Stream.of(new Entry("Period", sentences.period(), 2, true)),
+            sentences.notCovered().map(times -> new Entry("Not covered", times, 2, true)).stream()).toList();
     }
 
-    private List<Entry> facts(int index) {
+    private static List<Entry> access(ClusterCase cluster) {
+        List<Entry> entries = new ArrayList<>();
+        add(entries, AccessSentences.brief(cluster.access()), false, List.of(3, 2, 2, 1));
+        return entries;
+    }
+
+    private List<Entry> basis(int index) {
         QuorumSentences sentences = new QuorumSentences(clusters.get(index));
         List<FindingLine> findings = answers.clusters().get(index).findings();
-        List<Entry> facts = new ArrayList<>();
-        facts.add(new Entry("Period", sentences.period(), 3, true));
-        sentences.notCovered().ifPresent(times -> facts.add(new Entry("Not covered", times, 3, true)));
-        add(facts, AccessSentences.brief(clusters.get(index).access()), false, List.of(4, 2, 2, 1));
-        facts.add(new Entry("Findings", findings.isEmpty() ? "none" : AnswersText.counts(findings), 1, true));
+        List<Entry> facts = new ArrayList<>(List.of(new Entry("Committed voters", sentences.voters(), 5, true),
+            new Entry("Cluster id check", sentences.clusterId(), 4, true),
+            new Entry("Findings", findings.isEmpty() ? "none" : AnswersText.counts(findings), 1, true)));
         add(facts, AnswersText.examined(answers, index), true, List.of(2, 3, 1));
         return facts;
     }
@@ -216,58 +216,30 @@ final class PageOneHtml {
         return facts;
     }
 
-    /** The next page has every diagnosis in full. */
-    private void result() {
+    /** The most urgent diagnoses of the audit. The next page has all of them in full. */
+    private List<Entry> incidents() {
         List<Diagnosis> diagnoses = answers.triage().diagnoses();
-        page.open("div", "verdict " + answers.tone().map(Severity::word).orElse("good"));
-        page.clamped("p", 3).inline("strong", answers.tone().map(PageOneHtml::sign).orElse("✓") + " Result: "
-            + answers.triage().urgency().map(urgency -> meaning(urgency, diagnoses) + " ").orElse(""))
-            .coded(answers.lead()).close("p");
         if (diagnoses.isEmpty()) {
-            Stream.of(new Entry("Result", answers.lead(), 3, true)).filter(Entry::mayBeCut).forEach(cut::add);
+            return List.of(new Entry("Incidents", answers.lead(), 4, true));
         }
-        page.clamped("p", 1).text(coverage()).close("p");
-        page.open("div", "also");
-        for (Diagnosis diagnosis : diagnoses.stream().skip(1).limit(FURTHER_DIAGNOSES).toList()) {
-            page.open("p").inline("strong", diagnosis.urgency().label() + ": ").coded(diagnosis.summary()).close("p");
+        List<Entry> entries = new ArrayList<>();
+        for (Diagnosis diagnosis : diagnoses.stream().limit(DIAGNOSES).toList()) {
+            String text = state(diagnosis.urgency()) + ": " + diagnosis.summary();
+            entries.add(entries.isEmpty() ? new Entry("Incidents", text, 2, true) : new Entry("", text, 1, true));
         }
-        page.close("div");
-        if (diagnoses.size() > 1 || !answers.triage().plan().isEmpty()) {
-            page.clamped("p", 1).text(counts(diagnoses) + "The next page has the causes"
-                + (answers.triage().plan().isEmpty() ? "." : " and what to do.")).close("p");
-        }
-        page.close("div");
+        String all = diagnoses.size() > DIAGNOSES ? "all " + diagnoses.size() : "the details";
+        entries.add(new Entry("", "The next page has " + all + ". Only the controls decide the verdict.", 1, true));
+        return entries;
     }
 
-    /** True however many of them the printed page has room for. */
-    private static String counts(List<Diagnosis> diagnoses) {
-        Map<Urgency, Long> counts = diagnoses.stream()
-            .collect(Collectors.groupingBy(Diagnosis::urgency, LinkedHashMap::new, Collectors.counting()));
-        return diagnoses.size() < 2 ? "" : "In all: "
-            + English.list(counts.entrySet().stream().map(same -> same.getValue() + " " + same.getKey().label()).toList()) + ". ";
-    }
-
-    private String coverage() {
-        List<String> shares = clusters.stream().flatMap(cluster -> new QuorumSentences(cluster).share().stream()).toList();
-        if (shares.isEmpty()) {
-            return "The copies cover the whole period.";
-        }
-        return "The copies cover " + (clusters.size() == 1 ? shares.get(0) : "only a part")
-            + " of the period. The result says nothing about the times that are not covered.";
-    }
-
-    /** What it says about the whole capture that its most urgent diagnosis has this urgency. */
-    private static String meaning(Urgency urgency, List<Diagnosis> all) {
-        if (!urgency.isPressing() && all.stream().anyMatch(other -> other.urgency() != urgency)) {
-            return "there was trouble, and something is still uncertain.";
-        }
+    private static String state(Urgency urgency) {
         return switch (urgency) {
-            case ACT_NOW -> "action is needed now.";
-            case LOST -> "something was lost.";
-            case DOWN -> "part of the cluster does not work.";
-            case AT_RISK -> "something needs attention.";
-            case OVER -> "there was trouble, and it is over.";
-            case UNCERTAIN -> "something is uncertain.";
+            case ACT_NOW -> "Action needed now";
+            case LOST -> "Loss";
+            case DOWN -> "Ongoing outage";
+            case AT_RISK -> "At risk";
+            case OVER -> "Resolved";
+            case UNCERTAIN -> "Uncertain";
         };
     }
 }

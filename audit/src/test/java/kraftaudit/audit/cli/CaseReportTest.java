@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,6 +47,10 @@ class CaseReportTest {
         return text(html, "<header>", "</header>");
     }
 
+    static String controls(String html) {
+        return text(html, "id=\"controls\"", "</section>");
+    }
+
     /** The plan of a repair reads the copies, so the archive must still be unpacked when the summary is made. */
     @Test
     void anArchiveThatNeedsARepairGetsItsFolder() {
@@ -63,16 +66,17 @@ class CaseReportTest {
         String[] options = {"--case", "Case 42", "--examiner", "Platform team", "--date", "2026-12-31"};
         String html = html("lost-voter-change", options);
         String pageOne = pageOne(html);
-        for (String part : List.of("Case Case 42", "Examiner Platform team", "Date 2026-12-31", "Result: something was lost",
-            "Period 2026-11-29 20:06:40Z to 2026-11-29 20:07:53Z", "Nodes 1, 2, 3 since 2026-11-29 20:06:55Z",
-            "Cluster id check Not applicable", "Not examined partition folders",
+        for (String part : List.of("Case Case 42", "Examiner Platform team", "Date 2026-12-31",
+            "Verdict: ■ FAIL A voter change was lost", "FAIL Every voter change was completed",
+            "Period 2026-11-29 20:06:40Z to 2026-11-29 20:07:53Z", "The voters were 1, 2, 3 at the end",
+            "NOT APPLICABLE The cluster id is recorded", "An auditor needs only this page, controls.csv and quorum-history.csv",
             "47 to 69 1, 2, 3 added controller 3 committed",
             "2026-11-29 20:06:59Z adding controller 4 LOST", "kraft-audit verify",
             "signature Examined by Platform team")) {
             assertTrue(pageOne.contains(part), part + " in " + pageOne);
         }
         assertEquals(html, html("lost-voter-change", options));
-        assertFalse(pageOne.toLowerCase(Locale.ROOT).contains("pass"), pageOne);
+        CausesTest.assertHas(controls(html), "Nodes 1, 2, 3 since 2026-11-29 20:06:55Z", "Not examined partition folders");
         assertFalse(html.contains("2023-11-14"), "the date of the examples on the pages of rules");
         assertEquals(2, Ran.run("audit", "--date", "yesterday", "-o", folder.resolve("no").toString(), "x").code());
     }
@@ -84,9 +88,9 @@ class CaseReportTest {
         "split-quorum | split: controllers 1 and 2 against 3, 4 and 5",
         "night-of-trouble | User:* is now denied",
         "static-to-dynamic | For the end of the log, the voters are not proven"})
-    void pageOneSumsUpTheTable(String sample, String words) throws IOException {
-        String pageOne = pageOne(html(sample));
-        assertTrue(pageOne.contains(words), pageOne);
+    void theReportSumsUpTheTable(String sample, String words) throws IOException {
+        String html = html(sample);
+        CausesTest.assertHas(pageOne(html) + controls(html), words);
     }
 
     @Test
@@ -134,7 +138,7 @@ class CaseReportTest {
     @Test
     void aPeriodOutsideTheLogPassesNothing() throws IOException {
         String pageOne = pageOne(html("reconfiguration", "--since", "2027-01-01", "--until", "2027-01-31"));
-        assertTrue(pageOne.contains("The copies hold no record of it") && pageOne.contains("Cluster id check Undecided"),
+        assertTrue(pageOne.contains("The copies hold no record of it") && pageOne.contains("Verdict: ▲ INCOMPLETE"),
             pageOne);
         assertFalse(pageOne.contains("This is proven") || pageOne.contains("No access rule was added"), pageOne);
     }
@@ -143,7 +147,7 @@ class CaseReportTest {
     @CsvSource({"reconfiguration, true", "migration-5-finalised, false"})
     void aPeriodBeforeANewClusterSaysSo(String capture, boolean isNew) throws IOException {
         String pageOne = pageOne(html(capture, "--since", "2020-01-01", "--until", "2020-01-31"));
-        assertEquals(!isNew, pageOne.contains("The copies do not prove"), pageOne);
+        assertEquals(isNew, pageOne.contains("That is before the cluster's first record"), pageOne);
     }
 
     /** A cluster that was migrated had a life in ZooKeeper, of which its log shows nothing. */
@@ -182,6 +186,6 @@ class CaseReportTest {
                 .find(), row + " in " + losses);
         }
         Matcher counts = Pattern.compile("Findings: (.*)").matcher(Files.readString(written.resolve("report.txt")));
-        assertTrue(counts.find() && pageOne(html).contains("Findings " + counts.group(1) + " "), pageOne(html));
+        assertTrue(counts.find() && controls(html).contains("Findings " + counts.group(1) + " "), controls(html));
     }
 }

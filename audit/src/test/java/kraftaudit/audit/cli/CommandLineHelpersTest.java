@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import kraftaudit.audit.casefile.Columns;
@@ -23,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** What helps people at a terminal: suggestions, argument files, completion, the man page, progress. */
 class CommandLineHelpersTest {
@@ -166,7 +167,7 @@ class CommandLineHelpersTest {
             String header = Ran.run(args.toArray(String[]::new)).lines().get(0).replaceFirst(",replicas?$", "");
             assertTrue(Ran.run(command, "--help").flat().contains("Its columns: " + header.replace(",", ", ")), header);
             // The tables of a case folder are on a generated page.
-            String file = (command.equals("audit") ? "outcomes" : command) + ".csv";
+            String file = Map.of("audit", "outcomes", "check", "controls").getOrDefault(command, command) + ".csv";
             assertTrue(readme.contains("- `" + command + "`: `" + header + "`.\n")
                 || Columns.all().stream().anyMatch(generated -> generated.files().contains(file)),
                 "docs/formats.md lacks " + command + ": " + header);

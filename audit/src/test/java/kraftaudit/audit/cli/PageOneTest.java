@@ -96,14 +96,14 @@ class PageOneTest {
     void aSplitBeginsWithTheFailureAndTheSignaturesFollowTheHashOfTheEvidence() throws Exception {
         String page = pageOne(Samples.folder("split-quorum"));
 
-        CausesTest.assertHas(page, "Committed voters FAILS. The quorum has split",
+        CausesTest.assertHas(page, "Verdict: ■ FAIL The quorum has split",
             Hashes.sha256(Files.readAllBytes(folder.resolve("case/evidence.csv"))) + " name date signature");
     }
 
     @Test
     void aPossibleLossLeadsAndIsNotOver() throws Exception {
-        CausesTest.assertHas(pageOne(Captures.folder("pauses"), "--running"), "Result: there was trouble, and something is still "
-            + "uncertain. Partition clicks-2 may have lost messages", "The copies cover the whole period.");
+        CausesTest.assertHas(pageOne(Captures.folder("pauses"), "--running"),
+            "Incidents Uncertain: Partition clicks-2 may have lost messages", "The copies cover all of it.");
     }
 
     private static String added(Uuid id, String principal, boolean allows) {

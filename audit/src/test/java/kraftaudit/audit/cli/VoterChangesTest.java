@@ -170,7 +170,7 @@ class VoterChangesTest {
         Ran.run("audit", unpacked("two-lost-changes").toString(), "--output", folder.resolve("case").toString());
         String report = Files.readString(folder.resolve("case/report.html"));
         String table = report.substring(report.indexOf("class=\"spare\""), report.indexOf("</header>"));
-        assertTrue(table.matches("(?s).*5 of 11 rows. None of the others.*removing controller 3.*LOST.*adding controller 4.*LOST"
+        assertTrue(table.matches("(?s).*6 of 11 rows. None of the others.*removing controller 3.*LOST.*adding controller 4.*LOST"
             + ".*new address for controller 2.*"), table);
     }
 

@@ -101,9 +101,10 @@ class AuditHtmlTest {
     void theCaseFirstAndTheDetailsLast() throws Exception {
         CaseFile caseFile = new CaseFile(Optional.of("Case 42 <b>"), Optional.of("A. Turing"), List.of("incident-42.tar.gz"));
         String html = render(report(Samples.folder("lost-voter-change")), caseFile);
-        List<String> order = List.of("<dt>Committed voters</dt>", "<dt>Cluster id check</dt>", "was lost", "6 notes",
+        List<String> order = List.of("<dt>Period</dt>", "Verdict: ", "was lost", "class=\"controls\"", "<dt>Incidents</dt>",
             "Case 42 &lt;b&gt;</dd>", "A. Turing</dd>", "incident-42.tar.gz</dd>", ">signature</th>", "</table>\n</header>",
-            "If you still want that voter change", "id=\"timeline\"", ">held</th>", "id=\"finding-1\"", "id=\"terms\"");
+            "If you still want that voter change", "6 notes",
+            "id=\"timeline\"", ">held</th>", "id=\"finding-1\"", "id=\"terms\"");
         int at = 0;
         for (String part : order) {
             assertTrue(html.indexOf(part, at) >= at, part);
