@@ -32,9 +32,10 @@ public record CheckFigure(QuorumRow first, QuorumRow last) implements Figure {
 
     @Override
     public List<Figure.Field> fields() {
+        boolean isKnown = first.facts().flatMap(QuorumRow.Facts::required).isPresent();
         return List.of(new Figure.Field("Result", QuorumWords.check(first)),
             new Figure.Field("High watermarks", Names.range(first.first().orElseThrow(), last.last().orElseThrow())),
-            new Figure.Field("metadata.version", level().orElse("unknown")));
+            new Figure.Field("metadata.version", level().orElse(isKnown ? "not set yet" : "unknown")));
     }
 
     private String result() {

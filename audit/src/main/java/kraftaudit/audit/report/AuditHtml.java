@@ -120,19 +120,19 @@ public final class AuditHtml {
         if (timelines.size() != 1 || timelines.get(0).lanes().stream().noneMatch(Lane::hasFigures)) {
             return Optional.empty();
         }
-        return Optional.of(svg(timelines, Set.of(Subject.Type.VOTER_SETS)));
+        return Optional.of(TimelineSvg.inset(shown(timelines, Set.of(Subject.Type.VOTER_SETS)).get(0), TIMELINE_WIDTH));
     }
 
     private void timeline(List<Timeline> timelines) {
-        page.section("timeline", "Timeline").open("figure").raw(svg(timelines, LANES)).close("figure").close("section");
+        String svg = TimelineSvg.svg(shown(timelines, LANES), Axis.TIME, TIMELINE_WIDTH, Palette.LIGHT);
+        page.section("timeline", "Timeline").open("figure").raw(svg).close("figure").close("section");
     }
 
     /** The lanes of the quorum, and those of these types. */
-    private static String svg(List<Timeline> timelines, Set<Subject.Type> types) {
-        List<Timeline> shown = timelines.stream().map(whole -> new Timeline(whole.clusterId(),
+    private static List<Timeline> shown(List<Timeline> timelines, Set<Subject.Type> types) {
+        return timelines.stream().map(whole -> new Timeline(whole.clusterId(),
             whole.lanes().stream().filter(lane -> lane.hasFigures() || types.contains(lane.subject().type())).toList(),
             whole.offsetFrom(), whole.offsetTo(), whole.timeFrom(), whole.timeTo(), whole.clock(), whole.curve())).toList();
-        return TimelineSvg.svg(shown, Axis.TIME, TIMELINE_WIDTH, Palette.LIGHT);
     }
 
     private void files(Set<String> written) {

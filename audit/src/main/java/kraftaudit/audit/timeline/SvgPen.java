@@ -14,11 +14,14 @@ import kraftaudit.audit.figures.Ink;
 final class SvgPen implements Pen, Ink {
     private final StringBuilder out;
     private final Palette palette;
+    private final String prefix;
     private final Deque<Integer> opened = new ArrayDeque<>();
     private final Set<String> hatches = new HashSet<>();
     private int clips;
 
-    SvgPen(StringBuilder out, Palette palette) {
+    /** @param prefix of all ids, which have to be unique on a page with several pictures */
+    SvgPen(StringBuilder out, Palette palette, String prefix) {
+        this.prefix = prefix;
         this.out = out;
         this.palette = palette;
     }
@@ -39,8 +42,8 @@ final class SvgPen implements Pen, Ink {
         out.append("</defs>\n");
     }
 
-    private static String id(Look look) {
-        return "dots-" + look.name().toLowerCase(Locale.ROOT);
+    private String id(Look look) {
+        return prefix + "dots-" + look.name().toLowerCase(Locale.ROOT);
     }
 
     @Override
@@ -170,7 +173,7 @@ final class SvgPen implements Pen, Ink {
 
     @Override
     public void clip(double x, double y, double width, double height) {
-        String name = "c" + clips++;
+        String name = prefix + "c" + clips++;
         out.append("<clipPath id=\"").append(name).append("\"><rect x=\"").append(number(x - 6)).append("\" y=\"")
             .append(number(y)).append("\" width=\"")
             .append(number(width + 12)).append("\" height=\"").append(number(height))
@@ -195,7 +198,7 @@ final class SvgPen implements Pen, Ink {
 
     @Override
     public void hatch(double x, double y, double width, double height, String colour) {
-        String id = "hatch-" + colour.substring(1);
+        String id = prefix + "hatch-" + colour.substring(1);
         if (hatches.add(id)) {
             out.append("<pattern id=\"" + id + "\" width=\"5\" height=\"5\" patternUnits=\"userSpaceOnUse\" "
                 + "patternTransform=\"rotate(45)\"><rect width=\"1.6\" height=\"5\" fill=\"" + colour + "\"/></pattern>\n");

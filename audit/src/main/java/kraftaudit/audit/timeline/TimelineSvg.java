@@ -34,7 +34,12 @@ public final class TimelineSvg {
     /** Several whole timelines, one below the other, each with its own axis. */
     public static String svg(List<Timeline> timelines, Axis axis, double width, Palette palette) {
         double all = Math.max(width, LEAST_WIDTH);
-        return document(timelines.stream().map(timeline -> whole(timeline, axis, all)).toList(), palette);
+        return document(timelines.stream().map(timeline -> whole(timeline, axis, all)).toList(), palette, false);
+    }
+
+    /** A timeline over time without a heading, for a page that also has a full picture. The two share no id. */
+    public static String inset(Timeline timeline, double width) {
+        return document(List.of(whole(timeline, Axis.TIME, Math.max(width, LEAST_WIDTH))), Palette.LIGHT, true);
     }
 
     private static Picture whole(Timeline all, Axis axis, double width) {
@@ -72,28 +77,32 @@ public final class TimelineSvg {
 
     /** A picture with its own layout and viewport. */
     public static String svg(Picture picture, Palette palette) {
-        return document(List.of(picture), palette);
+        return document(List.of(picture), palette, false);
     }
 
-    private static String document(List<Picture> pictures, Palette palette) {
+    private static String document(List<Picture> pictures, Palette palette, boolean inset) {
+        String prefix = inset ? "inset-" : "";
+        double top = inset ? -HEADER : 0;
         double width = pictures.stream().mapToDouble(TimelineSvg::width).max().orElse(LEAST_WIDTH);
-        double height = pictures.stream().mapToDouble(TimelineSvg::height).sum();
+        double height = top + pictures.stream().mapToDouble(TimelineSvg::height).sum();
         String name = String.join("; ", pictures.stream().map(picture -> title(picture.timeline())).toList());
         StringBuilder out = new StringBuilder(1 << 16);
         out.append("<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"").append(SvgPen.number(width)).append("\" height=\"")
             .append(SvgPen.number(height))
             .append("\" viewBox=\"0 0 ").append(SvgPen.number(width)).append(' ').append(SvgPen.number(height))
-            .append("\" role=\"img\" aria-labelledby=\"title desc\" font-family=\"system-ui, 'Segoe UI', 'DejaVu Sans', "
-            + "Helvetica, Arial, sans-serif\">\n")
-            .append("<title id=\"title\">").append(SvgPen.escaped(name)).append("</title>\n")
-            .append("<desc id=\"desc\">").append(
+            .append("\" role=\"img\" aria-labelledby=\"" + prefix + "title " + prefix + "desc\" "
+                + "font-family=\"system-ui, 'Segoe UI', 'DejaVu Sans', Helvetica, Arial, sans-serif\">\n")
+            .append("<title id=\"" + prefix + "title\">").append(SvgPen.escaped(name)).append("</title>\n")
+            .append("<desc id=\"" + prefix + "desc\">").append(
             SvgPen.escaped(String.join(" ", pictures.stream().map(TimelineSvg::description).toList())))
             .append("</desc>\n");
-        SvgPen pen = new SvgPen(out, palette);
+        SvgPen pen = new SvgPen(out, palette, prefix);
         pen.definitions();
         out.append("<rect width=\"100%\" height=\"100%\" fill=\"").append(palette.background()).append("\"/>\n");
-        double top = 0;
         for (Picture picture : pictures) {
+            if (!inset) {
+                heading(pen, picture, top);
+            }
             draw(pen, picture, top);
             top += height(picture);
         }
@@ -109,13 +118,16 @@ public final class TimelineSvg {
     }
 
     private static double height(Picture picture) {
-        return legendTop(picture) + legend(new SvgPen(new StringBuilder(), Palette.LIGHT), picture, 0) + 8;
+        return legendTop(picture) + legend(new SvgPen(new StringBuilder(), Palette.LIGHT, ""), picture, 0) + 8;
+    }
+
+    private static void heading(SvgPen pen, Picture picture, double top) {
+        pen.text(12, top + 26, Widths.fitted(title(picture.timeline()), 16, width(picture) - 24), Pen.Type.TITLE, Pen.Align.LEFT);
+        pen.text(12, top + 43, range(picture), Pen.Type.TICK, Pen.Align.LEFT);
     }
 
     private static void draw(SvgPen pen, Picture picture, double top) {
         double rows = top + HEADER + Picture.RULER;
-        pen.text(12, top + 26, Widths.fitted(title(picture.timeline()), 16, width(picture) - 24), Pen.Type.TITLE, Pen.Align.LEFT);
-        pen.text(12, top + 43, range(picture), Pen.Type.TICK, Pen.Align.LEFT);
         picture.ruler(pen, rows);
         picture.rows(pen, rows, rows, rows + picture.layout().height());
         legend(pen, picture, top + legendTop(picture));

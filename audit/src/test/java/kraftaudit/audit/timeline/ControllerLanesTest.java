@@ -49,6 +49,14 @@ class ControllerLanesTest {
     }
 
     @Test
+    void twoPicturesOnOnePageShareNoId() throws Exception {
+        Timeline timeline = timeline(Samples.folder("lost-voter-change"));
+        String page = TimelineSvg.inset(timeline, 900) + TimelineSvg.svg(timeline, Axis.TIME, 900, Palette.LIGHT);
+        List<String> ids = Pattern.compile(" id=\"[^\"]+").matcher(page).results().map(id -> id.group()).toList();
+        assertEquals(ids.stream().distinct().toList(), ids);
+    }
+
+    @Test
     void anUndecidedAdditionMakesNoVoter() throws Exception {
         Timeline timeline = timeline(Samples.folder("lost-voter-change").resolve("node1"));
         assertEquals(List.of("undecided"), labels(timeline, "voter changes of controller 4"));
