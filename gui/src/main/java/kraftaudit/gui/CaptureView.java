@@ -145,7 +145,8 @@ final class CaptureView extends BorderPane implements Links {
         SplitPane left = new ProportionalSplit(Orientation.VERTICAL, triage.diagnoses().size() > 1 ? 0.4 : 0.34, findings,
             summary);
         setTop(new VerdictBanner(answers, ofCluster, explorer.table(), cluster.cluster().branches().size() > 1
-            || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0)));
+            || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0),
+            new ComplianceButton(explorer.compliance(), services.sheets())));
         setCenter(new ProportionalSplit(Orientation.HORIZONTAL, DIAGNOSES, left, right));
         exploration.readChanges();
     }

@@ -5,59 +5,68 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.geometry.Pos;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answer;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
-import kraftaudit.audit.answers.Overview;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.answers.RecoverFrom;
 import kraftaudit.audit.answers.Undecided;
 import kraftaudit.audit.diagnosis.Sources;
-import kraftaudit.audit.quorum.rows.ClusterIdWords;
+import kraftaudit.audit.quorum.CoverageSentences;
+import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.words.CoverageWords;
 
 /**
  * The first diagnosis, in a colour that says how bad it is, and the answers that matter in this case. What was
  * examined is one click away.
  */
-final class VerdictBanner extends VBox {
+final class VerdictBanner extends HBox {
     /**
      * @param cluster the one that the window shows
      * @param table   its central table, if that could be read
      * @param differ  whether it matters which copy one takes
+     * @param check   the verdict of {@code check}, which stands on the right
      */
-    VerdictBanner(Answers answers, ClusterAnswers cluster, Optional<QuorumTable> table, boolean differ) {
+    VerdictBanner(Answers answers, ClusterAnswers cluster, Optional<QuorumTable> table, boolean differ, ComplianceButton check) {
         getStyleClass().addAll("verdict", tone(answers));
         setId("verdict");
         String urgency = answers.triage().urgency().map(worst -> worst.label() + "  ").orElse("");
         Label headline = Paragraphs.whole(FactGrid.unmarked(urgency + answers.lead()), "headline");
-        FlowPane facts = new FlowPane(28, 2);
+        FlowPane facts = new FlowPane(20, 2);
         facts.getChildren().addAll(facts(cluster.committedVoters()));
         boolean applies = cluster.kip1262().state() != Readiness.State.NOT_NEEDED;
         table.ifPresent(known -> facts.getChildren().add(fact("Cluster id check",
             applies ? ClusterIdWords.result(known) : cluster.kip1262().asCheck().answer(), ClusterIdWords.summary(known))));
         cluster.all().stream().filter(answer -> matters(answer) || differ && answer instanceof RecoverFrom)
             .forEach(answer -> facts.getChildren().addAll(facts(answer)));
-        Overview overview = cluster.overview();
-        Overview.period(overview.coverage()).ifPresent(period -> facts.getChildren().add(
-            fact(overview.coverage().isComplete() ? "Examined" : "Examined in part", period,
-                CoverageWords.sentence(overview.coverage()).orElse(overview.examined()))));
+        Optional<HistoryCoverage> covered = table.map(QuorumTable::coverage).filter(any -> !any.examined().isEmpty());
+        covered.ifPresent(coverage -> facts.getChildren().add(fact(
+            coverage.isComplete() ? "Covers" : "Covers " + CoverageSentences.share(coverage) + " of",
+            CoverageSentences.times(coverage.from(), coverage.until()),
+            CoverageWords.sentence(cluster.overview().coverage()).orElse(cluster.overview().examined()))));
         Stream<String> examined = Sources.rows(answers.triage().examined().stream()
             .filter(one -> one.clusterId().equals(cluster.clusterId())).toList()).stream()
             .map(row -> row.get(0) + ": " + row.get(1) + ".");
         Region rest = Paragraphs.coded(examined.collect(Collectors.joining(" ")), "plain");
         facts.getChildren().add(more(rest));
-        getChildren().addAll(headline, rest, facts);
+        VBox answer = new VBox(3, headline, rest, facts);
+        answer.setMinWidth(0);
+        setHgrow(answer, Priority.ALWAYS);
+        setAlignment(Pos.CENTER_LEFT);
+        getChildren().addAll(answer, check);
     }
 
     /** A link that shows or hides the other sentences. */

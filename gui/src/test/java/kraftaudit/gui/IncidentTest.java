@@ -14,6 +14,8 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.stage.Stage;
+import kraftaudit.audit.explore.PartitionEntry;
+import kraftaudit.audit.explore.Span;
 import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
@@ -114,6 +116,14 @@ class IncidentTest {
             return pane.picture().hit(TimelinePane.GUTTER + pane.plotWidth() + 12, y + 12).map(hit -> hit.item().label())
                 .orElse("");
         });
+    }
+
+    @Test
+    void twoOutagesAreNotShownAsOneThatIsOngoing() {
+        List<String> troubles = opened.open("night-of-trouble").view().exploration().excerpt().get()
+            .partitions(Story.NONE, Span.ALL).stream().map(PartitionEntry::trouble).toList();
+        assertTrue(troubles.stream().anyMatch(text -> text.matches("offline 2 times for a total of .* \\(ongoing for .*")),
+            troubles.toString());
     }
 
     @Test

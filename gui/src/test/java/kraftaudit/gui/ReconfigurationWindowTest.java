@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import javafx.scene.control.Button;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.Pane;
@@ -73,6 +74,13 @@ class ReconfigurationWindowTest {
         opened.shows("summary", "truncated its metadata log to offset 27");
         search("server.log:574");
         opened.shows("summary", "read the voters 1, 2, 3, 4 at offset 29");
+    }
+
+    @Test
+    void theHeaderHasTheVerdictAndAClickShowsItsControls() {
+        opened.open("split-quorum").shows("check", "Check: FAIL");
+        opened.run(((Button) opened.node("check"))::fire);
+        opened.view().exploration().explorer().compliance().controls().forEach(one -> opened.shows("controls", one.title()));
     }
 
     @Test

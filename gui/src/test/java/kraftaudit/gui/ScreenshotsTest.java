@@ -25,11 +25,11 @@ class ScreenshotsTest {
         BufferedImage light = ImageIO.read(folder.resolve("lost-voter-change-light.png").toFile());
         BufferedImage dark = ImageIO.read(folder.resolve("lost-voter-change-dark.png").toFile());
         for (BufferedImage picture : new BufferedImage[] {light, dark}) {
-            assertEquals(1366, picture.getWidth());
-            assertEquals(768, picture.getHeight());
+            assertEquals(1280, picture.getWidth());
+            assertEquals(720, picture.getHeight());
             Set<Integer> colours = new HashSet<>();
-            for (int x = 0; x < 1366; x += 2) {
-                for (int y = 0; y < 768; y += 2) {
+            for (int x = 0; x < 1280; x += 2) {
+                for (int y = 0; y < 720; y += 2) {
                     colours.add(picture.getRGB(x, y));
                 }
             }

@@ -23,6 +23,9 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.ChosenLogs;
@@ -64,6 +67,7 @@ public final class Explorer {
     private final QuorumMarks quorumMarks;
     private final LogReferences references;
     private final Optional<QuorumTable> table;
+    private final Compliance compliance;
     private final List<Emergencies.Mark> emergencies;
 
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage) {
@@ -87,6 +91,7 @@ public final class Explorer {
         references = new LogReferences(report.textLogs(), logs);
         Map<Branch, List<Change>> aside = changesAside();
         table = table(report);
+        compliance = check(whole);
         emergencies = Emergencies.of(report, diagnoses);
         Map<String, Item> onNodes = new LinkedHashMap<>();
         emergencies.forEach(mark -> onNodes.put(row(mark.node()), mark.item()));
@@ -102,6 +107,14 @@ public final class Explorer {
         } catch (IOException gone) {
             // The timeline has a lane that says so.
             return Optional.empty();
+        }
+    }
+
+    private Compliance check(AuditReport whole) {
+        try {
+            return ComplianceCheck.of(whole, table.orElseThrow(IOException::new), ComplianceRequest.DEFAULT);
+        } catch (IOException gone) {
+            return ComplianceCheck.unreadable("a file could not be read a second time.");
         }
     }
 
@@ -169,6 +182,11 @@ public final class Explorer {
     /** All lanes, those of the text logs included. */
     public Timeline timeline() {
         return timeline;
+    }
+
+    /** What {@code check} answers without any option. */
+    public Compliance compliance() {
+        return compliance;
     }
 
     public QuorumMarks quorumMarks() {
