@@ -25,6 +25,7 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
@@ -113,7 +114,7 @@ final class LoggedChanges {
             byWritingEpoch(same, recorded).forEach((epoch, ofOneWrite) -> {
                 if (!recorded.contains(epoch)) {
                     attempt(ofOneWrite).ifPresent(attempts::add);
-                } else if (!main.held().epochAt(record.offset()).equals(OptionalInt.of(epoch))) {
+                } else if (cluster.status(record.offset(), epoch) == Status.UNPROVEN) {
                     attempt(ofOneWrite).filter(one -> one.epoch().isPresent() && one.fate().outcome() == Outcome.LOST)
                         .ifPresent(attempts::add);
                 }

@@ -18,7 +18,8 @@ import kraftaudit.replay.traces.RaftMessage;
 final class NodeReplay {
     /** A node that has followed a leader for this long is taken to have caught up. */
     static final long CATCHING_UP_MS = 60_000;
-
+    /** How long after the line about loading a checkpoint the line with its voters can come. */
+    private static final long LOADING_MS = 1000;
     private final List<Sighting> sightings = new ArrayList<>();
     private final List<Abort> aborts = new ArrayList<>();
     private final NavigableMap<Long, VoterSet> held = new TreeMap<>();
@@ -29,6 +30,9 @@ final class NodeReplay {
     private final Set<RaftMessage.Voters> upgrades = new HashSet<>();
     /** The offset of the last kraft.version record that it has read. */
     private long dynamicAt = Long.MIN_VALUE;
+    /** Voters at the very beginning of a text log. The line that says that they come from a checkpoint can be cut off. */
+    private final Set<RaftLine> perhapsFromCheckpoint = new HashSet<>();
+    private long resumedAt = Long.MIN_VALUE;
     private long checkpointEnd = -1;
     private int epoch = -1;
     private boolean leads;
@@ -41,6 +45,7 @@ final class NodeReplay {
     NodeReplay(List<RaftLine> lines) {
         lines.forEach(this::accept);
         forget();
+        sightings.removeIf(one -> perhapsFromCheckpoint.contains(one.line()) && one.truncated().isEmpty());
     }
 
     List<Sighting> sightings() {
@@ -75,6 +80,7 @@ final class NodeReplay {
             aborts.add(new Abort(line, aborted, Optional.ofNullable(held.lastEntry()),
                 leads ? OptionalInt.of(epoch) : OptionalInt.empty()));
         } else if (message instanceof RaftMessage.Break) {
+            resumedAt = message == RaftMessage.Break.GAP ? line.time().written() : Long.MIN_VALUE;
             forget();
             enter(line, -1, false);
         }
@@ -102,6 +108,8 @@ final class NodeReplay {
         }
         if (voters.offset() == dynamicAt + 1 && held.isEmpty()) {
             upgrades.add(voters);
+        } else if (held.isEmpty() && epoch < 0 && line.time().written() <= resumedAt + LOADING_MS) {
+            perhapsFromCheckpoint.add(line);
         }
         if (voters.offset() != checkpointEnd - 1) {
             // A node can miss records after a truncation, and Kafka changes one voter at a time.

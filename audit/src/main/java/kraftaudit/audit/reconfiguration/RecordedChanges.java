@@ -22,9 +22,12 @@ import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.EmptiedVoters;
 import kraftaudit.replay.traces.StaleVoters;
 import kraftaudit.replay.traces.StrayElection;
@@ -60,8 +63,11 @@ final class RecordedChanges {
         if (isStaleAt(record.offset())) {
             return Optional.empty();
         }
-        if (isStaleAt(record.offset() - 1)) {
+        if (record.kind() == Cause.Kind.RECORD && isStaleAt(record.offset() - 1)) {
             return Effect.between(logged.before(record.offset(), voters.after()), voters.after());
+        }
+        if (record.kind() == Cause.Kind.CHECKPOINT && voters.before().isPresent()) {
+            return lastProvenBefore(record).flatMap(before -> Effect.between(Optional.of(before), voters.after()));
         }
         if (voters.before().isPresent()) {
             return voters.formatted() ? Optional.empty() : Effect.between(voters.before(), voters.after());
@@ -79,6 +85,19 @@ final class RecordedChanges {
         }
         return record.kind() == Cause.Kind.CHECKPOINT ? Optional.empty()
             : Effect.between(logged.before(record.offset(), voters.after()), voters.after());
+    }
+
+    /** The last record before a gap can have been lost, so a checkpoint after the gap is not compared with that. */
+    private Optional<VoterSet> lastProvenBefore(Cause checkpoint) {
+        return branch.state().voters().within(-1, checkpoint.offset()).stream()
+            .filter(step -> !step.cause().equals(checkpoint) && isProven(step)).flatMap(step -> step.value().stream())
+            .reduce((earlier, later) -> later);
+    }
+
+    private boolean isProven(Step<VoterSet> step) {
+        Cause cause = step.cause();
+        return cause.kind() == Cause.Kind.CHECKPOINT ? !isStaleAt(step.offset())
+            : cluster.status(cause.offset(), cause.epoch()) == Status.PROVEN;
     }
 
     private boolean isStaleAt(long offset) {

@@ -6,25 +6,29 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kraftaudit.KraftAudit;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
+import kraftaudit.audit.files.TemporaryFolder;
+import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.identity.DirectoryId;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.nodes.Interval;
 
 /** Compares the list of voter changes with what the driver of {@code samples/harness/voter-campaign} saw on the live quorum. */
 public final class VoterScore {
     private static final int CUTS = 12;
-
+    private static final int FILES = 4;
     private final Path history;
     private final List<Seen> seen;
     private final List<Path> nodes;
@@ -56,17 +60,26 @@ public final class VoterScore {
             return id.toString().equals(directory);
         }
 
+        boolean isCoveredBy(HistoryCoverage coverage) {
+            Interval time = new Interval(from, until);
+            return outcome == Outcome.COMMITTED ? coverage.coversCommitted(time) : coverage.coversFailed(time);
+        }
+
         boolean is(Reconfiguration row) {
             return allows(row) && row.kind() == kind && row.outcome() == outcome && row.timestamp().isPresent()
                 && row.directoryId().isPresent() && row.before().equals(before) && row.after().equals(after);
         }
     }
 
+    /** The list of voter changes, and what it says that it covers. */
+    record Listed(List<Reconfiguration> rows, List<HistoryCoverage> coverage) {
+    }
+
     VoterScore(Path history) throws IOException {
         this.history = history;
         seen = Files.readAllLines(history.resolve("seen.txt")).stream().map(Seen::of).toList();
         try (Stream<Path> folders = Files.list(history)) {
-            nodes = folders.filter(Files::isDirectory).sorted().toList();
+            nodes = folders.filter(folder -> Files.isDirectory(folder.resolve("data"))).sorted().toList();
         }
     }
 
@@ -83,26 +96,55 @@ public final class VoterScore {
         System.exit(faults.isEmpty() ? 0 : 1);
     }
 
-    /** With all text logs, with every subset of them, and with logs that lack their beginning and their end. */
+    /** With all text logs, with every subset of them, and with logs that were cut or rotated; each also with the stale copy. */
     List<String> faults(Consumer<String> count) throws Exception {
         List<String> faults = new ArrayList<>();
-        List<Reconfiguration> whole = listed(List.of(history));
-        whole.forEach(row -> count.accept("with all logs: " + row.outcome() + " from " + row.source()));
-        if (!isComplete(whole)) {
-            faults.add(history.getFileName() + ": " + whole);
-        }
-        int subsets = (1 << nodes.size()) - 1;
-        for (int variant = 0; variant < subsets + CUTS; variant++) {
-            Random random = new Random(variant * 0x9E3779B97F4A7C15L + history.getFileName().toString().hashCode());
-            List<Reconfiguration> rows = variant < subsets ? listed(variant, UnaryOperator.identity())
-                : listed(1 + random.nextInt(subsets), lines -> cut(lines, random));
-            count.accept("lists with fewer logs");
-            rows.forEach(row -> count.accept("with fewer logs: " + row.outcome()));
-            if (!isTrue(rows)) {
-                faults.add(history.getFileName() + ", variant " + variant + ": " + rows);
+        List<Path> stale = Stream.of(history.resolve("stale")).filter(Files::exists).toList();
+        for (List<Path> further : Stream.of(List.<Path>of(), stale).distinct().toList()) {
+            String name = history.getFileName() + (further.isEmpty() ? "" : " with the stale copy");
+            List<Reconfiguration> whole = listed(Stream.concat(nodes.stream(), further.stream()).toList()).rows();
+            if (further.isEmpty()) {
+                whole.forEach(row -> count.accept("with all logs: " + row.outcome() + " from " + row.source()));
+            }
+            // With two copies of one voter, the proofs that count the voters can be withheld. No row may come or go, though.
+            if (further.isEmpty() ? !isComplete(whole) : whole.size() != seen.size() || !isTrue(whole)) {
+                faults.add(name + ": " + whole);
+            }
+            for (int variant = 0; variant < subsets() + 2 * CUTS; variant++) {
+                Listed part = variant(variant, further);
+                count.accept("lists with fewer logs");
+                part.rows().forEach(row -> count.accept("with fewer logs: " + row.outcome()));
+                if (!isTrue(part.rows())) {
+                    faults.add(name + ", variant " + variant + ", has a false row: " + part.rows());
+                } else if (!admitsOmissions(part)) {
+                    faults.add(name + ", variant " + variant + ", lacks a change of a covered period: " + part.rows());
+                }
             }
         }
         return faults;
+    }
+
+    private int subsets() {
+        return (1 << nodes.size()) - 1;
+    }
+
+    private Listed variant(int variant, List<Path> further) throws Exception {
+        Random random = new Random(variant * 0x9E3779B97F4A7C15L + history.getFileName().toString().hashCode());
+        if (variant < subsets()) {
+            return listed(variant, List::of, further);
+        }
+        if (variant < subsets() + CUTS) {
+            return listed(1 + random.nextInt(subsets()), lines -> List.of(cut(lines, random)), further);
+        }
+        return listed(subsets(), lines -> rotated(lines, random), further);
+    }
+
+    /** The log in four files, of which the oldest ones can be deleted. The newest comes first. */
+    private static List<List<String>> rotated(List<String> lines, Random random) {
+        int[] starts = IntStream.concat(IntStream.of(0, lines.size()),
+            random.ints(0, lines.size()).filter(line -> lines.get(line).startsWith("[")).limit(FILES - 1)).sorted().toArray();
+        return IntStream.rangeClosed(0, random.nextInt(FILES))
+            .mapToObj(age -> lines.subList(starts[FILES - 1 - age], starts[FILES - age])).toList();
     }
 
     private static List<String> cut(List<String> lines, Random random) {
@@ -116,39 +158,57 @@ public final class VoterScore {
 
     /** Whether each row is true of a change of its own. */
     boolean isTrue(List<Reconfiguration> rows) {
-        return match(rows, seen);
+        return match(rows, seen, missing -> true);
     }
 
-    private static boolean match(List<Reconfiguration> rows, List<Seen> left) {
-        return rows.isEmpty() || left.stream().filter(change -> change.allows(rows.get(0))).anyMatch(change ->
-            match(rows.subList(1, rows.size()), left.stream().filter(other -> other != change).toList()));
+    /** Whether every change without a row lies in a period that the list calls not covered. */
+    boolean admitsOmissions(Listed list) {
+        return match(list.rows(), seen, missing -> list.coverage().stream().noneMatch(missing::isCoveredBy));
+    }
+
+    private boolean match(List<Reconfiguration> rows, List<Seen> left, Predicate<Seen> mayBeMissing) {
+        if (rows.isEmpty()) {
+            return left.stream().allMatch(mayBeMissing);
+        }
+        List<Reconfiguration> rest = rows.subList(1, rows.size());
+        if (rows.get(0).source() == Reconfiguration.Source.CHECKPOINT) {
+            return isNetChange(rows.get(0)) && match(rest, left, mayBeMissing);
+        }
+        return left.stream().filter(change -> change.allows(rows.get(0)))
+            .anyMatch(change -> match(rest, left.stream().filter(other -> other != change).toList(), mayBeMissing));
+    }
+
+    /** A checkpoint after a gap shows only the sum of the changes in the gap. */
+    private boolean isNetChange(Reconfiguration row) {
+        return seen.stream().filter(change -> change.outcome() == Outcome.COMMITTED)
+            .dropWhile(change -> !change.before().equals(row.before())).anyMatch(change -> change.after().equals(row.after()));
     }
 
     /** @param kept a bit for each node whose text log is given */
-    private List<Reconfiguration> listed(int kept, UnaryOperator<List<String>> part) throws Exception {
-        List<Path> logs = new ArrayList<>();
-        try {
+    private Listed listed(int kept, Function<List<String>, List<List<String>>> files, List<Path> further) throws Exception {
+        List<Path> paths = new ArrayList<>(further);
+        try (TemporaryFolder logs = TemporaryFolder.ofOwner(Path.of(System.getProperty("java.io.tmpdir")), "logs")) {
             for (int i = 0; i < nodes.size(); i++) {
+                paths.add(nodes.get(i).resolve("data"));
                 if ((kept >> i & 1) == 1) {
-                    logs.add(Files.write(Files.createTempDirectory("node").resolve("server.log"),
-                        part.apply(Files.readAllLines(nodes.get(i).resolve("logs/server.log")))));
+                    Path own = Files.createTempDirectory(logs.path(), "node");
+                    List<List<String>> parts = files.apply(Files.readAllLines(nodes.get(i).resolve("logs/server.log")));
+                    for (int age = 0; age < parts.size(); age++) {
+                        paths.add(Files.write(own.resolve("server.log" + (age == 0 ? "" : "." + age)), parts.get(age)));
+                    }
                 }
             }
-            return listed(Stream.concat(nodes.stream().map(node -> node.resolve("data")), logs.stream()).toList());
-        } finally {
-            for (Path log : logs) {
-                Files.delete(log);
-                Files.delete(log.getParent());
-            }
+            return listed(paths);
         }
     }
 
     /** The driver stops all nodes at the end, so this is {@code --stopped}. */
-    static List<Reconfiguration> listed(List<Path> paths) throws Exception {
-        Pipe.Settings usual = Pipe.Settings.defaults();
-        try (KraftAudit capture = KraftAudit.read(paths,
-            new Pipe.Settings(usual.profile(), usual.schemas(), new ReplayOptions(true, Optional.empty(), List.of()), 1))) {
-            return capture.clusters().stream().flatMap(cluster -> capture.voterChanges(cluster).stream()).toList();
+    static Listed listed(List<Path> paths) throws Exception {
+        List<QuorumTable> tables = new ArrayList<>();
+        for (ClusterReport cluster : Rules.checkQuorum(Pipe.load(paths, Pipe.Settings.defaults().withStoppedNodes()))) {
+            tables.add(QuorumTable.of(cluster));
         }
+        return new Listed(tables.stream().flatMap(table -> table.changes().stream()).toList(),
+            tables.stream().map(QuorumTable::coverage).toList());
     }
 }

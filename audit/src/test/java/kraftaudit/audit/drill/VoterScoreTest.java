@@ -34,7 +34,9 @@ class VoterScoreTest {
     @Test
     void aMissingAnInventedAndAWrongRowAreCaught() throws Exception {
         Path history = unpacked("../samples/voter-changes");
-        List<Reconfiguration> rows = VoterScore.listed(List.of(history));
+        VoterScore.Listed whole = VoterScore.listed(List.of(history));
+        List<Reconfiguration> rows = whole.rows();
+        assertFalse(new VoterScore(history).admitsOmissions(new VoterScore.Listed(rows.subList(1, 4), whole.coverage())));
         assertFalse(new VoterScore(history).isComplete(rows.subList(1, rows.size())));
         assertFalse(new VoterScore(history).isTrue(List.of(rows.get(1), rows.get(1))));
         Path seen = history.resolve("seen.txt");
