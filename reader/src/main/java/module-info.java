@@ -15,6 +15,7 @@ module kraftaudit.reader {
     exports kraftaudit.reader.folder to kraftaudit.audit;
     exports kraftaudit.reader.settings to kraftaudit.replay, kraftaudit.audit;
     exports kraftaudit.reader.space to kraftaudit.audit;
+    exports kraftaudit.reader.stored to kraftaudit.audit;
     exports kraftaudit.reader.text to kraftaudit.replay, kraftaudit.audit;
     exports kraftaudit.reader.threads to kraftaudit.replay, kraftaudit.audit;
 }

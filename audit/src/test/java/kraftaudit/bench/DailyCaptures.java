@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.production.Production;
 import kraftaudit.production.Quarter;
 
 /** The case folder of 9 and of 90 daily archives of a production controller, beside unpacking and hashing them. */
@@ -33,6 +35,16 @@ final class DailyCaptures {
                 "JDK_JAVA_OPTIONS=-Xmx1g", launcher, "audit", "--with-access", "--overwrite", "--output", quarter + "-case"));
         }
         return group;
+    }
+
+    /** Daily archives of three controllers, each in an archive of its own. They take 6 GB, and unpack to 25 GB. */
+    static Path ofThreeControllers(Path folder, int days) throws IOException {
+        Path archives = folder.resolve("three-controllers-" + days);
+        if (!Files.exists(Path.of(archives + ".truth.json"))) {
+            Quarter.write(archives, Production.settings("usual"), List.of(1, 2, 3), IntStream.range(0, days),
+                day -> Stream.of(day.toFile().listFiles()).parallel().forEach(node -> Quarter.pack(node.toPath())));
+        }
+        return archives;
     }
 
     private static List<String> on(Path quarter, int days, String... command) throws IOException {

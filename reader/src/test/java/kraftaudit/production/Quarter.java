@@ -62,7 +62,7 @@ public final class Quarter {
         return acl.id();
     }
 
-    private static void pack(Path day) {
+    public static void pack(Path day) {
         try {
             Process tar = new ProcessBuilder("tar", "-I", "gzip -1", "--remove-files", "-cf", day.getFileName() + ".tar.gz",
                 day.getFileName().toString()).directory(day.getParent().toFile()).inheritIO().start();

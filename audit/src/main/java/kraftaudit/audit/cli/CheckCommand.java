@@ -23,6 +23,7 @@ import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.SystemReason;
 import picocli.CommandLine.Command;
@@ -101,6 +102,11 @@ final class CheckCommand extends CaptureCommand {
     }
 
     @Override
+    Capture find(Archives archives) throws WrongUsage, ArchiveRefused, NothingFound {
+        return CaptureFinder.findGiven(archives.givenAsSeries(input().paths(), input().jobs()));
+    }
+
+    @Override
     int run(Pipe.Settings settings) throws Exception {
         if (!each) {
             return super.run(settings);
@@ -114,7 +120,8 @@ final class CheckCommand extends CaptureCommand {
 
     private List<Checked> checkedAlone(Path path, Pipe.Settings settings) throws WrongUsage {
         try (Archives archives = input().archives()) {
-            return checked(load(CaptureFinder.findGiven(archives.given(List.of(path))), settings, false));
+            return checked(load(CaptureFinder.findGiven(archives.givenAsSeries(List.of(path), settings.threads())), settings,
+                false));
         } catch (NothingFound nothing) {
             return List.of(Checked.unreadable(String.join("; ", nothing.lines())));
         } catch (ArchiveRefused refused) {

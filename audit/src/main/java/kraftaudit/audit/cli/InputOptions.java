@@ -94,6 +94,10 @@ final class InputOptions {
         return archives.limits();
     }
 
+    int jobs() {
+        return jobs.orElseGet(() -> Runtime.getRuntime().availableProcessors());
+    }
+
     /** Finds the capture at the PATHs, and unpacks archives for that. */
     Capture find(Archives unpacking) throws WrongUsage, ArchiveRefused, NothingFound {
         return CaptureFinder.findGiven(unpacking.given(paths()));
@@ -134,7 +138,7 @@ final class InputOptions {
         }
         return new Pipe.Settings(found, known,
             new ReplayOptions(nodes.all(), highWatermark, staticVoters, nodes.ids(), up.all(), up.ids()),
-            jobs.orElseGet(() -> Runtime.getRuntime().availableProcessors()), logZones(), true);
+            jobs(), logZones(), true);
     }
 
     private LogZones logZones() throws WrongUsage {

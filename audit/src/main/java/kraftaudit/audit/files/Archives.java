@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.FileState;
 import kraftaudit.audit.compression.Decompressed;
@@ -31,12 +31,12 @@ public final class Archives implements AutoCloseable {
     private final Path parent;
     private Optional<TemporaryFolder> folder = Optional.empty();
     /** The folder of each unpacked archive, by the real path of the archive. */
-    private final Map<Path, Path> known = new HashMap<>();
+    private final Map<Path, Path> known = new ConcurrentHashMap<>();
     /** By the folder of each unpacked archive. */
-    private final Map<Path, Nesting> nestings = new HashMap<>();
+    private final Map<Path, Nesting> nestings = new ConcurrentHashMap<>();
     private final UnpackedNames names = new UnpackedNames();
     private int count;
-
+    private Optional<SharedFiles> shared = Optional.empty();
     /** The PATH that stands for an archive on standard input. */
     private static final Path STANDARD_INPUT = Path.of("-");
     private static final int LONGEST_PASTE = 1 << 14;
@@ -85,6 +85,22 @@ public final class Archives implements AutoCloseable {
             }
         }
         return given;
+    }
+
+    /**
+     * Like {@link #given}, for a long series of archives. Several are unpacked at a time, and bytes that their metadata logs
+     * repeat are stored once. The unpacked segments and checkpoints can then only be read as batches, not hashed or copied.
+     */
+    public List<CaptureFinder.Given> givenAsSeries(List<Path> paths, int threads) throws ArchiveRefused {
+        List<Path> series = ArchiveSeries.find(paths);
+        if (series.size() > 1) {
+            if (shared.isEmpty()) {
+                emptyFolder();
+                shared = Optional.of(new SharedFiles(folder.orElseThrow()));
+            }
+            ArchiveSeries.unpack(series, threads, this::once);
+        }
+        return given(paths);
     }
 
     private CaptureFinder.Given given(Path path, Path as) {
@@ -209,7 +225,7 @@ public final class Archives implements AutoCloseable {
         }
         Path to = emptyFolder();
         try {
-            PackedFile.unpack(archive, new UnpackedFolder(to, outer.budget(), names, folder.orElseThrow()));
+            PackedFile.unpack(archive, new UnpackedFolder(to, outer.budget(), names, folder.orElseThrow(), shared));
             if (!before.equals(FileState.of(archive))) {
                 throw new ArchiveRefused("changed while it was unpacked");
             }
@@ -231,7 +247,7 @@ public final class Archives implements AutoCloseable {
         }
     }
 
-    private Path newFolder() throws IOException {
+    private synchronized Path newFolder() throws IOException {
         if (folder.isEmpty()) {
             folder = Optional.of(TemporaryFolder.ofOwner(parent, "kraft-audit-"));
         }
@@ -243,6 +259,7 @@ public final class Archives implements AutoCloseable {
     /** Deletes the temporary folder with everything that was unpacked. */
     @Override
     public void close() {
+        shared.ifPresent(SharedFiles::close);
         folder.ifPresent(TemporaryFolder::close);
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.capture.Unpacker;
@@ -35,12 +36,14 @@ final class UnpackedFolder {
     private final Budget budget;
     private final UnpackedNames names;
     private final TemporaryFolder temporary;
+    private final Optional<SharedFiles> shared;
     private final byte[] buffer = new byte[ZEROS.length];
     private List<String> lastParts = List.of();
     private Path lastFolder;
     private boolean empty = true;
 
-    UnpackedFolder(Path root, Budget budget, UnpackedNames names, TemporaryFolder temporary) {
+    UnpackedFolder(Path root, Budget budget, UnpackedNames names, TemporaryFolder temporary, Optional<SharedFiles> shared) {
+        this.shared = shared;
         this.root = root;
         this.lastFolder = root;
         this.budget = budget;
@@ -48,9 +51,29 @@ final class UnpackedFolder {
         this.temporary = temporary;
     }
 
-    /** Where the bytes of an entry come from; like {@link InputStream#read(byte[])}. */
+    /** Where the bytes of an entry come from; like {@link InputStream#read(byte[], int, int)}. */
     interface Content {
-        int read(byte[] buffer) throws IOException;
+        int read(byte[] buffer, int from, int length) throws IOException;
+
+        default int read(byte[] buffer) throws IOException {
+            return read(buffer, 0, buffer.length);
+        }
+
+        /** Closing it leaves the archive open. */
+        default InputStream asStream() {
+            return new InputStream() {
+                @Override
+                public int read() throws IOException {
+                    byte[] one = new byte[1];
+                    return read(one, 0, 1) < 1 ? -1 : one[0] & 0xff;
+                }
+
+                @Override
+                public int read(byte[] buffer, int from, int length) throws IOException {
+                    return length == 0 ? 0 : Content.this.read(buffer, from, length);
+                }
+            };
+        }
     }
 
     Budget budget() {
@@ -100,6 +123,7 @@ final class UnpackedFolder {
             omit(name, Unpacker.Omitted.LINK);
             return;
         }
+        restore(source);
         try (InputStream in = Files.newInputStream(source)) {
             file(name, Files.size(source), in::read, Files.getLastModifiedTime(source));
         }
@@ -113,11 +137,18 @@ final class UnpackedFolder {
         budget.check(name, length / zerosAByte);
         boolean again = Files.exists(path);
         Path to = again ? root.resolve("~again") : path;
-        long written = write(name, to, content, zerosAByte);
+        long written = length;
+        if (shared.isPresent() && SharedFiles.takes(to, length)) {
+            budget.spend(name, length);
+            shared.get().unpack(to, (int) length, content.asStream());
+        } else {
+            written = write(name, to, content, zerosAByte);
+        }
         if (written != length) {
             throw new IOException(written + " bytes where the archive says " + length);
         }
         if (again) {
+            restore(path);
             // The tars of two nodes in one file have the same names. Taking either entry would mix their logs.
             if (Files.isDirectory(path) || Files.mismatch(path, to) >= 0
                 && (FileNames.isRead(own) || PackedFile.isArchive(to, own))) {
@@ -130,6 +161,12 @@ final class UnpackedFolder {
             Files.setLastModifiedTime(path, modified);
         } catch (IOException timeThatCannotBe) {
             // The times of files only appear in the manifest, so the time of unpacking will do.
+        }
+    }
+
+    private void restore(Path file) throws IOException {
+        if (shared.isPresent()) {
+            shared.get().restore(file);
         }
     }
 

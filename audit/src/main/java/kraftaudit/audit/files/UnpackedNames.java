@@ -20,7 +20,7 @@ final class UnpackedNames {
     private final Map<String, String> shown = new HashMap<>();
     private final Map<Path, Unpacker.Omitted> omitted = new HashMap<>();
 
-    String onDisk(String part, Budget budget) throws ArchiveRefused {
+    synchronized String onDisk(String part, Budget budget) throws ArchiveRefused {
         if (TAKEN_EVERYWHERE.matcher(part).matches() && !RESERVED_ON_WINDOWS.matcher(part).matches()) {
             return part;
         }
@@ -33,20 +33,20 @@ final class UnpackedNames {
         return onDisk.get(part);
     }
 
-    String shown(String name) {
+    synchronized String shown(String name) {
         return shown.getOrDefault(name, name);
     }
 
-    void omit(Path place, Unpacker.Omitted what) {
+    synchronized void omit(Path place, Unpacker.Omitted what) {
         omitted.put(place, what);
     }
 
     /** An entry lies below this place, so it is a folder whatever else the archive said about it. */
-    void enter(Path folder) {
+    synchronized void enter(Path folder) {
         omitted.remove(folder);
     }
 
-    Optional<Unpacker.Omitted> omitted(Path place) {
+    synchronized Optional<Unpacker.Omitted> omitted(Path place) {
         return Optional.ofNullable(omitted.get(place));
     }
 }

@@ -21,6 +21,7 @@ import kraftaudit.reader.record.FieldVisitor;
 import kraftaudit.reader.record.JsonBytes;
 import kraftaudit.reader.record.Malformed;
 import kraftaudit.reader.record.MessageHead;
+import kraftaudit.reader.stored.StoredFiles;
 
 /**
  * Moves over the sound batches of a segment or checkpoint, and over the records of each:
@@ -146,7 +147,7 @@ public final class Batches {
     public static Batches open(CapturedFile file) throws IOException {
         try (FileChannel channel = FileChannel.open(file.path(), StandardOpenOption.READ)) {
             long length = channel.size();
-            ByteBuffer bytes = map(channel, length);
+            ByteBuffer bytes = map(file, channel, length);
             return new Batches(file, bytes, length - bytes.limit());
         } catch (IOException refused) {
             throw new IOException(SystemReason.of(refused), refused);
@@ -154,7 +155,11 @@ public final class Batches {
     }
 
     /** Maps a file up to the longest length that a segment can have: Kafka's positions in it have 32 bits. */
-    static ByteBuffer map(FileChannel channel, long length) throws IOException {
+    static ByteBuffer map(CapturedFile file, FileChannel channel, long length) throws IOException {
+        Optional<ByteBuffer> stored = StoredFiles.bytesOf(file.path());
+        if (stored.isPresent()) {
+            return stored.get();
+        }
         int mapped = (int) Math.min(length, Integer.MAX_VALUE);
         return mapped == 0 ? ByteBuffer.allocateDirect(0).asReadOnlyBuffer()
             : channel.map(FileChannel.MapMode.READ_ONLY, 0, mapped);

@@ -29,7 +29,7 @@ public record Glance(boolean minusOne, long longEnd) {
      */
     public static Glance at(CapturedFile file, Run run, int shortest, IntPredicate matters) throws IOException {
         try (FileChannel channel = FileChannel.open(file.path(), StandardOpenOption.READ)) {
-            ByteBuffer bytes = Batches.map(channel, channel.size());
+            ByteBuffer bytes = Batches.map(file, channel, channel.size());
             long end = run.position() + run.length();
             if (end > bytes.limit()) {
                 return new Glance(true, run.endOffset());

@@ -55,7 +55,7 @@ public final class LogScan {
     public Scan scan(CapturedFile file) throws IOException {
         try (FileChannel channel = FileChannel.open(file.path(), StandardOpenOption.READ)) {
             long length = channel.size();
-            ByteBuffer bytes = Batches.map(channel, length);
+            ByteBuffer bytes = Batches.map(file, channel, length);
             long beyond = length - bytes.limit();
             return hashes.isEmpty() ? scan(file, bytes, beyond)
                 : hashes.get().beside(file, channel, () -> scan(file, bytes, beyond));
