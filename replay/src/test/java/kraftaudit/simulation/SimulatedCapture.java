@@ -1,6 +1,8 @@
 package kraftaudit.simulation;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -69,6 +71,47 @@ public final class SimulatedCapture {
     /** Whether it has copies of the same nodes from several times. */
     public boolean isOfSeveralTimes() {
         return !capture.times.isEmpty();
+    }
+
+    /** Whether the copies hold two different records at one offset, both of which a leader had committed. */
+    public boolean holdsSplit() {
+        Map<Long, Integer> epochs = new HashMap<>();
+        return capture.nodes.stream().flatMap(copy -> copy.batches().stream())
+            .filter(batch -> wasReached(batch.base, batch.epoch))
+            .anyMatch(batch -> epochs.computeIfAbsent(batch.base, offset -> batch.epoch) != batch.epoch);
+    }
+
+    /** A voters record in a copy, with the node ids before and after it. */
+    public record HeldChange(long offset, int epoch, List<Integer> before, List<Integer> after) {
+    }
+
+    public List<HeldChange> heldChanges() {
+        List<HeldChange> changes = new ArrayList<>();
+        for (NodeCopy copy : capture.nodes) {
+            for (Batch batch : copy.batches()) {
+                if (batch.base > 0 && batch.entries.get(batch.entries.size() - 1) instanceof Entry.VoterChange change) {
+                    List<Integer> after = change.voters().ids().stream().sorted().toList();
+                    changes.add(new HeldChange(batch.base + batch.entries.size() - 1, batch.epoch,
+                        votersOf(batch.base - 1, copy.log.lineage().epochAt(batch.base - 1)).orElse(after), after));
+                }
+            }
+        }
+        return changes;
+    }
+
+    /** Whether a majority of the voters that were committed when the capture was taken has a copy with records. */
+    public boolean hasMajority() {
+        Truth truth = history.cluster.truth;
+        long last = committedEndThen() - 1;
+        return last >= 0 && truth.votersOf(last, truth.committed().epochAt(last)).filter(voters -> capture.nodes.stream()
+            .filter(copy -> voters.has(copy.node) && !copy.batches().isEmpty()).map(copy -> copy.node).distinct().count()
+            >= voters.majority()).isPresent();
+    }
+
+    /** Whether a copy holds a committed metadata.version outside any transaction. */
+    public boolean holdsLevel() {
+        return capture.nodes.stream().flatMap(copy -> copy.batches().stream()).anyMatch(batch -> exposed(batch.base, batch.epoch)
+            && batch.entries.size() == 1 && batch.entries.get(0) instanceof Entry.Level);
     }
 
     /** How often each thing happened in its history. */

@@ -24,7 +24,7 @@ import kraftaudit.audit.words.Names;
 public final class RuleControls {
     /** Rules whose findings fail their control even if they are only IRREGULAR, because a record is wrong or unreadable. */
     private static final Set<String> WRONG_RECORDS = Set.of("F07", "C02", "E03", "E06", "E08", "V02", "V03", "V04", "V06", "V08",
-        "V09", "V11", "V12", "V13", "V15", "V16", "V17", "V22", "M15", "M17");
+        "V09", "V11", "V12", "V13", "V15", "V16", "V17", "V22", "M15");
     /** Rules whose IRREGULAR findings mean that evidence is missing or ambiguous. */
     private static final Set<String> MISSING_EVIDENCE = Set.of("F01", "F02", "F03", "F04", "F13", "F14", "O01", "I02", "I03",
         "I08", "R04");
@@ -70,8 +70,7 @@ public final class RuleControls {
         Predicate<Rule> belongs = rule -> counts(rule) && of(rule).orElseThrow() == control;
         List<Finding> findings = Stream.concat(cluster.findings().stream(), capture.sharedFindings().stream())
             .filter(finding -> finding.severity() != Severity.NOTE && belongs.test(finding.rule())).toList();
-        List<Finding> failures = findings.stream()
-            .filter(finding -> finding.severity() == Severity.VIOLATION || WRONG_RECORDS.contains(finding.ruleId())).toList();
+        List<Finding> failures = findings.stream().filter(RuleControls::fails).toList();
         if (!failures.isEmpty()) {
             return Optional.of(judgement(Result.FAIL, failures));
         }
@@ -83,6 +82,12 @@ public final class RuleControls {
             .filter(one -> belongs.test(one.rule()) && one.outcome() instanceof Outcome.Undecided open && open.defect())
             .findFirst().map(failed -> Judgement.incomplete("Rule " + failed.rule().id() + " could not be applied, because of a "
                 + "bug in kraft-audit."));
+    }
+
+    /** While KIP-1262 is a draft, its rules can report a violation as only IRREGULAR. The cluster id check fails all the same. */
+    private static boolean fails(Finding finding) {
+        return finding.severity() == Severity.VIOLATION || WRONG_RECORDS.contains(finding.ruleId())
+            || finding.rule().needs().contains(Need.PROFILE);
     }
 
     private static Judgement judgement(Result result, List<Finding> findings) {

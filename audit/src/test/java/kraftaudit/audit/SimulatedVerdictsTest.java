@@ -1,0 +1,100 @@
+package kraftaudit.audit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import kraftaudit.KraftAudit;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.Compliance.Result;
+import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.record.Profile;
+import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.ReplayOptions;
+import kraftaudit.simulation.SimulatedCapture;
+import org.junit.jupiter.api.Test;
+
+/** Compares the verdict of {@code check} on simulated captures with what really happened. A campaign prints the counts. */
+class SimulatedVerdictsTest {
+    private final List<String> faults = new ArrayList<>();
+    private final Map<String, Integer> counts = new TreeMap<>();
+
+    @Test
+    void aLostChangeOrAMissingRecordNeverPasses() throws Exception {
+        // The simulation writes no ClusterIdRecord, so every level lacks it under this profile.
+        Profile required = Profiles.find("key=30,level=1");
+        SimulatedCapture.each(Simulated.FIRST_SEED, Simulated.SWEPT_HISTORIES, capture -> {
+            if (capture.heldChanges().stream().anyMatch(change -> isAbandoned(capture, change))) {
+                expectNot(Result.PASS, "lost change", capture, Profiles.builtIn().get(0));
+            } else if (isHealthy(capture)) {
+                expectNot(Result.FAIL, capture.isStopped() ? "healthy, stopped" : "healthy, running", capture,
+                    Profiles.builtIn().get(0));
+            }
+            if (isHealthy(capture) && capture.holdsLevel()) {
+                expectNot(Result.PASS, "missing record", capture, required);
+            }
+        });
+        report("lost change: FAIL", "missing record: FAIL", "healthy, stopped: PASS", "healthy, running: PASS");
+    }
+
+    @Test
+    void aSplitNeverPasses() {
+        SimulatedCapture.eachWithResizing(Simulated.FIRST_SEED, 5 * Simulated.SWEPT_HISTORIES, (capture, history) -> {
+            if (capture.holdsSplit()) {
+                expectNot(Result.PASS, "split", capture, Profiles.builtIn().get(0));
+            }
+        });
+        report("split: FAIL");
+    }
+
+    private void report(String... tried) {
+        if (Long.getLong("histories") != null) {
+            counts.forEach((what, count) -> System.out.println(count + " " + what));
+        }
+        assertEquals("", String.join("\n", faults));
+        assertTrue(counts.keySet().containsAll(List.of(tried)), counts::toString);
+    }
+
+    /** The quorum kept its promises, no change is lost or in progress, and no copy mixes files of two times. */
+    private static boolean isHealthy(SimulatedCapture capture) {
+        return capture.hasMajority() && !capture.isRaced() && !capture.isMiswritten() && !capture.isPatched()
+            && capture.heldChanges().stream().allMatch(change -> change.offset() < capture.committedEndBefore()
+                && capture.committedEpoch(change.offset()) == change.epoch());
+    }
+
+    private static boolean isAbandoned(SimulatedCapture capture, SimulatedCapture.HeldChange change) {
+        List<Integer> changed = Stream.concat(change.before().stream(), change.after().stream())
+            .filter(id -> change.before().contains(id) != change.after().contains(id)).toList();
+        boolean lost = capture.committedEpoch(change.offset()) != change.epoch()
+            && capture.committedEpoch(capture.committedEnd() - 1) > change.epoch();
+        return lost && !changed.isEmpty()
+            && LongStream.range(0, capture.committedEnd()).filter(offset -> capture.committedEpoch(offset) > change.epoch())
+                .mapToObj(offset -> capture.committedVoters(offset + 1))
+                .noneMatch(voters -> changed.stream().allMatch(id -> voters.containsKey(id) == change.after().contains(id)));
+    }
+
+    private void expectNot(Result wrong, String kind, SimulatedCapture capture, Profile profile) {
+        ReplayOptions options = new ReplayOptions(capture.isStopped(), Optional.empty(), List.of());
+        Pipe.Settings settings = new Pipe.Settings(profile, Schemas.builtIn(), options, 1);
+        try (KraftAudit copies = KraftAudit.read(List.of(capture.folder()), settings)) {
+            List<Compliance> clusters = copies.check();
+            Result verdict = Result.verdictOf(clusters.stream().map(Compliance::verdict).toList());
+            String reason = verdict != Result.INCOMPLETE || wrong == Result.PASS ? ""
+                : " (" + clusters.get(0).summary().replaceAll("\\b[0-9][-0-9,.:Z ]*", "N ").replaceAll("(.{70}).*", "$1") + ")";
+            counts.merge(kind + ": " + verdict + reason, 1, Integer::sum);
+            if (verdict == wrong) {
+                faults.add(kind + ": " + clusters.get(0).summary() + " " + capture);
+            }
+        } catch (IOException | NothingFound | ArchiveRefused failed) {
+            throw new AssertionError(capture.toString(), failed);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package kraftaudit.audit.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import kraftaudit.KraftAudit;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.Captures;
+import kraftaudit.audit.Family;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.Outcome;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.Rule;
+import kraftaudit.audit.RuleOutcome;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.check.Checked;
+import kraftaudit.audit.compliance.ComplianceCheck;
+import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** No rule about the metadata log can report a violation while the verdict is PASS. */
+class RulesAndControlsTest {
+    /** The health of brokers, the next start and the disks. */
+    private static final Set<Family> OTHER_SUBJECTS = Set.of(Family.H, Family.N, Family.D);
+
+    @TempDir
+    private Path folder;
+
+    /** A rule can choose the severity of each finding, so this includes rules that are usually less severe. */
+    @Test
+    void everyMutantWithAViolationFails() throws Exception {
+        Set<String> violated = new TreeSet<>();
+        for (Mutant mutant : Mutants.ALL) {
+            if (isAboutMetadataLog(Rules.find(mutant.rule()).orElseThrow())) {
+                violated.addAll(failingRules(mutant.mutant().audit(folder), mutant.toString()));
+            }
+        }
+        assertTrue(violated.containsAll(List.of("F03", "O01", "E02", "V05", "M10", "C11", "I07", "T01", "R01")));
+    }
+
+    static Stream<String> safetyRules() {
+        return Rules.ALL.stream().filter(rule -> isAboutMetadataLog(rule) && rule.severity() == Severity.VIOLATION).map(Rule::id);
+    }
+
+    @ParameterizedTest
+    @MethodSource("safetyRules")
+    void theCheckAppliesEverySafetyRuleAndFailsOnItsViolation(String id) throws Exception {
+        AuditReport healthy = ComplianceCheck.applyRules(Pipe.load(List.of(Samples.folder("made/at-format")),
+            Pipe.Settings.defaults()));
+        assertEquals(Compliance.Result.PASS, Checked.verdictOf(checked(healthy)));
+        Rule rule = healthy.outcomes().stream().map(RuleOutcome::rule).filter(one -> one.id().equals(id)).findAny().orElseThrow();
+        Finding violation = new Finding(rule, Severity.VIOLATION, Where.nowhere(), "subject", "", "found");
+        List<RuleOutcome> broken = List.of(new RuleOutcome(rule, new Outcome.Broken(List.of(violation), 1, "")));
+        assertEquals(List.of(id),
+            failingRules(new AuditReport(healthy.capture(), healthy.profile(), healthy.clusters(), broken, healthy.files()), id));
+    }
+
+    static List<String> captures() {
+        return Sweep.of(Captures.names());
+    }
+
+    @ParameterizedTest
+    @MethodSource("captures")
+    void theCheckAgreesWithTheFullAudit(String name) throws Exception {
+        try (KraftAudit capture = KraftAudit.read(Captures.folder(name))) {
+            AuditReport report = capture.audit();
+            failingRules(report, name);
+            assertEquals(checked(report).stream().map(one -> one.compliance().verdict()).toList(),
+                capture.check().stream().map(Compliance::verdict).toList());
+        }
+    }
+
+    private static List<String> failingRules(AuditReport report, String name) throws IOException {
+        List<String> violated = report.findings().stream()
+            .filter(finding -> finding.severity() == Severity.VIOLATION && isAboutMetadataLog(finding.rule()))
+            .map(Finding::ruleId).toList();
+        if (!violated.isEmpty()) {
+            assertEquals(Compliance.Result.FAIL, Checked.verdictOf(checked(report)), name + " breaks " + violated);
+        }
+        return violated;
+    }
+
+    private static List<Checked> checked(AuditReport report) throws IOException {
+        return Checked.all(report, List.of(), ComplianceRequest.DEFAULT);
+    }
+
+    private static boolean isAboutMetadataLog(Rule rule) {
+        return !OTHER_SUBJECTS.contains(rule.family());
+    }
+}
