@@ -35,10 +35,11 @@ final class CursorStrip extends HBox {
         setHgrow(facts, Priority.ALWAYS);
         getChildren().add(facts);
         getChildren().addAll(buttons);
-        model.cursor().addListener((of, old, now) -> fill());
-        model.selected().addListener((of, old, now) -> fill());
-        model.askedTime().addListener((of, old, now) -> fill());
-        exploration.then().addListener((of, old, now) -> fill());
+        Soon refill = new Soon(this::fill);
+        model.cursor().addListener((of, old, now) -> refill.ask());
+        model.selected().addListener((of, old, now) -> refill.ask());
+        model.askedTime().addListener((of, old, now) -> refill.ask());
+        exploration.then().addListener((of, old, now) -> refill.ask());
         fill();
     }
 

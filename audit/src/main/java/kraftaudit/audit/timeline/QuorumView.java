@@ -1,11 +1,13 @@
 package kraftaudit.audit.timeline;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.figures.CheckFigure;
@@ -22,6 +24,8 @@ public final class QuorumView {
         Look.IRREGULAR, Look.STARTING_OR_STOPPING, Look.PENDING, Look.NOTE, Look.STARTED, Look.STOPPED, Look.CHECKPOINT);
     /** More items of one lane show no new look. */
     private static final int ENOUGH = 10_000;
+    /** The window asks again after each filter, and most of its lanes stay the same. */
+    private static final Map<Lane, Set<Look>> LOOKS = Collections.synchronizedMap(new WeakHashMap<>());
 
     private QuorumView() {
     }
@@ -54,8 +58,8 @@ public final class QuorumView {
 
     /** The looks that follow the symbols in the legend, as far as it has room, each with its meaning. */
     public static Map<Look, String> looks(Timeline timeline, Layout layout, Planned planned) {
-        Set<Look> used = lanes(layout).filter(lane -> !lane.hasFigures()).flatMap(lane -> lane.items().stream().limit(ENOUGH)
-                .filter(item -> !item.fact().fromZeroCheckpoint()).map(item -> planned.look(item, 0)))
+        Set<Look> used = lanes(layout).filter(lane -> !lane.hasFigures())
+            .flatMap(lane -> LOOKS.computeIfAbsent(lane, any -> looks(lane, planned)).stream())
             .map(look -> look == Look.UNDER_MIN_ISR ? Look.FENCED : look).collect(Collectors.toSet());
         Map<Look, String> looks = new LinkedHashMap<>();
         EXPLAINED.stream().filter(used::contains).limit(Math.max(0, LEGEND_ENTRIES - symbols(timeline, layout).size()))
@@ -65,6 +69,11 @@ public final class QuorumView {
                 default -> look.words;
             }));
         return looks;
+    }
+
+    private static Set<Look> looks(Lane lane, Planned planned) {
+        return lane.items().stream().limit(ENOUGH).filter(item -> !item.fact().fromZeroCheckpoint())
+            .map(item -> planned.look(item, 0)).collect(Collectors.toSet());
     }
 
     private static Stream<Lane> lanes(Layout layout) {
