@@ -21,17 +21,20 @@ import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.members.Member;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.NodeEnd.State;
+import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.Notice;
 
 /** Collects the outages of one controller from its processes, its faults and its state at the end. They can overlap. */
 final class Outages {
     /** How far the clock of a text log and that of a leader may differ before they contradict each other. */
     private static final long SKEW_MS = 2_500;
+    private static final long COPYING_MS = 30_000;
     private static final Set<State> ENDED = EnumSet.of(State.DOWN, State.HALTED, State.FAILED_START);
     private static final Set<Notice.Type> RESTARTS = EnumSet.of(Notice.Type.NEW_CONTROLLER, Notice.Type.CONTROLLED_SHUTDOWN,
         Notice.Type.FAILURE, Notice.Type.DOWN);
@@ -133,9 +136,6 @@ final class Outages {
         Optional<LogLine> line = Histories.of(analysis).node(node).last().flatMap(Outages::line);
         // Kafka fences a broker that it does not hear, whether or not its process has ended.
         boolean isOnlyFenced = state.state() == State.DOWN && state.broker() == Broker.Phase.FENCED && !state.cause().isShown();
-        boolean isCopied = analysis.replicas().states().signs(node).isPresent();
-        boolean endsEarly = isCopied && state.state() != State.NOT_SHOWN
-            && analysis.last().timestamp() - lastSign > Histories.OUTLIVED_MS;
         if (ENDED.contains(state.state()) && !isOnlyFenced) {
             down(Math.min(lastSign, end), since, Outage.OPEN, state.cause(), line);
         } else if (isOnlyFenced || state.state() == State.UNHEARD || state.state() == State.UNANSWERED || isSilent(state)) {
@@ -144,9 +144,19 @@ final class Outages {
             long missed = calls.map(failed -> Math.min(end, Math.max(lastSign, failed.first().millis()))).orElse(since);
             add(Type.UNKNOWN, lastSign, missed, CauseKind.NOT_SHOWN, line);
             add(Type.UNREACHABLE, missed, Outage.OPEN, state.cause(), line.or(() -> calls.map(FailedCalls::line)));
-        } else if (endsEarly || state.isLostVote() && state.vote() != NodeEnd.Vote.OTHER_SIDE) {
+        } else if (endsEarly(state, lastSign) || state.isLostVote() && state.vote() != NodeEnd.Vote.OTHER_SIDE) {
             add(Type.UNKNOWN, Math.min(lastSign, end), Outage.OPEN, CauseKind.NOT_SHOWN, line);
         }
+    }
+
+    /** Running nodes are copied one after the other. For a voter, the incidents have decided whether that explains its end. */
+    private boolean endsEarly(NodeEnd state, long lastSign) {
+        NodeHistory history = Histories.of(analysis).node(node);
+        if (state.vote() != NodeEnd.Vote.NONE) {
+            return history.absences().stream().anyMatch(one -> one.lasts() && one.notice().type() == Notice.Type.VOTER_BEHIND);
+        }
+        return state.state() != State.NOT_SHOWN && history.liveness() != Liveness.RUNNING
+            && analysis.last().timestamp() - lastSign > COPYING_MS;
     }
 
     /** Only the model of the members knows that a voter which was not copied does not answer. */
