@@ -12,7 +12,7 @@ import org.kordamp.ikonli.feather.Feather;
 /** The verdict of {@code check} in the header. A click shows its controls. */
 final class ComplianceButton extends Button {
     ComplianceButton(Compliance compliance, Sheets sheets) {
-        super("Check: " + ComplianceWords.word(compliance.verdict()));
+        super("Compliance: " + ComplianceWords.word(compliance.verdict()));
         setId("check");
         setMinWidth(USE_PREF_SIZE);
         getStyleClass().addAll("check-verdict", style(compliance.verdict()));

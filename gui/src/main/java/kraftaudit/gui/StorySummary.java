@@ -139,7 +139,8 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
         changes(out, "Changed before", incident.before(), false);
         out.heading("Impact");
         Incident withoutChanges = new Incident(incident.type(), incident.episodes(), incident.until(), incident.lasts(),
-            incident.status(), incident.offline(), incident.belowMinIsr(), incident.unclean(), incident.alreadyDown(), List.of());
+            incident.status(), incident.offline(), incident.belowMinIsr(), incident.unclean(), incident.alreadyDown(), List.of(),
+            List.of(), incident.absences());
         IncidentFactSheet.of(withoutChanges, exploration.explorer().analysis().replicas(), NAMED)
             .forEach(fact -> out.fact(fact.get(0), fact.get(1)));
     }

@@ -68,7 +68,7 @@ class ReconfigurationWindowTest {
 
     @Test
     void aReferenceOpensTheParsedEvent() {
-        opened.open(SAMPLE);
+        opened.open(SAMPLE).shows("summary", "after 13 s");
         search("lost");
         opened.follow("summary", "Open server.log:636 of node 2");
         opened.shows("summary", "truncated its metadata log to offset 27");
@@ -78,7 +78,7 @@ class ReconfigurationWindowTest {
 
     @Test
     void theHeaderHasTheVerdictAndAClickShowsItsControls() {
-        opened.open("split-quorum").shows("check", "Check: FAIL");
+        opened.open("split-quorum").shows("check", "Compliance: FAIL");
         opened.run(((Button) opened.node("check"))::fire);
         opened.view().exploration().explorer().compliance().controls().forEach(one -> opened.shows("controls", one.title()));
     }

@@ -2,6 +2,7 @@ package kraftaudit.audit.timeline;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ public final class QuorumView {
     private static final int LEGEND_ENTRIES = 10;
     /** The looks that have no words beside them, the most important first. */
     private static final List<Look> EXPLAINED = List.of(Look.LEADERLESS, Look.FENCED, Look.VIOLATION, Look.LOGGED_ERROR,
-        Look.IRREGULAR, Look.STARTING_OR_STOPPING, Look.PENDING, Look.NOTE, Look.STARTED, Look.STOPPED, Look.CHECKPOINT);
+        Look.IRREGULAR, Look.STARTING_OR_STOPPING, Look.UNPROVEN, Look.NOTE, Look.STARTED, Look.STOPPED, Look.CHECKPOINT);
     /** More items of one lane show no new look. */
     private static final int ENOUGH = 10_000;
     /** The window asks again after each filter, and most of its lanes stay the same. */
@@ -60,7 +61,10 @@ public final class QuorumView {
     public static Map<Look, String> looks(Timeline timeline, Layout layout, Planned planned) {
         Set<Look> used = lanes(layout).filter(lane -> !lane.hasFigures())
             .flatMap(lane -> LOOKS.computeIfAbsent(lane, any -> looks(lane, planned)).stream())
-            .map(look -> look == Look.UNDER_MIN_ISR ? Look.FENCED : look).collect(Collectors.toSet());
+            .map(look -> look == Look.UNDER_MIN_ISR ? Look.FENCED : look).collect(Collectors.toCollection(HashSet::new));
+        if (used.contains(Look.PENDING) || timeline.items(Subject.Type.PROVEN).anyMatch(item -> item.kind() == Kind.UNPROVEN)) {
+            used.add(Look.UNPROVEN);
+        }
         Map<Look, String> looks = new LinkedHashMap<>();
         EXPLAINED.stream().filter(used::contains).limit(Math.max(0, LEGEND_ENTRIES - symbols(timeline, layout).size()))
             .forEach(look -> looks.put(look, switch (look) {
