@@ -58,7 +58,7 @@
     <commonmark.version>0.33.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.12</xz.version>
-    <zstd.version>1.6.0-1</zstd.version>
+    <zstd.version>1.6.0-2</zstd.version>
     <javafx.version>21.0.12</javafx.version>
     <atlantafx.version>2.0.1</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
@@ -71,6 +71,7 @@
     <junit.version>5.14.5</junit.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>
+    <checkstyle.skip>false</checkstyle.skip>
     <checkstyle.version>12.3.1</checkstyle.version>
     <testfx.version>4.0.18</testfx.version>
     <monocle.version>17.0.10</monocle.version>
@@ -374,6 +375,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${checkstyle.skip}</skip>
               <target>
                 <taskdef name="checkstyle" classname="com.puppycrawl.tools.checkstyle.ant.CheckstyleAntTask" />
                 <!-- Two halves, so that both cores work. -->

@@ -14,8 +14,8 @@ jobs:
           - { java: 17, command: .ci/run }
           - { java: 25, command: mvn -B verify }
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
