@@ -74,15 +74,15 @@ class ShownOutputTest {
         return ran.out().replace(SAMPLES, "samples/").replace("\r\n", "\n").stripTrailing();
     }
 
-    /** Runs the tutorial's calls of fix.sh as they are printed. */
+    /** Runs the recipe's calls of fix.sh as they are printed. */
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void theRepairInTheTutorialLetsNoShortReplicaLead(@TempDir Path folder) throws Exception {
+    void theRepairInTheRecipeLetsNoShortReplicaLead(@TempDir Path folder) throws Exception {
         String practice = folder.resolve("practice").toString();
         Captures.unpack(Samples.folder("emergencies").resolve("power-loss.tar.xz"), Path.of(practice));
         Ran.run("plan", practice, "--stopped", "--output", folder.resolve("fix").toString());
 
-        List<String> commands = Files.readAllLines(Samples.all().resolveSibling("docs/tutorial.md")).stream()
+        List<String> commands = Files.readAllLines(Samples.all().resolveSibling("docs/recipes.md")).stream()
             .filter(line -> line.contains("DATA=practice")).toList();
         Process shell = new ProcessBuilder("sh", "-ec", String.join("\n", commands)).directory(folder.toFile())
             .redirectErrorStream(true).start();
