@@ -47,9 +47,11 @@ record CopiedVoters(List<Integer> copied, List<Integer> missing) {
 
     String agreement() {
         if (!missing.isEmpty()) {
-            return "The logs of " + share() + " agree. There is no log of " + QuorumWords.controllers(missing) + ".";
+            return "The logs of " + share() + " show one committed history. There is no log of "
+                + QuorumWords.controllers(missing) + ".";
         }
-        return copied.size() == 1 ? "The only voter was copied." : "The logs of all " + copied.size() + " voters agree.";
+        return copied.size() == 1 ? "The only voter was copied."
+            : "The logs of all " + copied.size() + " voters show one committed history.";
     }
 
     String shortage() {

@@ -24,7 +24,7 @@ import kraftaudit.replay.VoterSource;
 /** The controls about the quorum's history, as far as the rules do not decide them. */
 final class VoterControls {
     static final String NO_RECORDS = "The copies hold no metadata record of this period.";
-    private static final String IN_PART = " That holds only for the covered part of the period.";
+    private static final String IN_PART = " Part of the period is not covered.";
 
     private final QuorumTable table;
     private final CaptureHistory cluster;
