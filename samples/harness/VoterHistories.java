@@ -202,6 +202,13 @@ class VoterHistories {
     private void change(String kind, Node node, Quorum before) throws Exception {
         long from = System.currentTimeMillis();
         ApiMessage answer = ask(before.leader(), request(kind, node));
+        if (answer instanceof AddRaftVoterResponseData added && String.valueOf(added.errorMessage()).startsWith("Aborted")) {
+            // The leader can still have a connection to a process that was killed.
+            note(from, kind, node, before.voters(), with(before, node), "ABORTED");
+            Thread.sleep(4000);
+            from = System.currentTimeMillis();
+            answer = ask(before.leader(), request(kind, node));
+        }
         List<Integer> after = heal().voters();
         if (after.equals(before.voters())) {
             throw new IllegalStateException(kind + " of " + node.id + " had no effect: " + answer);
@@ -217,10 +224,13 @@ class VoterHistories {
         if (!String.valueOf(answer.errorMessage()).startsWith("Aborted")) {
             throw new IllegalStateException("not aborted: " + answer);
         }
-        List<Integer> wanted = nodes.keySet().stream().filter(id -> id == node.id || quorum.voters().contains(id)).toList();
-        note(from, "ADD", node, quorum.voters(), wanted, "ABORTED");
+        note(from, "ADD", node, quorum.voters(), with(quorum, node), "ABORTED");
         // The leader waits a little before it connects to this node id again.
         Thread.sleep(1500);
+    }
+
+    private List<Integer> with(Quorum quorum, Node added) {
+        return nodes.keySet().stream().filter(id -> id == added.id || quorum.voters().contains(id)).toList();
     }
 
     /** Kafka 3.9 does not record a follower's new port, so there this is only a restart. */
