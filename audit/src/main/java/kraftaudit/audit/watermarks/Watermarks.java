@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ public final class Watermarks {
     private final Branch branch;
     private final NavigableMap<Long, VoterSpan> spans = new TreeMap<>();
     private final Map<Integer, Event.LeaderChange> minorityLeaders = new HashMap<>();
+    private final Map<Long, OptionalLong> searched = new ConcurrentHashMap<>();
     private final Set<Integer> elected;
     /** The first offset at which another quorum committed other records. */
     private final long disputedFrom;
@@ -82,7 +84,7 @@ public final class Watermarks {
         if (clock.start().isEmpty()) {
             return Optional.of(Outside.GAP);
         }
-        OptionalLong next = clock.firstAfter(time);
+        OptionalLong next = firstAfter(time);
         if (next.isEmpty()) {
             return time > clock.end().orElse(time) ? Optional.of(Outside.AFTER) : Optional.empty();
         }
@@ -134,7 +136,15 @@ public final class Watermarks {
 
     /** Exclusive end of the records of a time, in milliseconds since 1970. The high watermark was no higher then. */
     public long endAt(long time) throws IOException {
-        return new LogClock(cluster, branch).firstAfter(time).orElse(branch.held().endOffset());
+        return firstAfter(time).orElse(branch.held().endOffset());
+    }
+
+    /** One answer for a time asks this several times, and each search reads the log. */
+    private OptionalLong firstAfter(long time) throws IOException {
+        if (!searched.containsKey(time)) {
+            searched.put(time, new LogClock(cluster, branch).firstAfter(time));
+        }
+        return searched.get(time);
     }
 
     /** The high watermark that the records until a time prove. Later records, and files such as checkpoints, do not say when. */
