@@ -28,21 +28,28 @@ class SimulatedVerdictsTest {
     private final Map<String, Integer> counts = new TreeMap<>();
 
     @Test
-    void aLostChangeOrAMissingRecordNeverPasses() throws Exception {
+    void aLostChangeThatWasNotRepeatedNeverPasses() {
+        SimulatedCapture.each(Simulated.FIRST_SEED, 3 * Simulated.SWEPT_HISTORIES, capture -> {
+            if (capture.heldChanges().stream().anyMatch(change -> isAbandoned(capture, change))) {
+                expectNot(Result.PASS, "lost change", capture, Profiles.builtIn().get(0));
+            }
+        });
+        report("lost change: FAIL");
+    }
+
+    @Test
+    void aHealthyHistoryNeverFailsUnlessItsRecordIsMissing() throws Exception {
         // The simulation writes no ClusterIdRecord, so every level lacks it under this profile.
         Profile required = Profiles.find("key=30,level=1");
         SimulatedCapture.each(Simulated.FIRST_SEED, Simulated.SWEPT_HISTORIES, capture -> {
-            if (capture.heldChanges().stream().anyMatch(change -> isAbandoned(capture, change))) {
-                expectNot(Result.PASS, "lost change", capture, Profiles.builtIn().get(0));
-            } else if (isHealthy(capture)) {
-                expectNot(Result.FAIL, capture.isStopped() ? "healthy, stopped" : "healthy, running", capture,
-                    Profiles.builtIn().get(0));
+            if (isHealthy(capture)) {
+                expectNot(Result.FAIL, "healthy, " + howCopied(capture), capture, Profiles.builtIn().get(0));
             }
             if (isHealthy(capture) && capture.holdsLevel()) {
                 expectNot(Result.PASS, "missing record", capture, required);
             }
         });
-        report("lost change: FAIL", "missing record: FAIL", "healthy, stopped: PASS", "healthy, running: PASS");
+        report("missing record: FAIL", "healthy, stopped: PASS", "healthy, running: PASS");
     }
 
     @Test
@@ -61,6 +68,13 @@ class SimulatedVerdictsTest {
         }
         assertEquals("", String.join("\n", faults));
         assertTrue(counts.keySet().containsAll(List.of(tried)), counts::toString);
+    }
+
+    private static String howCopied(SimulatedCapture capture) {
+        if (capture.isOfSeveralTimes()) {
+            return "at several times";
+        }
+        return capture.isStopped() ? "stopped" : "running";
     }
 
     /** The quorum kept its promises, no change is lost or in progress, and no copy mixes files of two times. */

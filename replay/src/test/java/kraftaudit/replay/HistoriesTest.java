@@ -249,7 +249,7 @@ class HistoriesTest {
 
     @Test
     void whatCameBeforeTheOldestCheckpointIsUnknown() {
-        WrittenLog log = WrittenLog.of("at 100 epoch 2; lead 1; noop 19; voters 1 2 3; noop 4");
+        WrittenLog log = WrittenLog.of("static 1 2; at 100 epoch 2; lead 1; noop 19; voters 1 2 3; noop 4");
         NodeDirectory node = log.node(ID, 1, 1)
             .checkpoint(100, 2, Checkpoints.dynamic(2, 1, 2, WrittenVoter.upTo(2)));
         Branch main = Replayed.nodes(ReplayOptions.NONE, node).main().orElseThrow();
@@ -260,7 +260,7 @@ class HistoriesTest {
     /** Kafka deleted the segments below 100, and the checkpoint ends at 140. No record in between sets the voters. */
     @Test
     void whatACheckpointSaysWasInForceAsFarBackAsTheLogHoldsNoChange() {
-        WrittenLog log = WrittenLog.of("at 100 epoch 2; lead 1; noop 60");
+        WrittenLog log = WrittenLog.of("static 1 2; at 100 epoch 2; lead 1; noop 60");
         NodeDirectory node = log.node(ID, 1, 1).checkpoint(140, 3, Checkpoints.dynamic(3, 1, 2, WrittenVoter.upTo(2)));
         assertEquals(List.of("0-99 UNKNOWN", "100-161 CHECKPOINT PROVEN [1, 2]"),
             Replayed.spans(Replayed.nodes(ReplayOptions.NONE, node).main().orElseThrow()));
@@ -268,6 +268,18 @@ class HistoriesTest {
         NodeDirectory other = changed.node(ID, 1, 1).checkpoint(140, 3, Checkpoints.dynamic(3, 1, 2, WrittenVoter.upTo(2)));
         assertEquals(List.of("0-110 UNKNOWN", "111-161 VOTERS_RECORD PROVEN [1, 2]"),
             Replayed.spans(Replayed.nodes(ReplayOptions.NONE, other).main().orElseThrow()));
+    }
+
+    @Test
+    void theVotersOfACheckpointAreUnknownIfAnElectionOrAnotherCheckpointHasOthers() {
+        byte[] twoVoters = Checkpoints.dynamic(3, 1, 2, WrittenVoter.upTo(2));
+        NodeDirectory otherElection = WrittenLog.of("static 1 2 3; at 100 epoch 2; lead 1; noop 60").node(ID, 1, 1);
+        NodeDirectory otherCheckpoint = WrittenLog.of("static 1 2; at 100 epoch 2; lead 1; noop 60").node(ID, 1, 1)
+            .checkpoint(150, 3, Checkpoints.dynamic(3, 1, 2, WrittenVoter.upTo(3)));
+        for (NodeDirectory node : List.of(otherElection, otherCheckpoint)) {
+            assertEquals(List.of("0-99 UNKNOWN", "100-161 UNKNOWN"),
+                Replayed.spans(Replayed.nodes(ReplayOptions.NONE, node.checkpoint(140, 3, twoVoters)).main().orElseThrow()));
+        }
     }
 
     @Test

@@ -18,6 +18,7 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.StaleVoters;
 
 /** Checks that all copies of a capture prove what a part of them proves: records, voters and the proven end. */
 final class MoreEvidence {
@@ -102,6 +103,9 @@ final class MoreEvidence {
             .anyMatch(this::isRefuted)) {
             return Optional.of("its checkpoint has older voters than the log of another copy");
         }
+        if ((history.cluster.truth.isMiswritten() || history.cluster.truth.isMisread()) && doubtsCheckpoint()) {
+            return Optional.of("a node missed a voters record, and another copy contradicts the voters of a checkpoint");
+        }
         if (whole.copies().stream().anyMatch(MoreEvidence::jumps) && assumes(part, Assumption.OVERLAP)) {
             return Optional.of("another copy has a voter change of several steps");
         }
@@ -117,6 +121,11 @@ final class MoreEvidence {
 
     private boolean isWithheld(Branch branch, Proof proof) {
         return !proof.isFirm() && new Judge(history, capture).lacksMajority(Claim.of(branch, proof));
+    }
+
+    private boolean doubtsCheckpoint() {
+        return whole.branches().stream().map(Branch::state).anyMatch(state -> state.voters().steps().stream()
+            .anyMatch(step -> StaleVoters.contradiction(state, step, whole.copies().stream()).isPresent()));
     }
 
     /** Whether the part has a proof with this assumption that all copies together do not bear out. */

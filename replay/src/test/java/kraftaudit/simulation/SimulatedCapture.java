@@ -108,10 +108,26 @@ public final class SimulatedCapture {
             >= voters.majority()).isPresent();
     }
 
-    /** Whether a copy holds a committed metadata.version outside any transaction. */
+    /** Whether the committed records of a copy put a metadata.version in force. */
     public boolean holdsLevel() {
-        return capture.nodes.stream().flatMap(copy -> copy.batches().stream()).anyMatch(batch -> exposed(batch.base, batch.epoch)
-            && batch.entries.size() == 1 && batch.entries.get(0) instanceof Entry.Level);
+        return capture.nodes.stream().anyMatch(copy -> setsLevel(copy.batches().stream()
+            .filter(batch -> exposed(batch.base, batch.epoch)).flatMap(batch -> batch.entries.stream()).toList()));
+    }
+
+    private static boolean setsLevel(List<Entry> entries) {
+        boolean inTransaction = false;
+        boolean written = false;
+        for (Entry entry : entries) {
+            if (entry instanceof Entry.Begin || entry instanceof Entry.End || entry instanceof Entry.Abort) {
+                inTransaction = entry instanceof Entry.Begin;
+                written &= entry instanceof Entry.End;
+            }
+            written |= entry instanceof Entry.Level;
+            if (written && !inTransaction) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** How often each thing happened in its history. */
