@@ -33,6 +33,7 @@ final class Addresses {
     private final Machines machines;
     private final LastLines lines;
     private final String listener;
+    private final List<String> listeners;
     /** All nodes have much the same bootstrap servers. */
     private final Map<String, List<Integer>> controllersAt = new ConcurrentHashMap<>();
 
@@ -44,6 +45,8 @@ final class Addresses {
             .flatMap(settings -> settings.list(NAMES).stream());
         Stream<String> recorded = listings.voters().stream().flatMap(id -> listings.addresses(id).stream()).map(Endpoint::name);
         listener = Stream.concat(configured, recorded).findFirst().orElse("CONTROLLER").toUpperCase(Locale.ROOT);
+        listeners = Stream.concat(Stream.of(listener), listings.voters().stream().flatMap(id -> listenersOf(id).stream()))
+            .distinct().toList();
     }
 
     /** The name of the listener on which the controllers call each other. */
@@ -238,8 +241,7 @@ final class Addresses {
 
     /** The names of all listeners of the voters, beginning with {@link #listener}. */
     List<String> listeners() {
-        return Stream.concat(Stream.of(listener), listings.voters().stream().flatMap(id -> listenersOf(id).stream())).distinct()
-            .toList();
+        return listeners;
     }
 
     /** The names of a controller's listeners; empty if they are unknown. */
@@ -252,14 +254,13 @@ final class Addresses {
 
     /** The listener on which a node calls the controllers; empty if there are several, and the files do not show which. */
     Optional<String> listenerUsedBy(int id) {
-        List<String> all = listeners();
-        if (all.size() == 1) {
+        if (listeners.size() == 1) {
             return Optional.of(listener);
         }
         if (machines.settings(id).isEmpty()) {
             return listings.controllers().contains(id) ? Optional.of(listener) : Optional.empty();
         }
-        return listenersOf(id).stream().findFirst().filter(all::contains);
+        return listenersOf(id).stream().findFirst().filter(listeners::contains);
     }
 
     /** The controllers that a node's bootstrap servers name; empty if one of them may be an alias, and no voter is among them. */
@@ -277,9 +278,8 @@ final class Addresses {
     /** Those that listen at an address, or else the former controllers that did. */
     private List<Integer> findControllersAt(String server) {
         Predicate<Endpoint> isThere = address -> KafkaTools.hostAndPort(address).equalsIgnoreCase(server);
-        List<String> names = listeners();
         List<Integer> present = Ids.those(Ids.union(listings.controllers(), machines.ids()),
-            id -> names.stream().flatMap(name -> of(id, name).stream()).anyMatch(isThere));
+            id -> listeners.stream().flatMap(name -> of(id, name).stream()).anyMatch(isThere));
         return !present.isEmpty() ? present : Ids.those(Ids.minus(listings.controllers(), listings.voters()),
             id -> listings.addresses(id).stream().anyMatch(isThere));
     }

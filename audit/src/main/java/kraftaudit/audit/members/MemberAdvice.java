@@ -153,6 +153,9 @@ public final class MemberAdvice {
         int urgent = (int) actions.stream().map(Action::type)
             .takeWhile(type -> type == Action.Type.SHUT_DOWN || type == Action.Type.SAVE).count();
         alternative(members, quorum, route).ifPresent(other -> actions.add(urgent, other));
+        if (!route.moves(Kind.CONFIGURE, Kind.DEMOTE, Kind.AUTHORIZE).isEmpty()) {
+            Installer.of(members).ifPresent(installer -> actions.add(urgent, note(installer.warning())));
+        }
         return actions;
     }
 
@@ -171,7 +174,9 @@ public final class MemberAdvice {
             return Optional.empty();
         }
         if (!wanted.equals(quorum.voters()) && !wanted.equals(quorum.committed())) {
-            return Optional.of(offer("The next steps lead to the voters " + English.and(wanted) + ". To keep "
+            RouteSummary summary = new RouteSummary(members, route);
+            String cost = summary.restartsAny() ? " " + summary.restarts() + " " + summary.outages() : "";
+            return Optional.of(offer("The next steps lead to the voters " + English.and(wanted) + "." + cost + " To keep "
                 + English.and(quorum.voters()) + " instead, get the steps with this command.", quorum.voters()));
         }
         List<Integer> away = quorum.voters(voter -> voter.isAway() && quorum.phase() == Phase.LED);
@@ -185,7 +190,10 @@ public final class MemberAdvice {
     }
 
     private static Action offer(String text, List<Integer> voters) {
-        return Action.of(Action.Type.CHECK, text).tool("plan", "--voters " + new Purpose.Recovery(voters).ids())
-            .about(new Purpose.Membership(Action.Type.CHECK, Optional.empty()));
+        return note(text).tool("plan", "--voters " + new Purpose.Recovery(voters).ids());
+    }
+
+    private static Action note(String text) {
+        return Action.of(Action.Type.CHECK, text).about(new Purpose.Membership(Action.Type.CHECK, Optional.empty()));
     }
 }

@@ -41,6 +41,10 @@ record RouteSummary(Members members, Route route) {
         return restarted().stream().filter(member -> member.role() != Role.CONTROLLER).map(Member::id).toList();
     }
 
+    boolean restartsAny() {
+        return !restarted().isEmpty();
+    }
+
     String restarts() {
         List<Integer> nodes = restarted().stream().map(Member::id).toList();
         if (nodes.isEmpty()) {
@@ -67,10 +71,15 @@ record RouteSummary(Members members, Route route) {
             sentences.add("If a new or moved voter wins an election too early, the brokers that still have the old list are "
                 + "fenced until their restart.");
         }
-        long unreplicated = unreplicatedPartitions();
+        long unreplicated = restartedPartitions(1);
         if (unreplicated > 0) {
             sentences.add(Names.count(unreplicated, "partition") + " with only one replica in sync will be offline while that "
                 + "broker restarts.");
+        }
+        long atMinimum = restartedPartitions(2);
+        if (atMinimum > 0) {
+            sentences.add(Names.count(atMinimum, "partition") + " with only two replicas in sync will refuse writes with "
+                + "acks=all during a restart, if min.insync.replicas is 2.");
         }
         return "Outages: " + String.join(" ", sentences);
     }
@@ -81,11 +90,12 @@ record RouteSummary(Members members, Route route) {
                 || member.role() != Role.CONTROLLER && member.has(Trait.WRONG_ADDRESSES));
     }
 
-    private long unreplicatedPartitions() {
+    /** How many partitions have this many replicas in sync, of which one is on a broker that restarts. */
+    private long restartedPartitions(int replicas) {
         Set<Integer> brokers = Set.copyOf(restartedBrokers());
         return members.analysis().end().stream().flatMap(end -> end.entities(kraftaudit.replay.state.Kind.PARTITION))
             .map(partition -> partition.partitionState().isr())
-            .filter(inSync -> inSync.count() == 1 && brokers.stream().anyMatch(inSync::has)).count();
+            .filter(inSync -> inSync.count() == replicas && brokers.stream().anyMatch(inSync::has)).count();
     }
 
     /** A warning about the former voters that the route cannot unregister. */
@@ -94,12 +104,18 @@ record RouteSummary(Members members, Route route) {
             return Optional.empty();
         }
         Quorum end = route.moves().get(route.moves().size() - 1).after();
-        List<Integer> left = Ids.those(Ids.minus(route.moves().get(0).before().voters(), end.voters()),
-            id -> end.member(id).has(Trait.REGISTERED));
+        List<Integer> leaving = Ids.minus(route.moves().get(0).before().voters(), end.voters());
+        // An earlier change, or this one before it was interrupted, can have left some too. An observer renews its own.
+        List<Integer> earlier = Ids.those(members.listings().controllers(), id -> !leaving.isEmpty()
+            && members.listings().hasVoted(id, Optional.empty()) && !end.voters().contains(id)
+            && end.find(id).filter(node -> node.isController() && node.isRunning()).isEmpty());
+        List<Integer> left = Ids.those(Ids.union(leaving, earlier), id -> end.find(id).map(node -> node.has(Trait.REGISTERED))
+            .orElse(members.listings().registration(id).isPresent()));
         if (left.isEmpty()) {
             return Optional.empty();
         }
-        String remedy = end.can(Ability.UNREGISTERS) ? "Unregister a controller once it has stopped for good."
+        String remedy = end.can(Ability.UNREGISTERS) ? "Once a controller has stopped for good, unregister it with the "
+            + "subcommand unregister-controller of kafka-cluster.sh."
             : "Kafka can only unregister a controller from metadata.version 4.4-IV2 on. Before the next upgrade, `kraft-audit "
                 + "audit --upgrade-to RELEASE` gives the steps.";
         return Optional.of(IncidentWords.sentence(Names.nodes("controller", left) + Names.verb(left.size(), "stays", "stay")

@@ -134,6 +134,21 @@ class VoterPlansTest {
     }
 
     @Test
+    void underAnsibleThePlanBeginsWithTheInventory() throws Exception {
+        given("static-half-rolled");
+        set(1, "log.dirs=/var/lib/controller/data");
+
+        assertInOrder(plan("--running"), "1. This cluster appears to be managed by cp-ansible", "controller.quorum.voters=");
+    }
+
+    @Test
+    void theRegistrationOfAnEarlierVoterIsNamedToo() throws Exception {
+        given("advertises-another-voter");
+
+        assertInOrder(plan("--voters=1,2"), "Controllers 3 and 4 stay registered");
+    }
+
+    @Test
     void noNodeRestartsWithSettingsThatKafkaRefuses() throws Exception {
         given("static-add");
         set(1, "log.retention.hours=7d");
