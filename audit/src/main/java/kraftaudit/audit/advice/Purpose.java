@@ -16,6 +16,8 @@ public sealed interface Purpose {
         PLAIN,
         /** Like {@link #OWN}, for a hold that only waits for the planner of the quorum's members. */
         REFERRAL,
+        /** A hold of nodes that no longer exist, so that no step can be done on them. */
+        GONE,
         MISNAMED_FOLDERS,
         DOUBLE_FOLDERS,
         FUTURE_FOLDERS,

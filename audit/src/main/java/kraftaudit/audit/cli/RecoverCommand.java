@@ -78,6 +78,10 @@ final class RecoverCommand extends CaptureCommand {
             + "in that partition what the default plan only saves, and gives up other messages")
     private List<String> acceptLoss = new ArrayList<>();
 
+    @Option(names = "--gone", paramLabel = "IDS", split = ",", hideParamSyntax = true,
+        description = "plan without these brokers, which were not copied and never come back; what only they held is lost")
+    private List<Integer> gone = new ArrayList<>();
+
     @Option(names = "--dynamic", description = "make a static quorum dynamic: its voters move from the settings into the log, so "
         + "that controllers can be added by command (Kafka 3.9 or later)")
     private boolean dynamic;
@@ -136,7 +140,7 @@ final class RecoverCommand extends CaptureCommand {
         CaptureInput chosen = capture.acceptingLossIn(accepted.partitions());
         RecoveryPlan made = Planner.plan(chosen, new Request(wanted, copy, dynamic, margin,
             DateConverter.now(capture.analyses()), Request::randomId,
-            before.map(OptionalLong::of).orElse(OptionalLong.empty())));
+            before.map(OptionalLong::of).orElse(OptionalLong.empty()), gone));
         boolean write = writing.isPresent() && (made.loss().none() || accepted.bare());
         List<String> warnings = Sentences.warnings(made);
         if (write) {

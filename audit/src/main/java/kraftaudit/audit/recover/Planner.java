@@ -24,7 +24,6 @@ import kraftaudit.audit.diagnosis.Obstacles;
 import kraftaudit.audit.diagnosis.Repairs;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.Members;
-import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
@@ -157,6 +156,7 @@ public final class Planner {
             CheckpointWords.ofNewestResult(checkpoints.stream()
                 .filter(one -> one.withLog().checkpoint().id().endOffset() <= end).toList(), copy.id().name()));
         Analysis before = whole.analysis(cluster);
+        GoneBrokers.check(before, request);
         List<CopyHistory> own = copies.stream().filter(one -> !Members.of(before).isImpostor(one)).toList();
         List<NewVoter> voters = new NewVoters(own, before.nodes(), known, dynamic, request.newIds()).of(request.voters());
         Loss loss = Losses.of(whole, cluster, recovery, copy, kept, state, !abandoned.isEmpty());
@@ -164,9 +164,9 @@ public final class Planner {
         // Leader epochs on the disks can show that the metadata has gone back already.
         boolean wentBack = !loss.none() || !corrections.raises().isEmpty();
         Analysis after = before.after(new AssumedRecovery(state.state(),
-            voters.stream().map(voter -> voter.voter().id()).toList(), wentBack));
+            voters.stream().map(voter -> voter.voter().id()).toList(), wentBack, request.gone()));
         Obstacles found = Preparation.obstacles(whole, after);
-        Repairs repairs = Repairs.of(after, found.actions());
+        Repairs repairs = Repairs.of(after, GoneBrokers.leftOutOf(found.actions(), request.gone()));
         Optional<String> notOffered = ChoiceWords.notOffered(after.lossAccepted(),
             repairs.repair().choices().stream().map(Choice::partition).toList());
         if (notOffered.isPresent()) {
@@ -184,6 +184,7 @@ public final class Planner {
         boolean isNeeded = wentBack || !recovery.majorityHere() || dynamic != wasDynamic
             || voters.stream().anyMatch(voter -> voter.moved() && !voter.fresh());
         List<Integer> unexamined = nodes.brokers().stream().filter(id -> !nodes.examined().contains(id))
+            .filter(id -> !request.gone().contains(id))
             .filter(id -> after.replicas().node(id).filter(node -> node.blank() || node.isUnformatted()).isEmpty()).toList();
         List<Action> needed = new ArrayList<>(repairs.actions());
         MemberAdvice.holdClones(before, voters.stream().map(voter -> voter.voter().id()).toList()).ifPresent(needed::add);

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.diagnosis.Plan;
 import kraftaudit.audit.nodes.Nodes;
@@ -31,11 +32,14 @@ final class RecoveryActions {
     private final List<Integer> brokers;
     private final Nodes nodes;
     private final Set<Integer> held;
+    private final List<Integer> gone;
     private final List<Action> actions = new ArrayList<>();
 
     RecoveryActions(RecoveryPlan recovery) {
         this.recovery = recovery;
         tasks = new RecoveryTasks(recovery);
+        gone = recovery.preparation().obstacles().actions().stream().filter(action -> action.purpose() == Purpose.Simple.GONE)
+            .flatMap(action -> action.nodes().stream()).toList();
         voters = recovery.voters().stream().map(voter -> voter.voter().id()).toList();
         List<Integer> combined = recovery.voters().stream().filter(NewVoter::alsoBroker).map(voter -> voter.voter().id())
             .toList();
@@ -47,7 +51,7 @@ final class RecoveryActions {
     }
 
     private List<Integer> others(Predicate<Node> wanted) {
-        return recovery.nodes().stream().filter(wanted).map(Node::id).toList();
+        return recovery.nodes().stream().filter(wanted).map(Node::id).filter(id -> !gone.contains(id)).toList();
     }
 
     Plan plan() {
@@ -107,7 +111,7 @@ final class RecoveryActions {
         // A running broker would join with another history, or create empty folders in place of its stray ones.
         boolean all = !recovery.circumstances().abandoned().isEmpty() || recovery.circumstances().strays();
         List<Integer> ids = Stream.of(voters.stream(), others(node -> all || node.controller()).stream(), keptDown)
-            .flatMap(some -> some).distinct().sorted().toList();
+            .flatMap(some -> some).filter(id -> !gone.contains(id)).distinct().sorted().toList();
         String text = "Make sure that none comes back by itself: former controllers would elect a leader of their own.";
         if (!others(node -> !ids.contains(node.id()) && !held.contains(node.id())).isEmpty()) {
             text += " The other brokers may go on running." + (recovery.loss().none() || isCutOff() ? ""

@@ -17,14 +17,22 @@ import kraftaudit.reader.identity.DirectoryId;
  * @param now    milliseconds since 1970, for the batches that are added
  * @param newIds ids for new directories
  * @param before keep only the batches that end before this offset; empty to keep the whole log
+ * @param gone   the nodes without a copy that never come back. Messages that only they held are given up
  */
 public record Request(List<WantedVoter> voters, Optional<String> from, boolean dynamic, long margin, long now,
-    Supplier<DirectoryId> newIds, OptionalLong before) {
+    Supplier<DirectoryId> newIds, OptionalLong before, List<Integer> gone) {
     /** An idle cluster writes about two records a second, so this covers 14 hours. It takes 1.2 MB. */
     public static final long USUAL_MARGIN = 100_000;
 
     public Request {
         voters = List.copyOf(voters);
+        gone = gone.stream().distinct().sorted().toList();
+    }
+
+    /** A request in which every broker comes back. */
+    public Request(List<WantedVoter> voters, Optional<String> from, boolean dynamic, long margin, long now,
+        Supplier<DirectoryId> newIds, OptionalLong before) {
+        this(voters, from, dynamic, margin, now, newIds, before, List.of());
     }
 
     /** A request that keeps the whole log. */

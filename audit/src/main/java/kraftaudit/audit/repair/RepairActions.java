@@ -220,6 +220,10 @@ public final class RepairActions {
             actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then use `kraft-audit collect` "
                 + "on that broker, with its server.properties, because a copy by hand does not show that a disk is empty. The "
                 + "audit will then plan a restart without the lost disk's data."));
+            if (analysis.recovery().isPresent()) {
+                actions.add(Action.of(Type.CHECK, "If a broker is gone for good and gets no replacement, run `recover` again "
+                    + "with --gone=IDS."));
+            }
         }
     }
 }

@@ -15,6 +15,7 @@ import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.crash.AssumedRecovery;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
 import kraftaudit.replay.crash.ClusterAtEnd.Node;
@@ -23,6 +24,7 @@ import kraftaudit.replay.crash.ClusterAtEnd.Process;
 import kraftaudit.replay.crash.ClusterAtEnd.Trace;
 import kraftaudit.replay.crash.Leadership;
 import kraftaudit.replay.crash.RepairPlanner;
+import kraftaudit.replay.crash.ReplicaLog;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.nodes.QuorumAtEnd;
@@ -37,6 +39,7 @@ final class RestartModelBuilder {
     private final QuorumAtEnd quorum;
     private final IntPredicate assumedCrashed;
     private final boolean recovering;
+    private final List<Integer> gone;
     private final Optional<BestLog> best;
     private final Map<Integer, Broker.Phase> phases = new HashMap<>();
     private final SortedMap<Integer, Node> nodes = new TreeMap<>();
@@ -49,6 +52,7 @@ final class RestartModelBuilder {
         this.assumedCrashed = assumedCrashed;
         replicas = analysis.replicas();
         recovering = analysis.recovery().isPresent();
+        gone = analysis.recovery().map(AssumedRecovery::gone).orElse(List.of());
         best = recovering ? Optional.empty() : BestLog.of(analysis, quorum);
         ClusterState end = analysis.end().orElseThrow();
         end.entities(Kind.BROKER).forEach(broker -> phases.put(broker.nodeId(), Broker.of(end, broker).phase()));
@@ -72,7 +76,7 @@ final class RestartModelBuilder {
         }
         Broker.Phase phase = phases.getOrDefault(id, Broker.Phase.UNREGISTERED);
         boolean unfenced = phase == Broker.Phase.ONLINE || phase == Broker.Phase.UNKNOWN;
-        Process process = assumedCrashed.test(id) ? Process.CRASHED : replicas.states().process(id);
+        Process process = assumedCrashed.test(id) || gone.contains(id) ? Process.CRASHED : replicas.states().process(id);
         if (recovering) {
             // A recovery moves each node's metadata log aside, with whatever is in its folder.
             return new Node(id, process, unfenced, MetadataLog.REPLACED, Trace.NONE);
@@ -110,6 +114,9 @@ final class RestartModelBuilder {
         outlooks.put(outlook.name(), outlook);
         leadership.replicas().forEach(this::addNode);
         Partition partition = replicas.model(outlook, this::node, replica -> missedCrashedLeader(leadership, replica));
+        for (int broker : leadership.replicas().stream().filter(gone::contains).toList()) {
+            partition = partition.with(broker, ReplicaLog.EMPTY, false);
+        }
         partitions.add(recovering ? partition.withRaisedEpoch() : partition);
     }
 

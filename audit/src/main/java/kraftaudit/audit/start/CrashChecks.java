@@ -91,8 +91,11 @@ final class CrashChecks {
                 + Names.partitions(partitions(losses).stream())
                 + " without all messages, and the other replicas would then discard them";
             Assessment part = found.isEmpty() ? diagnosis() : detail(broker);
-            found.add(Problem.of(RULE, certain ? Effect.LOSES : Effect.ENDANGERS, analysis.replicas().node(broker).orElseThrow(),
-                what, FOLLOW_THE_PLAN)
+            Effect effect = certain ? Effect.LOSES : Effect.ENDANGERS;
+            // A broker that a recovery was told is gone has no copy.
+            found.add(analysis.replicas().node(broker).map(copy -> Problem.of(RULE, effect, copy, what, FOLLOW_THE_PLAN))
+                .orElseGet(() -> Problem.ofNodes(RULE, effect, List.of(broker), "broker " + broker + ": " + what,
+                    FOLLOW_THE_PLAN))
                 .assessed(any -> part));
         });
         return found;

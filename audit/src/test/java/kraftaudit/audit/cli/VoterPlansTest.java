@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -193,6 +196,27 @@ class VoterPlansTest {
             "--accept-loss", "--output", copies().toString()).code());
 
         assertEquals("", changes("--stopped"));
+    }
+
+    @Test
+    void aRecoveryCanDoWithoutBrokersThatAreGone() throws Exception {
+        given("brokers-gone");
+        assertInOrder(recover("--plan"), "Leave Kafka stopped", "--gone=IDS");
+
+        Map<String, List<String>> byNode = new TreeMap<>();
+        recover("--gone=1,2", "--format=json").json().get("plan").forEach(step -> step.get("nodes").forEach(node ->
+            byNode.computeIfAbsent(node.asText(), any -> new ArrayList<>()).add(step.get("action").asText())));
+
+        assertTrue(byNode.remove("0").containsAll(List.of("PLACE_RECOVERED_LOG", "START")));
+        assertEquals(Map.of("1", List.of("HOLD"), "2", List.of("HOLD")), byNode);
+        assertInOrder(recover("--gone=1", "--plan"), "Leave Kafka stopped");
+        assertTrue(recover("--gone=0", "--plan").err().contains("also one of the new voters"));
+        assertTrue(recover("--gone=7", "--plan").err().contains("no broker 7"));
+    }
+
+    private Ran recover(String... options) {
+        return Ran.run(Stream.concat(Stream.of("recover", copies().toString(), "--voters=0"), Stream.of(options))
+            .toArray(String[]::new));
     }
 
     @Test

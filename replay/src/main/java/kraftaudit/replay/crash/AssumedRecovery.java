@@ -9,10 +9,12 @@ import kraftaudit.replay.state.ClusterState;
  * @param state    what the recovered log holds
  * @param voters   the node ids of the new voters
  * @param wentBack whether the old quorum may have committed more. Its leaders and in-sync replicas can then be out of date
+ * @param gone     the nodes that, by the operator's word, never come back with their disks
  */
-public record AssumedRecovery(ClusterState state, List<Integer> voters, boolean wentBack) {
+public record AssumedRecovery(ClusterState state, List<Integer> voters, boolean wentBack, List<Integer> gone) {
 
     public AssumedRecovery {
         voters = List.copyOf(voters);
+        gone = List.copyOf(gone);
     }
 }

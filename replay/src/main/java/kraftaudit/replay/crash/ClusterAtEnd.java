@@ -163,7 +163,7 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
             return new Partition(name, topic, leadership, Integer.MAX_VALUE, replicas, leftovers);
         }
 
-        Partition with(int broker, ReplicaLog log, boolean intact) {
+        public Partition with(int broker, ReplicaLog log, boolean intact) {
             return new Partition(name, topic, leadership, leaderEpoch, replicas.stream().map(replica -> replica.broker() != broker
                 ? replica : new Replica(broker, Optional.of(log), intact, replica.missedUncleanLeader())).toList(), leftovers);
         }
