@@ -75,7 +75,7 @@ final class ConcernWords {
             case CLONE -> new Told(Urgency.AT_RISK, CauseKind.DISK_RESTORED, verb(ids, "has", "have")
                 + " a clone of the disk of node " + members.machines().originalOf(first).orElseThrow(),
                 "Each controller needs a disk that was formatted for it.",
-                "Do not make the ids fit by hand: with the node.id of the original, two processes would act as one voter.");
+                "Do not edit the ids by hand: with the node.id of the original, two processes would act as one voter.");
             case DYNAMIC_FORMAT -> new Told(Urgency.AT_RISK, CauseKind.SETTING, verb(ids, "was", "were")
                 + " formatted for a dynamic quorum, but this one is static", "Such a voter halts as soon as it is elected.",
                 "In Kafka 4.4, --no-initial-controllers writes kraft.version 1 to the disk.");
@@ -114,7 +114,7 @@ final class ConcernWords {
                 verb(ids, "does", "do") + " not vote, because the quorum is static and " + Addresses.VOTERS + " is not set there",
                 "As long as kraft.version is 0, only that setting makes a node a voter, and Kafka refuses add-controller.");
             case BROKER_LIST -> new Told(Urgency.AT_RISK, CauseKind.SETTING, otherList(ids),
-                "A broker's list elects nobody, but the broker may not find the leader with it.");
+                "A broker does not vote, but it may not find the leader with that list.");
             case REJOINED -> new Told(Urgency.AT_RISK, CauseKind.SETTING, verb(ids, "is", "are")
                 + " down and still counted as a voter: auto-join undid the removal",
                 "With controller.quorum.auto.join.enable, a running controller adds itself again within seconds.");
@@ -257,7 +257,7 @@ final class ConcernWords {
         List<Integer> founders = Ids.those(ids, id -> machine(id).initialVoters().isPresent()
             && !members.machines().followedStranger(id));
         if (founders.isEmpty()) {
-            return "Empty controllers elected a leader among themselves, or would, by their " + Addresses.VOTERS + ".";
+            return "Their " + Addresses.VOTERS + " lets controllers with empty logs elect a leader among themselves.";
         }
         boolean isAlone = machine(founders.get(0)).initialVoters().orElseThrow().ids().size() == 1;
         List<Integer> followers = Ids.those(Ids.minus(ids, founders), id -> machine(id).hasRecords());

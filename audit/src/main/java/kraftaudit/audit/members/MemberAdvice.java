@@ -58,7 +58,7 @@ public final class MemberAdvice {
     public static Optional<Action> holdClones(Analysis analysis, List<Integer> newVoters) {
         List<Integer> clones = Ids.minus(Members.of(analysis).concerned(Concern.Type.CLONE), newVoters);
         return clones.isEmpty() ? Optional.empty() : Optional.of(Action.of(Action.Type.HOLD, clones, "Do not start Kafka from "
-            + "the cloned disk. Once the quorum runs, `kraft-audit plan --voters` gives the steps to a disk of its own."));
+            + "the cloned disk. Once the quorum runs, `kraft-audit plan --voters` has the steps for formatting it again."));
     }
 
     /** Rule H14. */
@@ -117,8 +117,8 @@ public final class MemberAdvice {
      */
     public static Action repeat(Analysis analysis, List<Integer> added, List<Integer> removed) {
         List<Integer> voters = Ids.union(Ids.minus(QuorumSigns.atEnd(analysis).voters(), removed), added);
-        return Action.of(Action.Type.ADMINISTER, "If you still want that voter change, get the safe steps to "
-            + Names.nodes("controller", voters) + " with this command.").tool("plan",
+        return Action.of(Action.Type.ADMINISTER, "If you still want that voter change, run this command. It plans a quorum of "
+            + Names.nodes("controller", voters) + ".").tool("plan",
             "--voters " + new Purpose.Recovery(voters).ids());
     }
 
@@ -147,7 +147,7 @@ public final class MemberAdvice {
             + "change no voter. There is no safe plan, because " + ConcernWords.of(obstacle) + ". Stop the controllers, copy the "
             + "log directory and server.properties of each, and ask again.").tool("plan", "--stopped")));
         if (!members.concerned(Concern.Type.UNSAVED).isEmpty()) {
-            actions.add(Action.of(Action.Type.FOLLOW_UP, "See which changes the quorum lacks, and make again those that you "
+            actions.add(Action.of(Action.Type.FOLLOW_UP, "See which changes the quorum lacks, and repeat those that you "
                 + "still want.").tool("compare", ""));
         }
         int urgent = (int) actions.stream().map(Action::type)
@@ -176,8 +176,8 @@ public final class MemberAdvice {
         if (!wanted.equals(quorum.voters()) && !wanted.equals(quorum.committed())) {
             RouteSummary summary = new RouteSummary(members, route);
             String cost = summary.restartsAny() ? " " + summary.restarts() + " " + summary.outages() : "";
-            return Optional.of(offer("The next steps lead to the voters " + English.and(wanted) + "." + cost + " To keep "
-                + English.and(quorum.voters()) + " instead, get the steps with this command.", quorum.voters()));
+            return Optional.of(offer("The next steps change the voters to " + English.and(wanted) + "." + cost + " To keep "
+                + English.and(quorum.voters()) + " instead, run this command.", quorum.voters()));
         }
         List<Integer> away = quorum.voters(voter -> voter.isAway() && quorum.phase() == Phase.LED);
         List<Integer> spares = Ids.minus(quorum.spares(), wanted).stream().limit(away.size()).toList();
@@ -186,7 +186,7 @@ public final class MemberAdvice {
         }
         List<Integer> replaced = away.subList(0, spares.size());
         return Optional.of(offer("The next steps bring " + members.name(replaced) + " back. If " + members.name(spares)
-            + " should vote instead, get the steps with this command.", Ids.union(Ids.minus(wanted, replaced), spares)));
+            + " should vote instead, run this command.", Ids.union(Ids.minus(wanted, replaced), spares)));
     }
 
     private static Action offer(String text, List<Integer> voters) {

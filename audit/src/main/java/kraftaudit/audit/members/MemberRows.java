@@ -36,7 +36,7 @@ public record MemberRows(Members members) implements NodeTable.Membership {
     @Override
     public String strength() {
         if (members.isForeign()) {
-            return "begun beside the cluster's own quorum";
+            return "separate from the cluster's own quorum";
         }
         Optional<Quorum> led = members.quorum().filter(quorum -> quorum.phase() == Phase.LED);
         if (led.isEmpty()) {
@@ -75,6 +75,6 @@ public record MemberRows(Members members) implements NodeTable.Membership {
         } else if (member.process() == Process.SILENT) {
             return "not answering";
         }
-        return member.hasMoved() ? "at another address than the voters record has" : "";
+        return member.hasMoved() ? "not at its address in the voters record" : "";
     }
 }

@@ -188,7 +188,7 @@ final class RouteSteps {
                 + "block an upgrade." + (member.role() == Role.CONTROLLER ? "" : " Its broker stays registered.")),
                 tools.viaQuorum("kafka-cluster.sh unregister-controller", via(move)).with("--id", member.id()));
             case LEAVE_OUT -> one(Action.of(Type.SHUT_DOWN, move.nodes(), "Leave " + who + " stopped, and out of later audits. "
-                + "Such a controller needs the steps of `kraft-audit plan --voters` before it may start."));
+                + "If you want to use it again, get the steps from `kraft-audit plan --voters` first."));
             case MAKE_DYNAMIC -> makeDynamic(move);
             case RECOVER -> one(recover(move));
         };
@@ -323,8 +323,8 @@ final class RouteSteps {
 
     private Step setAside(Move move) {
         FileCommands files = new FileCommands(members, move.member());
-        String what = files.movesPartitions() ? "Move everything out of its log directories. Its partitions are not this node's "
-            + "in the cluster that it joins, so their messages stay only in OLD." : "Move its metadata aside.";
+        String what = files.movesPartitions() ? "Move everything out of its log directories. The cluster has not assigned "
+            + "these partitions to this node, so their messages will remain only in OLD." : "Move its metadata aside.";
         return new Step(Action.of(Type.REPAIR_FILES, move.nodes(), "On " + name(move, move.nodes()) + ", while it is stopped: "
             + what), files.setAside());
     }
@@ -355,7 +355,7 @@ final class RouteSteps {
         }
         List<String> aliases = move.nodes().stream().map(id -> members.addresses().recorded(id).orElseThrow().host() + " to "
             + address(id).map(Endpoint::host).orElse("node " + id)).toList();
-        return Action.of(Type.CHANGE_SETTING, "Make the old names lead to the new hosts, on all nodes (with DNS or /etc/hosts): "
+        return Action.of(Type.CHANGE_SETTING, "Point the old names to the new hosts, on all nodes (with DNS or /etc/hosts): "
             + English.and(aliases) + ". Keep that as long as the voters record has the old names. If you cannot, `kraft-audit "
             + "recover` writes the new ones into the log.");
     }

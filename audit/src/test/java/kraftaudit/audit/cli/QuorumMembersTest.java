@@ -56,7 +56,7 @@ class QuorumMembersTest {
             said.append(step.get("text").asText());
             Stream.of("SHUT_DOWN", "START", "RESTART", "HOLD").filter(action::startsWith)
                 .forEach(word -> changes.add(word + nodes));
-            if (step.get("text").asText().startsWith("Make the old names lead to the new hosts")) {
+            if (step.get("text").asText().startsWith("Point the old names to the new hosts")) {
                 changes.add("alias");
             }
             step.get("commands").forEach(command -> CHANGE.matcher(command.asText()).results().forEach(found -> changes.add(found
