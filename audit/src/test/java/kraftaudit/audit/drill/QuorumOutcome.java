@@ -31,8 +31,8 @@ record QuorumOutcome(QuorumMachines machines, QuorumOperator operator, List<Inte
         if (!view.haveEqualLogs(inUse)) {
             return Optional.of("the logs differ");
         }
-        // A broker that has just restarted is unfenced with one of its next heartbeats.
-        Thread.sleep(brokers.isEmpty() ? 2_000 : 12_000);
+        // The files show that heartbeats work again only when a broker has outlived its session timeout.
+        Thread.sleep(brokers.isEmpty() ? 2_000 : 30_000);
         JsonNode first = operator.ask("audit", "").at("/diagnoses/0");
         if (!first.isMissingNode() && !List.of("OVER", "UNCERTAIN").contains(first.get("urgency").asText())) {
             return Optional.of("the second audit says: " + first.get("summary").asText());

@@ -103,9 +103,10 @@ final class VoterJobDrill {
     private Optional<String> harm(Traffic traffic) throws Exception {
         List<Integer> running = machines.running();
         try {
-            require(view.catchUp(running, QuorumView.PATIENCE_SECONDS), "some nodes have lost the leader");
+            boolean allFollow = view.catchUp(running, QuorumView.PATIENCE_SECONDS);
             Set<Integer> fenced = view.registered().fencedWhileRunning();
             require(fenced.isEmpty(), "brokers " + fenced + " were fenced");
+            require(allFollow, "some nodes have lost the leader");
             require(createsTopic("afterwards"), "no topic can be created");
             List<Integer> voters = view.voters(running);
             if (voters.equals(job.wanted()) && running.containsAll(voters)) {
