@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.IncidentWords;
@@ -75,6 +76,9 @@ public final class VoterRequest {
         address.ifPresent(known -> given.put(id, known));
         Optional<Member> member = state.find(id);
         if (member.filter(known -> !known.isController()).isPresent()) {
+            if (members.machines().settings(id).isEmpty() && !Nodes.of(members.analysis()).brokers().contains(id)) {
+                throw new Refused("node " + id + " has never registered, so its roles are unknown; add its server.properties");
+            }
             throw new Refused("node " + id + " is only a broker; a new controller needs an id of its own");
         }
         if (member.isEmpty() && address.isEmpty()) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -217,6 +218,15 @@ class VoterPlansTest {
     private Ran recover(String... options) {
         return Ran.run(Stream.concat(Stream.of("recover", copies().toString(), "--voters=0"), Stream.of(options))
             .toArray(String[]::new));
+    }
+
+    @Test
+    void aNodeOfUnknownRolesIsNotCalledABroker() throws Exception {
+        given("majority-gone");
+        Files.delete(copies().resolve("node4/server.properties"));
+        String error = plan("--voters=1,4,5").err();
+
+        assertTrue(error.contains("add its server.properties"), error);
     }
 
     @Test
