@@ -30,6 +30,7 @@ public final class QuorumLines {
     private final AskedFor asked;
     /** The changes that can begin a row, by the high watermark at which they take effect. */
     private final Map<Long, List<Reconfiguration>> recorded;
+    private final List<Reconfiguration> lostByTextLogs;
     /** What is in force at the first and at the last high watermark of each row. The main branch comes first. */
     private final Map<Long, List<Facts>> atBounds = new HashMap<>();
 
@@ -38,6 +39,8 @@ public final class QuorumLines {
         this.asked = asked;
         recorded = table.changes().stream().filter(change -> change.source() != Reconfiguration.Source.TEXT_LOG)
             .collect(Collectors.groupingBy(change -> change.offset().orElseThrow() + 1));
+        lostByTextLogs = table.changes().stream().filter(change -> change.source() == Reconfiguration.Source.TEXT_LOG
+            && change.outcome() == Reconfiguration.Outcome.LOST).toList();
         for (QuorumRow row : table.allRows()) {
             row.facts().ifPresent(facts -> LongStream.of(row.first().orElseThrow(), row.last().orElseThrow())
                 .forEach(bound -> atBounds.computeIfAbsent(bound, first -> new ArrayList<>()).add(facts)));
@@ -66,7 +69,7 @@ public final class QuorumLines {
     }
 
     private List<QuorumLine> withOtherChanges(List<QuorumRow> rows) {
-        List<QuorumLine> ofRows = rows.stream().map(this::line).toList();
+        List<QuorumLine> ofRows = rows.stream().filter(row -> !isLostByTextLogs(row)).map(this::line).toList();
         Map<Reconfiguration, Integer> places = new IdentityHashMap<>();
         table.changes().forEach(change -> places.put(change, places.size()));
         Set<Integer> shown = ofRows.stream().flatMap(line -> line.cause().stream()).map(places::get).collect(Collectors.toSet());
@@ -82,6 +85,13 @@ public final class QuorumLines {
         }
         others.forEach(change -> lines.add(line(change)));
         return lines;
+    }
+
+    /** The metadata log leaves such a record undecided. Its line as a lost change says more. */
+    private boolean isLostByTextLogs(QuorumRow row) {
+        return row.facts().flatMap(facts -> facts.voters().span().record()).filter(record -> lostByTextLogs.stream().anyMatch(
+            lost -> lost.offset().orElseThrow() == record.offset() && lost.epoch().equals(OptionalInt.of(record.epoch()))))
+            .isPresent();
     }
 
     private static boolean isBefore(Reconfiguration change, QuorumRow row) {

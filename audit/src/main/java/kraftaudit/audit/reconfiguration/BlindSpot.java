@@ -4,7 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.reader.event.Event;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.LogState;
@@ -19,7 +23,7 @@ import kraftaudit.replay.traces.RaftMessage;
  */
 public record BlindSpot(int node, Reason reason, Interval time) {
     /** Why the text log does not cover that time. */
-    public enum Reason { NO_LOG, BEGINS_LATER, GAP, UNREADABLE_LINE, ENDS_EARLIER, NO_TIME_ZONE }
+    public enum Reason { NO_LOG, BEGINS_LATER, GAP, MISSING_LINES, UNREADABLE_LINE, ENDS_EARLIER, NO_TIME_ZONE }
 
     /**
      * Those of all voters of a dynamic quorum, for the time in which each was a voter.
@@ -28,9 +32,22 @@ public record BlindSpot(int node, Reason reason, Interval time) {
      */
     static List<BlindSpot> all(LogState state, Map<Integer, List<RaftLine>> lines) {
         List<BlindSpot> all = new ArrayList<>();
-        terms(state).forEach((node, term) -> in(node, lines.getOrDefault(node, List.of())).stream()
-            .filter(spot -> spot.time.overlaps(term)).forEach(all::add));
+        terms(state).forEach((node, term) -> {
+            List<RaftLine> own = lines.getOrDefault(node, List.of());
+            List<BlindSpot> known = in(node, own);
+            Stream<BlindSpot> further = unloggedElections(state, node, own)
+                .filter(gap -> known.stream().noneMatch(spot -> spot.time.overlaps(gap.time)));
+            Stream.concat(known.stream(), further).filter(spot -> spot.time.overlaps(term)).forEach(all::add);
+        });
         return all;
+    }
+
+    /** A leader logs its election. If that line is missing, so is a part of its log, however short. */
+    private static Stream<BlindSpot> unloggedElections(LogState state, int node, List<RaftLine> lines) {
+        Set<RaftMessage> logged = lines.stream().map(RaftLine::message).collect(Collectors.toSet());
+        return state.events().only(Event.LeaderChange.class).filter(election -> election.leaderId() == node
+                && !logged.contains(new RaftMessage.Entered(election.at().epoch(), true)))
+            .map(election -> new BlindSpot(node, Reason.MISSING_LINES, Interval.at(election.at().timestamp())));
     }
 
     /** From when each node can first have been a voter, until it last was. */

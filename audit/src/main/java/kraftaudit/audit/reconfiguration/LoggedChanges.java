@@ -1,5 +1,6 @@
 package kraftaudit.audit.reconfiguration;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,9 +44,12 @@ final class LoggedChanges {
     static final long FIRST_BATCH_END = 3;
     /** By how much the clocks of two nodes may differ. */
     private static final long SKEW_MS = 5000;
+    /** How exact the time of a change has to be. */
+    private static final long EXACT_MS = 5000;
     private static final int UNKNOWN_EPOCH = -1;
     private final CaptureHistory cluster;
     private final Branch main;
+    private final LogClock clock;
     /** For each record, the best witness first. */
     private final Map<RaftMessage.Voters, List<Sighting>> sightings = new LinkedHashMap<>();
     private final List<NodeReplay.Abort> aborts = new ArrayList<>();
@@ -64,7 +68,7 @@ final class LoggedChanges {
         main.state().events().only(Event.LeaderChange.class).forEach(election -> elections.put(election.at().offset(), election));
         // Older lines are of a history that was formatted away.
         long created = elections.containsKey(0L) ? elections.get(0L).at().timestamp() - SKEW_MS : 0;
-        LogClock clock = new LogClock(cluster, main);
+        clock = new LogClock(cluster, main);
         for (NodeLog log : logs.nodes()) {
             List<RaftLine> lines = CheckedZones.of(log, main, clock).stream()
                 .filter(line -> line.message() instanceof RaftMessage.Break || line.time().utc().orElse(created) >= created)
@@ -172,9 +176,19 @@ final class LoggedChanges {
         Optional<Effect> meant = before.isEmpty() && upgrades.contains(record) ? Optional.of(Effect.toDynamic(record.voters()))
             : Effect.between(before, record.voters());
         return meant.map(effect -> new Attempt(record.offset(), time.orElse(Long.MAX_VALUE),
-            timed.arrival() == Sighting.Arrival.LATER ? OptionalLong.empty() : time,
+            timed.arrival() == Sighting.Arrival.LATER && !followsEndOfEpoch(timed) ? OptionalLong.empty() : time,
             best.arrival() == Sighting.Arrival.WRITTEN ? OptionalInt.of(best.epoch()) : OptionalInt.empty(), effect,
             Source.TEXT_LOG, Optional.of(best.line().line()), fate(same)));
+    }
+
+    /** A record beyond the surviving part of its epoch was written after that, so a line right after it has its time. */
+    private boolean followsEndOfEpoch(Sighting one) {
+        long end = one.epoch() < 0 ? 0 : main.held().endOfEpoch(one.epoch(), Long.MAX_VALUE - 1);
+        try {
+            return end > 0 && end <= one.record().offset() && one.line().time().millis() - clock.timeAt(end - 1) <= EXACT_MS;
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     private Fate fate(List<Sighting> same) {

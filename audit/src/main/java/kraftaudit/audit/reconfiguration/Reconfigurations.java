@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -45,6 +46,7 @@ public record Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindS
         if (cluster.main().isEmpty()) {
             return new Reconfigurations(List.of(), List.of());
         }
+        Branch main = cluster.main().get();
         LoggedChanges logged = new LoggedChanges(cluster, logs);
         Map<Attempt.Identity, Attempt> written = new LinkedHashMap<>();
         Stream<Attempt> recorded = cluster.branches().stream()
@@ -52,7 +54,7 @@ public record Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindS
         Stream.concat(recorded, logged.all().stream()).forEach(one -> written.merge(one.identity(), one, Attempt::orBetter));
         List<Attempt> attempts = new ArrayList<>(written.values());
         attempts.addAll(AbortedAdditions.of(cluster, logged.aborts()));
-        return new Reconfigurations(listed(inOrder(attempts), cluster.main().get()), logged.blindSpots());
+        return new Reconfigurations(listed(inOrder(attempts, main), main), logged.blindSpots());
     }
 
     /** COMMITTED if a later change achieved what a lost one was meant to, UNDECIDED if one may have, and otherwise empty. */
@@ -78,22 +80,34 @@ public record Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindS
     }
 
     /** Offsets order the committed changes, whatever the clocks say. The others go between them by their time, if it is known. */
-    private static List<Attempt> inOrder(List<Attempt> attempts) {
+    private static List<Attempt> inOrder(List<Attempt> attempts, Branch main) {
         Predicate<Attempt> byTime = one -> one.timestamp().isPresent()
             && Set.of(Outcome.LOST, Outcome.ABORTED).contains(one.fate().outcome());
         Deque<Attempt> failed = attempts.stream().filter(byTime).sorted(Comparator.comparingLong(Attempt::latest))
             .collect(Collectors.toCollection(ArrayDeque::new));
+        Comparator<Attempt> byOffset = Comparator.comparingLong((Attempt one) -> placeOnMain(one, main))
+            .thenComparing(one -> one.fate().outcome() != Outcome.LOST)
+            .thenComparing(one -> one.fate().outcome() == Outcome.ABORTED);
         List<Attempt> ordered = new ArrayList<>();
-        for (Attempt next : attempts.stream().filter(byTime.negate()).sorted(Comparator.comparingLong(Attempt::place)
-            .thenComparing(one -> one.fate().outcome() == Outcome.ABORTED)).toList()) {
+        for (Attempt next : attempts.stream().filter(byTime.negate()).sorted(byOffset).toList()) {
             while (!failed.isEmpty() && (next.timestamp().isPresent() ? failed.peek().latest() < next.latest()
-                : failed.peek().place() < next.place())) {
+                : byOffset.compare(failed.peek(), next) < 0)) {
                 ordered.add(failed.poll());
             }
             ordered.add(next);
         }
         ordered.addAll(failed);
         return ordered;
+    }
+
+    /** A lost change is older than the epoch that wrote another record at its offset. */
+    private static long placeOnMain(Attempt attempt, Branch main) {
+        OptionalInt epoch = main.held().epochAt(attempt.place());
+        if (attempt.fate().outcome() != Outcome.LOST || epoch.isEmpty() || epoch.equals(attempt.epoch())) {
+            return attempt.place();
+        }
+        return main.held().ranges().stream().filter(range -> range.epoch() == epoch.getAsInt()).findFirst().orElseThrow()
+            .baseOffset();
     }
 
     private static List<Reconfiguration> listed(List<Attempt> attempts, Branch main) {

@@ -16,6 +16,7 @@ import kraftaudit.KraftAudit;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.files.TemporaryFolder;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
@@ -83,6 +84,14 @@ class CompleteHistoryTest {
         }
     }
 
+    /** Only the observer that was to be added still shows the lost change. */
+    @Test
+    void aLostChangeKeepsItsTimeWithoutItsLeader() throws Exception {
+        Captures.unpack(Path.of("../samples/voter-changes.tar.xz"), folder);
+        TemporaryFolder.deleteTree(folder.resolve("voter-changes/node2"));
+        assertEquals("09:44:10 ADD LOST", changesAt(folder.toString(), "29"));
+    }
+
     /** The removal may have been lost, so the later checkpoint does not show that controller 3 was added again. */
     @Test
     void anUndecidedChangeBeforeAGapInventsNoOther() throws Exception {
@@ -110,6 +119,7 @@ class CompleteHistoryTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         (?s)^.*?\\n(\\[2026-12-30 09:44:2[4-9]) | a change that was truncated or aborted may not show
+        ().*transition to Leader.*epoch=2.*\\n  | lacks the lines around the election at 2026-12-30 09:44:18Z
         (?m)^(.{1000}).+                      | about the voters that could not be read
         """)
     void rotatedAndCutTextLogsAreNamed(String cut, String warning) throws Exception {
