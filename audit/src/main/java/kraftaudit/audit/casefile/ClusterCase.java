@@ -23,7 +23,7 @@ public record ClusterCase(ClusterReport report, Optional<Period> period, QuorumT
      */
     public static ClusterCase of(AuditReport capture, ClusterReport report, Optional<Period> period) throws IOException {
         QuorumTable whole = QuorumTable.of(report);
-        QuorumTable table = period.map(whole::within).orElse(whole);
+        QuorumTable table = period.isPresent() ? whole.within(period.get()) : whole;
         return new ClusterCase(report, period, table, AccessSummary.of(report.analysis(), period, table),
             ComplianceCheck.of(capture, table, ComplianceRequest.DEFAULT));
     }

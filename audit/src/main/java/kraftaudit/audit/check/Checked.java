@@ -12,7 +12,6 @@ import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.Unread;
 import kraftaudit.audit.compliance.ComplianceCheck;
-import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
@@ -47,7 +46,7 @@ public record Checked(Optional<String> capture, Compliance compliance, List<List
         for (ClusterReport cluster : report.clusters()) {
             QuorumTable history = QuorumTable.of(cluster);
             if (!periods.isEmpty()) {
-                history = history.within(new PeriodAccount(cluster.analysis(), periods.get(all.size())).offsets());
+                history = history.within(AskedPeriod.of(periods.get(all.size()), request, cluster.analysis()));
             }
             all.add(of(ComplianceCheck.of(report, history, request), history));
         }

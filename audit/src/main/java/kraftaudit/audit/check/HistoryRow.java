@@ -70,6 +70,7 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
             return QuorumWords.note(row);
         }
         String source = line.cause().map(Reconfiguration::evidence).orElseGet(() -> QuorumWords.source(answer));
-        return row.result() == QuorumRow.Result.PASS && !answer.assumed() ? source : source + "; " + QuorumWords.note(row);
+        boolean plain = row.result() == QuorumRow.Result.PASS && answer.isProven() && !answer.assumed();
+        return plain ? source : QuorumWords.note(row) + "; the voters are from " + source;
     }
 }

@@ -112,7 +112,7 @@ final class CheckCommand extends CaptureCommand {
             return super.run(settings);
         }
         List<Checked> all = new ArrayList<>();
-        for (EachCapture.Named capture : EachCapture.find(input().paths())) {
+        for (EachCapture.Named capture : EachCapture.find(input().paths(), true)) {
             checkedAlone(capture.path(), settings).forEach(cluster -> all.add(cluster.in(capture.name())));
         }
         return report(all);
@@ -140,7 +140,7 @@ final class CheckCommand extends CaptureCommand {
         List<Period> periods = period.isGiven() ? period.of(capture.clusters()) : List.of();
         period.refuseReversed(periods);
         return Checked.all(ComplianceCheck.applyRules(capture), periods,
-            new ComplianceRequest(Optional.empty(), Optional.empty(), expectedVoters(), maxAge));
+            new ComplianceRequest(period.first(), period.last(), expectedVoters(), maxAge));
     }
 
     private int report(List<Checked> clusters) {

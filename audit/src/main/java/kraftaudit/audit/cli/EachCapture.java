@@ -41,6 +41,11 @@ final class EachCapture {
      * @throws NothingFound if a PATH cannot be listed, or if there is no capture at all
      */
     static List<Named> find(List<Path> paths) throws NothingFound {
+        return find(paths, false);
+    }
+
+    /** @param links whether a link is a capture too, unless it leads to an ordinary file */
+    static List<Named> find(List<Path> paths, boolean links) throws NothingFound {
         List<Path> found = new ArrayList<>();
         for (Path path : paths) {
             if (!Files.isDirectory(path)) {
@@ -50,7 +55,9 @@ final class EachCapture {
             List<Path> below = new ArrayList<>();
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
                 for (Path entry : entries) {
-                    if (Files.isDirectory(entry) && !Files.isSymbolicLink(entry) || Archives.isArchive(entry)) {
+                    boolean folder = Files.isSymbolicLink(entry) ? links && !Files.isRegularFile(entry)
+                        : Files.isDirectory(entry);
+                    if (folder || Archives.isArchive(entry)) {
                         below.add(entry);
                     }
                 }

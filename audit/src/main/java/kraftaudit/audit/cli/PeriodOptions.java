@@ -45,6 +45,14 @@ final class PeriodOptions {
         return at.isPresent() || since.isPresent() || until.isPresent();
     }
 
+    Optional<Moment> first() {
+        return at.or(() -> since);
+    }
+
+    Optional<Moment> last() {
+        return at.or(() -> until);
+    }
+
     /** The part of a cluster's log; all of it by default. */
     Period of(CaptureHistory history) throws IOException {
         return at.isPresent() ? Period.at(at.get(), history) : Period.between(since, until, history);
@@ -81,8 +89,8 @@ final class PeriodOptions {
 
     /** The period in text logs that end at a time. */
     Times times(Instant end) throws WrongUsage {
-        Optional<Moment> first = at.or(() -> since);
-        Optional<Moment> last = at.or(() -> until);
+        Optional<Moment> first = first();
+        Optional<Moment> last = last();
         long from = first.isEmpty() ? Long.MIN_VALUE : time(first.get(), end);
         return new Times(from, last.isEmpty() ? Long.MAX_VALUE : time(last.get(), end) + last.get().unit().toMillis());
     }

@@ -47,7 +47,7 @@ record CopiedVoters(List<Integer> copied, List<Integer> missing) {
 
     String agreement() {
         if (!missing.isEmpty()) {
-            return "The logs of " + share() + " show one committed history. There is no log of "
+            return "The logs of " + share() + " show one committed history. There is no recent log of "
                 + QuorumWords.controllers(missing) + ".";
         }
         return copied.size() == 1 ? "The only voter was copied."
@@ -55,7 +55,7 @@ record CopiedVoters(List<Integer> copied, List<Integer> missing) {
     }
 
     String shortage() {
-        return "The copies have the log of " + share() + ", which is not a majority. There is no log of "
+        return "The copies have a recent log of " + share() + ", which is not a majority. There is no recent log of "
             + QuorumWords.controllers(missing) + ".";
     }
 

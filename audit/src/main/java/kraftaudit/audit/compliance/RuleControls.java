@@ -92,17 +92,17 @@ public final class RuleControls {
 
     private static Judgement judgement(Result result, List<Finding> findings) {
         Finding first = findings.get(0);
-        String copy = first.where().copy().isEmpty() ? "The copies break" : "The copy " + first.where().copy() + " breaks";
+        String copy = first.where().copy().isEmpty() ? "" : " in " + first.where().copy();
         String reason = Unread.sentence(findings)
-            .orElse(copy + " rule " + first.ruleId() + " (\"" + first.rule().title() + "\").");
+            .orElse("Rule " + first.ruleId() + " found a problem" + copy + ": " + first.message() + ".");
         long others = findings.stream().mapToLong(Finding::count).sum() - 1;
         return new Judgement(result, reason + (others > 0 ? " The audit lists " + Names.count(others, "more finding") + "." : ""),
-            findings.stream().limit(NAMED).map(RuleControls::evidence).collect(Collectors.joining(" | ")));
+            findings.stream().limit(NAMED).map(RuleControls::evidence).collect(Collectors.joining("; ")));
     }
 
     private static String evidence(Finding finding) {
         Where where = finding.where();
         return finding.ruleId() + where.place().map(place -> " in " + place.file()).orElse("")
-            + (where.offset().isPresent() ? " at offset " + where.offset().getAsLong() : "") + ": " + finding.message();
+            + (where.offset().isPresent() ? " at offset " + where.offset().getAsLong() : "");
     }
 }

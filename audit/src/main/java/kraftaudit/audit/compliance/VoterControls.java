@@ -20,6 +20,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.cluster.TextLogs;
 
 /** The controls about the quorum's history, as far as the rules do not decide them. */
 final class VoterControls {
@@ -85,7 +86,8 @@ final class VoterControls {
             Facts facts = row.facts().orElseThrow();
             String since = "From high watermark " + Names.number(row.first().orElseThrow()) + When.text(" at ", row.from());
             if (facts.voters().disputed()) {
-                return Judgement.incomplete(since + ", there are two histories.");
+                return Judgement.incomplete("From high watermark " + Names.number(row.first().orElseThrow())
+                    + " on, there are two histories.");
             }
             if (!facts.nodesAreKnown() && !facts.voters().bootstrap()) {
                 String why = facts.voters().ids().map(ids -> "nothing proves that the voters " + English.list(ids)
@@ -99,7 +101,7 @@ final class VoterControls {
         String settings = answers.stream().anyMatch(VoterAnswer::assumed)
             ? " Where no copy holds an election, these static voters come from the nodes' settings." : "";
         return passIfCovered(coverage, "The voters were " + QuorumWords.voters(last.span())
-            + (constant ? " throughout." : " at the end.") + settings)
+            + (constant ? "." : " at the end.") + settings)
             .shownBy(QuorumWords.provenUpTo(cluster.main().orElseThrow()));
     }
 
@@ -137,6 +139,12 @@ final class VoterControls {
         if (open.isPresent()) {
             return Judgement.incomplete("The copies do not show whether a voter change was completed: " + describe(open.get())
                 + "." + stoppedHint()).shownBy(open.get().evidence());
+        }
+        List<String> unread = table.cluster().textLogs().files().stream().filter(file -> file.failure().isPresent())
+            .map(TextLogs.FileRead::name).toList();
+        if (!unread.isEmpty()) {
+            return Judgement.incomplete("A lost change may not show, because " + Names.some(unread.stream())
+                + " could not be read to the end.");
         }
         String retries = lost.isEmpty() ? "" : " Each lost change was repeated successfully.";
         Judgement counted = passIfCovered(coverage, QuorumWords.outcomes(table.changes()) + retries);

@@ -33,8 +33,10 @@ import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.nodes.Interval;
 
 /**
  * The history of one cluster's quorum. The text, the tables, the window, the picture and the compliance check all print this.
@@ -125,7 +127,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
      *
      * @param period its offsets must include the whole of a gap in which it begins or ends
      */
-    public QuorumTable within(Period period) {
+    public QuorumTable within(Period period) throws IOException {
         long since = period.timeFrom().orElse(0);
         long until = period.timeTo().orElse(Long.MAX_VALUE);
         QuorumRow oldest = rows.get(0);
@@ -147,12 +149,30 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             chosen.add(QuorumRow.outsideLog(Place.AFTER_LOG, Math.max(since, newest.until()),
                 until < Long.MAX_VALUE ? until : -1));
         }
-        if (chosen.isEmpty()) {
+        boolean byOffsets = period.timeFrom().isEmpty();
+        if (chosen.isEmpty() || byOffsets && period.to() < Long.MAX_VALUE && period.to() > newest.last().orElseThrow()) {
             chosen.add(QuorumRow.outsideLog(Place.AFTER_LOG, -1, -1));
         }
         return new QuorumTable(cluster, chosen, others.stream().filter(row -> isIn(row, period)).toList(),
             lost.stream().filter(change -> isIn(change.appended().timestamp(), change.offset(), period)).toList(),
-            changesIn(period), Optional.of(period));
+            changesIn(period, chosen), Optional.of(period));
+    }
+
+    /** The offset of a change that failed belongs to another record, so its time decides even in a period of offsets. */
+    private List<Reconfiguration> changesIn(Period period, List<QuorumRow> chosen) {
+        List<Reconfiguration> inPeriod = changesIn(period);
+        if (period.timeFrom().isPresent()) {
+            return inPeriod;
+        }
+        long until = chosen.get(chosen.size() - 1).until();
+        Interval times = new Interval(chosen.get(0).from(), until < 0 ? Long.MAX_VALUE : until);
+        Set<Reconfiguration> byOffset = Set.copyOf(inPeriod);
+        return changes.stream().filter(change -> hasFailed(change) && change.timestamp().isPresent()
+            ? times.overlaps(Interval.at(change.timestamp().getAsLong())) : byOffset.contains(change)).toList();
+    }
+
+    private static boolean hasFailed(Reconfiguration change) {
+        return change.outcome() == Reconfiguration.Outcome.LOST || change.outcome() == Reconfiguration.Outcome.ABORTED;
     }
 
     /** A logged change without a time can lie anywhere between its neighbours. */
@@ -181,7 +201,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         return !endsBefore && row.from() < until;
     }
 
-    private static void addCut(List<QuorumRow> chosen, QuorumRow row, Period period) {
+    private void addCut(List<QuorumRow> chosen, QuorumRow row, Period period) throws IOException {
         long since = period.timeFrom().orElse(0);
         long until = period.timeTo().orElse(Long.MAX_VALUE);
         // The high watermarks of a time before the log are not known, so such a row is only cut by time.
@@ -189,6 +209,11 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         long first = byOffset ? Math.max(row.first().orElseThrow(), period.from()) : row.first().orElseThrow();
         long last = byOffset ? Math.min(row.last().orElseThrow(), period.to()) : row.last().orElseThrow();
         if (first <= last) {
+            if (period.timeFrom().isEmpty() && row.place() == Place.IN_LOG) {
+                LogClock clock = new LogClock(cluster.cluster(), cluster.cluster().main().orElseThrow());
+                since = first > row.first().orElseThrow() ? clock.timeAt(first - 1) : since;
+                until = last < row.last().orElseThrow() ? Math.max(row.from(), clock.timeAt(last - 1)) : until;
+            }
             chosen.add(new QuorumRow(since > 0 ? Math.max(since, row.from()) : row.from(), Math.min(until, row.until()),
                 OptionalLong.of(first), OptionalLong.of(last), row.place(), row.facts(), row.brokenRules()));
         }

@@ -136,7 +136,7 @@ public final class QuorumWords {
     public static String source(VoterAnswer answer) {
         VoterSpan span = answer.span();
         if (span.record().isEmpty()) {
-            return span.voters().isEmpty() ? span.why() : "static voters, from " + span.why();
+            return span.voters().isEmpty() ? span.why() : "the static list in " + span.why();
         }
         Cause record = span.record().get();
         String where = record.kind() == Cause.Kind.RECORD

@@ -2,13 +2,16 @@ package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.WrittenCapture;
@@ -18,9 +21,12 @@ import kraftaudit.audit.answers.Moment;
 import kraftaudit.production.Production;
 import kraftaudit.production.Quarter;
 import kraftaudit.written.Damaging;
+import kraftaudit.written.Samples;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +67,8 @@ class CheckCommandTest {
         changes-completed   | PASS           | lost-stays-undecided.xz          | ''
         changes-completed   | PASS           | lost-voter-change                | --since 2026-11-29T20:07:30Z
         changes-completed   | FAIL           | lost-voter-change                | ''
+        changes-completed   | PASS           | lost-voter-change                | --until 50
+        changes-completed   | FAIL           | lost-voter-change                | --until 54
         changes-completed   | FAIL           | lost-addition-healed.xz          | ''
         changes-completed   | FAIL           | lost-upgrade-unnamed.xz          | ''
         changes-completed   | INCOMPLETE     | lost-voter-change/node1          | ''
@@ -99,6 +107,11 @@ class CheckCommandTest {
         FAIL       | 1,2,3,4
         PASS       | 1,2,3 --until 09:44:08
         INCOMPLETE | 1,2,3 --until 09:44:12
+        INCOMPLETE | 1,2,3 --since 09:44:12 --until 09:44:13
+        PASS       | 1,2,3 --until 40
+        INCOMPLETE | 1,2,4 --until 999
+        INCOMPLETE | 1,2,4 --since 999
+        INCOMPLETE | 1,2,4 --since 20 --until 2027-01-01
         PASS       | 1,2,3 --until 09:44:22
         INCOMPLETE | 1,2,3,4 --until 09:44:23
         INCOMPLETE | 1,2,4 --until 2027-01-01
@@ -135,6 +148,33 @@ class CheckCommandTest {
         assertEquals(1, ran.code());
         assertEquals(List.of("'=a PASS", "b.tar.gz INCOMPLETE"),
             ran.csv().stream().map(row -> row.get("capture") + " " + row.get("verdict")).distinct().toList());
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void eachDoesNotSkipALinkedCluster() throws Exception {
+        healthy("a");
+        Files.createSymbolicLink(folder.resolve("b"), Samples.folder("split-quorum").toAbsolutePath());
+        assertEquals("FAIL", check(folder, "--each --format json").json().get("verdict").asText());
+    }
+
+    @Test
+    void anUnfinishedChangeOfAStaticListIsInProgress() throws Exception {
+        assertResult("expected-voters", "INCOMPLETE", "src/test/members/clone-of-a-lost-static-voter.tar.xz",
+            "--expect-voters 1,2,3");
+    }
+
+    @Test
+    void aDamagedTextLogCouldHideALostChange() throws Exception {
+        Captures.unpack(Path.of(RECONFIGURED), folder);
+        Path log = folder.resolve("voter-changes/node2/logs/server.log");
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
+            Files.copy(log, gzip);
+        }
+        Files.write(Files.move(log, log.resolveSibling("server.log.1.gz")),
+            Arrays.copyOf(packed.toByteArray(), packed.size() / 2));
+        assertResult("changes-completed", "INCOMPLETE", folder, "");
     }
 
     @ParameterizedTest
