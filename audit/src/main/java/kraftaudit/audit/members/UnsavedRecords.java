@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CopyHistory;
@@ -39,9 +40,18 @@ record UnsavedRecords(long offset, List<Integer> emptied, boolean isShown) {
         List<Integer> electors = analysis.cluster().main().orElseThrow().state().events().only(Event.LeaderChange.class)
             .filter(next -> next.at().epoch() > holder.held().lastEpoch().orElseThrow()).limit(1)
             .flatMap(next -> next.grantingVoters().stream()).map(VoterKey::id).toList();
-        // Kafka deletes that file only together with the beginning of the log.
+        // Kafka may delete that file once the node has written a checkpoint of its own.
         return analysis.cluster().copies().stream().filter(copy -> copy.bootstraps().isEmpty())
-            .filter(copy -> copy.held().epochAt(0).isPresent()).flatMap(copy -> copy.id().nodeId().stream().boxed())
+            .filter(copy -> copy.checkpoints().isEmpty() && copy.held().epochAt(0).isPresent())
+            .filter(copy -> keepsVoteWhenFormatted(copy, holder)).flatMap(copy -> copy.id().nodeId().stream().boxed())
             .filter(electors::contains).distinct().sorted().toList();
+    }
+
+    /** In a dynamic quorum, only the first voters get their directory ids back, from the same --initial-controllers. */
+    private static boolean keepsVoteWhenFormatted(CopyHistory copy, CopyHistory holder) {
+        List<Voter> first = holder.bootstraps().stream().flatMap(bootstrap -> bootstrap.voters().stream())
+            .flatMap(voters -> voters.voters().stream()).toList();
+        return first.isEmpty()
+            || first.stream().anyMatch(voter -> copy.id().directoryId().equals(Optional.of(voter.directoryId())));
     }
 }
