@@ -169,7 +169,9 @@ final class Landmarks {
 
     private Optional<Item> barOf(Diagnosis diagnosis) {
         if (!diagnosis.rules().contains(SPLIT)) {
-            return explorer.marksOnNodes(diagnosis).stream().findFirst();
+            // Scrolling down to the mark on a broker would hide the leader's lane.
+            return explorer.marksOnNodes(diagnosis).stream().findFirst()
+                .map(mark -> explorer.quorumMarks().lostQuorumOf(diagnosis).orElse(mark));
         }
         return model.whole().lanes().stream().filter(Lane::hasFigures).flatMap(lane -> lane.items().stream())
             .filter(this::isSplit).min(Comparator.comparingLong(Item::timestampFrom));

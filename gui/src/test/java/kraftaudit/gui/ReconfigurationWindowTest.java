@@ -84,6 +84,16 @@ class ReconfigurationWindowTest {
     }
 
     @Test
+    void aLostQuorumOpensWithTheLeaderInView() {
+        CaptureView view = opened.open("../audit/src/test/members/three-of-five-killed.tar.xz").view();
+        opened.until(() -> view.model().selected().get().isPresent());
+        assertEquals("Leader: none", view.model().selected().get().orElseThrow().label());
+        List<String> rows = opened.get(() -> view.timeline().picture().layout().lines().stream()
+            .flatMap(line -> line.row().stream()).map(row -> row.name()).toList());
+        assertTrue(rows.containsAll(List.of("leader", "controller 1", "controller 5")), rows.toString());
+    }
+
+    @Test
     void fiveControllersTheToolBarAndTheLegendFit() {
         TimelinePane pane = opened.open("split-quorum").view().timeline();
         assertEquals(List.of(3, 4, 5, 1, 2), opened.get(() -> pane.picture().layout().lines().stream()

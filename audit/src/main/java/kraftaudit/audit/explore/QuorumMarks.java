@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.controllers.ControllerState;
 import kraftaudit.audit.controllers.Outage;
@@ -26,6 +28,9 @@ import kraftaudit.replay.health.Episode;
 
 /** Connects the marks and bars of the controllers' lanes with voter changes, diagnoses and incidents. */
 public final class QuorumMarks {
+    /** The rules that report a quorum which cannot elect a leader. */
+    private static final Set<String> QUORUM_RULES = Set.of("E13", "H14");
+
     private final Map<Item, Figure> figures = new HashMap<>();
     private final Map<Reconfiguration, Item> changes = new LinkedHashMap<>();
     private final Map<Item, ControllerState> outages = new LinkedHashMap<>();
@@ -72,6 +77,12 @@ public final class QuorumMarks {
             .min(Comparator.comparing((Item bar) -> !figures.get(bar).symbol().isAlarm()).thenComparingLong(Item::timestampFrom));
     }
 
+    /** The last bar of the leader's lane, if the quorum ends without a leader and the diagnosis reports that. */
+    public Optional<Item> lostQuorumOf(Diagnosis diagnosis) {
+        return figures.keySet().stream().filter(item -> figures.get(item) instanceof LeaderFigure bar && reports(diagnosis, bar))
+            .min(Comparator.comparingLong(Item::timestampFrom));
+    }
+
     public boolean isPartOf(Story story, Item item) {
         Optional<Reconfiguration> change = change(item);
         if (change.isPresent()) {
@@ -81,7 +92,8 @@ public final class QuorumMarks {
             return story.incident().filter(incident -> incident == band.incident()).isPresent();
         }
         if (figures.get(item) instanceof LeaderFigure bar) {
-            return bar.period().stalled() && story.incident().stream()
+            boolean isReported = story.diagnosis().filter(diagnosis -> reports(diagnosis, bar)).isPresent();
+            return isReported || bar.period().stalled() && story.incident().stream()
                 .flatMap(incident -> incident.of(Episode.Type.NO_QUORUM_LEADER).stream())
                 .anyMatch(episode -> episode.from().timestamp() == bar.period().from());
         }
@@ -95,6 +107,11 @@ public final class QuorumMarks {
             .anyMatch(absence -> absence.node() == state.node() && during.test(absence.from()));
         return inIncident || story.diagnosis().filter(diagnosis -> diagnosis.causeNodes().contains(state.node()))
             .filter(diagnosis -> diagnosis.time().stream().anyMatch(during)).isPresent();
+    }
+
+    private static boolean reports(Diagnosis diagnosis, LeaderFigure bar) {
+        return bar.isLast() && bar.period().stalled() && diagnosis.urgency() == Urgency.DOWN
+            && diagnosis.rules().stream().anyMatch(QUORUM_RULES::contains);
     }
 
     private static boolean reports(Diagnosis diagnosis, Reconfiguration change) {
