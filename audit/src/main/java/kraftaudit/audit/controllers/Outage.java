@@ -22,6 +22,8 @@ public record Outage(Type type, long from, long until, CauseKind cause, Optional
         UNREACHABLE,
         /** Its process ended at an unknown time in this period. */
         WENT_DOWN,
+        /** A new process registered at the end of this period. Nothing shows for how long the controller was down. */
+        RESTARTED,
         /** Something suggests an outage, such as a copy that ends early. */
         UNKNOWN
     }

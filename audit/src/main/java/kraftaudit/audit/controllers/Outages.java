@@ -36,8 +36,8 @@ final class Outages {
     private static final long SKEW_MS = 2_500;
     private static final long COPYING_MS = 30_000;
     private static final Set<State> ENDED = EnumSet.of(State.DOWN, State.HALTED, State.FAILED_START);
-    private static final Set<Notice.Type> RESTARTS = EnumSet.of(Notice.Type.NEW_CONTROLLER, Notice.Type.CONTROLLED_SHUTDOWN,
-        Notice.Type.FAILURE, Notice.Type.DOWN);
+    private static final Set<Notice.Type> BROKER_STOPS = EnumSet.of(Notice.Type.CONTROLLED_SHUTDOWN, Notice.Type.FAILURE,
+        Notice.Type.DOWN);
 
     private final Analysis analysis;
     private final int node;
@@ -120,11 +120,15 @@ final class Outages {
             return;
         }
         long back = absence.notice().back().orElseThrow();
+        if (absence.notice().type() == Notice.Type.NEW_CONTROLLER) {
+            add(Type.RESTARTED, absence.workedUntil(), back, CauseKind.NOT_SHOWN, Optional.empty());
+            return;
+        }
         if (absence.lostTerm().isPresent()) {
             // It can vote before it has registered again.
             back = Math.min(back, Objects.requireNonNullElse(alive.higher(absence.from()), back));
         }
-        if (RESTARTS.contains(absence.notice().type())) {
+        if (BROKER_STOPS.contains(absence.notice().type())) {
             add(Type.UNKNOWN, absence.workedUntil(), back, CauseKind.NOT_SHOWN, Optional.empty());
         }
     }

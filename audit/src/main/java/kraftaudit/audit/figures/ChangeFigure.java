@@ -2,6 +2,7 @@ package kraftaudit.audit.figures;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Reconfiguration;
@@ -14,15 +15,32 @@ public record ChangeFigure(Reconfiguration change) implements Figure {
     @Override
     public Symbol symbol() {
         return switch (change.outcome()) {
-            case COMMITTED -> Symbol.COMMITTED;
+            case COMMITTED -> switch (change.kind()) {
+                case ADD -> Symbol.ADDED;
+                case REMOVE -> Symbol.REMOVED;
+                default -> Symbol.COMMITTED;
+            };
             case LOST -> Symbol.LOST;
             case ABORTED -> Symbol.ABORTED;
             case UNDECIDED -> Symbol.UNDECIDED;
         };
     }
 
+    public String outcome() {
+        return change.outcome().name().toLowerCase(Locale.ROOT);
+    }
+
     @Override
     public List<String> captions() {
+        List<String> names = names();
+        if (change.timestamp().isPresent()) {
+            return names;
+        }
+        String shortest = names.get(names.size() - 1);
+        return List.of(names.get(0) + " (time unknown)", shortest + ", time unknown", "time unknown", "time?");
+    }
+
+    private List<String> names() {
         boolean done = change.outcome() == Reconfiguration.Outcome.COMMITTED;
         String what = switch (change.kind()) {
             case ADD -> done ? "added" : "add";
@@ -34,12 +52,12 @@ public record ChangeFigure(Reconfiguration change) implements Figure {
             case TO_DYNAMIC -> "to dynamic";
             case OTHER -> "new voters";
         };
-        return done ? List.of(what) : List.of(what + ": " + symbol().words(), symbol().words());
+        return done ? List.of(what) : List.of(what + ": " + outcome(), outcome());
     }
 
     @Override
     public String title() {
-        return English.sentences(List.of(change.summary())) + ": " + symbol().words();
+        return English.sentences(List.of(change.summary())) + ": " + outcome();
     }
 
     @Override

@@ -18,6 +18,7 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
             return switch (state.outage().get().type()) {
                 case DOWN, UNREACHABLE -> Symbol.DOWN;
                 case WENT_DOWN -> Symbol.WENT_DOWN;
+                case RESTARTED -> Symbol.RESTARTED;
                 case UNKNOWN -> Symbol.UNKNOWN;
             };
         }
@@ -31,9 +32,10 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
 
     @Override
     public List<String> captions() {
-        if (state.is(Outage.Type.WENT_DOWN)) {
+        if (symbol().isDatedByItsEnd()) {
             String time = TimeWords.second(state.outage().orElseThrow().until(), state.from());
-            return List.of("went down by " + time, "went down");
+            String event = names().get(1);
+            return List.of(event + " by " + time, event);
         }
         return names();
     }
@@ -49,6 +51,7 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
             case DOWN -> "down";
             case UNREACHABLE -> namesCause ? words(outage.cause()) : "unreachable";
             case WENT_DOWN -> "went down";
+            case RESTARTED -> "restarted";
             case UNKNOWN -> "may be down";
         };
         return List.of(condition + " (" + role + ")", condition);
@@ -66,6 +69,9 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
             Outage outage = state.outage().orElseThrow();
             fields.add(new Figure.Field("Last seen", TimeWords.second(outage.from())));
             fields.add(new Figure.Field("Down by", TimeWords.second(outage.until())));
+        } else if (state.is(Outage.Type.RESTARTED)) {
+            fields.add(new Figure.Field("Back by", TimeWords.second(state.outage().orElseThrow().until())));
+            fields.add(new Figure.Field("Downtime", "unknown"));
         } else {
             fields.addAll(Figure.Field.period(state.from(), state.until(), isLast));
         }

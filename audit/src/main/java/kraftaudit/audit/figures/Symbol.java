@@ -9,8 +9,12 @@ public enum Symbol {
     OBSERVER("observer", "#aab3bd #434b54", "#66717d #bcc5cd"),
     DOWN("down", "#f9c9c5 #a4132a", "#5f1f1f #ffaaa2"),
     WENT_DOWN("went down in this period", "#e88f88 #a4132a", "#a8463f #ffaaa2"),
+    RESTARTED("restarted", "#e6f1fb #12304d", "#35658f #dcebfa"),
     UNKNOWN("unknown", "#b9c1ca #434b54", "#56616d #bcc5cd"),
     FAILED("check failed", "#b3202c #ffffff", "#ff8a80 #2b0605"),
+    ADDED("added", "#1a7f37 #1a7f37", "#56d364 #56d364"),
+    REMOVED("removed", "#1a7f37 #1a7f37", "#56d364 #56d364"),
+    /** Any other committed change. */
     COMMITTED("committed", "#1a7f37 #1a7f37", "#56d364 #56d364"),
     LOST("lost", "#cf222e #b3202c", "#ff7b72 #ff9a92"),
     ABORTED("aborted", "#9a6700 #855900", "#e3b341 #e3b341"),
@@ -45,7 +49,12 @@ public enum Symbol {
     }
 
     public boolean isMark() {
-        return this == COMMITTED || this == LOST || this == ABORTED || this == UNDECIDED;
+        return this == ADDED || this == REMOVED || this == COMMITTED || this == LOST || this == ABORTED || this == UNDECIDED;
+    }
+
+    /** Whether it stands for an event that is only known to have happened by the end of its bar. */
+    public boolean isDatedByItsEnd() {
+        return this == WENT_DOWN || this == RESTARTED;
     }
 
     /** Whether it has to stay visible at every zoom level. */
@@ -68,7 +77,7 @@ public enum Symbol {
     /** A mark is centred in the box, and a bar fills it. */
     public void draw(Ink ink, double x, double y, double width, double height) {
         switch (this) {
-            case COMMITTED, LOST, ABORTED, UNDECIDED -> mark(ink, x + width / 2, y + height / 2);
+            case ADDED, REMOVED, COMMITTED, LOST, ABORTED, UNDECIDED -> mark(ink, x + width / 2, y + height / 2);
             case OBSERVER -> {
                 ink.fill(x, y, width, height, colour(ink));
                 if (width > 2) {
@@ -78,6 +87,11 @@ public enum Symbol {
             case UNKNOWN, WENT_DOWN -> {
                 ink.fill(x, y, width, height, paper(ink));
                 ink.hatch(x, y, width, height, colour(ink));
+            }
+            case RESTARTED -> {
+                ink.fill(x, y, width, height, VOTER.colour(ink));
+                ink.hatch(x, y, width, height, colour(ink));
+                ink.fill(x + Math.max(0, width - 2), y, Math.min(2, width), height, textColour(ink));
             }
             case CROWDED -> {
                 ink.fill(x, y, width, height, VOTER.colour(ink));
@@ -101,7 +115,7 @@ public enum Symbol {
 
     /** Writes on a bar. A pattern is cleared behind the text. */
     public void caption(Ink ink, double x, double baseline, String text, double width) {
-        if (this == UNKNOWN || this == WENT_DOWN || this == CROWDED) {
+        if (this == UNKNOWN || this == CROWDED || isDatedByItsEnd()) {
             ink.fill(x - 3, baseline - 10, width + 6, 13, paper(ink));
         }
         ink.caption(x, baseline, text, textColour(ink));
@@ -112,6 +126,11 @@ public enum Symbol {
         ink.disc(x, y, MARK / 2 + 1, paper);
         ink.disc(x, y, MARK / 2, colour(ink));
         switch (this) {
+            case ADDED -> {
+                ink.stroke(paper, x - 3.5, y, x + 3.5, y);
+                ink.stroke(paper, x, y - 3.5, x, y + 3.5);
+            }
+            case REMOVED -> ink.stroke(paper, x - 3.5, y, x + 3.5, y);
             case COMMITTED -> ink.stroke(paper, x - 3.2, y + 0.2, x - 1, y + 2.6, x + 3.2, y - 2.6);
             case LOST -> {
                 ink.stroke(paper, x - 2.7, y - 2.7, x + 2.7, y + 2.7);

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.figures.ChangeFigure;
@@ -14,10 +15,11 @@ import kraftaudit.audit.figures.Ink;
 import kraftaudit.audit.figures.LeaderFigure;
 import kraftaudit.audit.figures.StateFigure;
 import kraftaudit.audit.figures.Symbol;
+import kraftaudit.replay.Status;
 
 /**
- * A column to the right of the axis with the trouble that still lasts when the log ends, and with a leader who took over just
- * before. On the axis they can be too narrow to see. Findings about files are there too: they have no place in the log.
+ * A column to the right of the axis with the trouble that still lasts when the log ends, and with a leader or voters that changed
+ * just before. On the axis they can be too narrow to see. Findings about files are there too: they have no place in the log.
  *
  * @param byRow by the key of the row
  */
@@ -36,6 +38,8 @@ public record Ending(Map<String, List<Last>> byRow) {
     private static final int MOST_LETTERS = 20;
     /** An epoch that takes less than this part of the axis has no room for its leader there. */
     private static final double SHORT = 0.02;
+    /** The same for a set of voters, whose label is longer. */
+    private static final double SHORT_FOR_VOTERS = 0.1;
 
     /** An item of the column. */
     public record Last(Lane lane, Item item) {
@@ -67,9 +71,24 @@ public record Ending(Map<String, List<Last>> byRow) {
                 .toList();
             case QUORUM -> items.subList(Math.max(0, items.size() - 1), items.size()).stream()
                 .filter(item -> lane.subject().isMain(Subject.Type.EPOCHS) && isShort(timeline, lane, item)).toList();
+            case VOTERS -> lane.subject().isMain(Subject.Type.VOTER_SETS) ? lastVoters(timeline, lane) : List.of();
             case LEVELS -> items.stream().filter(item -> lasts(item, end) && isShort(timeline, lane, item)).toList();
             default -> List.of();
         };
+    }
+
+    private static List<Item> lastVoters(Timeline timeline, Lane lane) {
+        List<Item> sets = lane.items().stream().filter(item -> !item.status().equals(Optional.of(Status.LOST))).toList();
+        if (sets.stream().map(Ending::ids).distinct().count() < 2) {
+            return List.of();
+        }
+        Item last = sets.get(sets.size() - 1);
+        return takesLessThan(SHORT_FOR_VOTERS, timeline, lane, last) ? List.of(last) : List.of();
+    }
+
+    private static String ids(Item set) {
+        return set.fact() instanceof Fact.Voters voters
+            ? voters.ids().stream().map(String::valueOf).collect(Collectors.joining(", ")) : "unknown";
     }
 
     /** A voter change without a time and an offset has no other place. */
@@ -91,8 +110,12 @@ public record Ending(Map<String, List<Last>> byRow) {
     }
 
     private static boolean isShort(Timeline timeline, Lane lane, Item item) {
+        return takesLessThan(SHORT, timeline, lane, item);
+    }
+
+    private static boolean takesLessThan(double share, Timeline timeline, Lane lane, Item item) {
         return timeline.hasTimes() && lane.to(item, Axis.TIME) - lane.from(item, Axis.TIME)
-            < SHORT * (timeline.end(Axis.TIME) - timeline.start(Axis.TIME));
+            < share * (timeline.end(Axis.TIME) - timeline.start(Axis.TIME));
     }
 
     private static boolean lasts(Item item, long end) {
@@ -167,6 +190,12 @@ public record Ending(Map<String, List<Last>> byRow) {
         if (item.fact() instanceof Fact.Partitions partitions) {
             String words = partitions.count() + (item.kind() == Kind.LEADERLESS ? " without leader" : " below min ISR");
             return words.length() <= MOST_LETTERS ? words : Integer.toString(partitions.count());
+        }
+        if (item.fact() instanceof Fact.Voters) {
+            String doubt = item.status().equals(Optional.of(Status.UNPROVEN)) ? "unproven: " : "";
+            String words = doubt + ids(item);
+            return Widths.fitted(words.length() <= MOST_LETTERS ? words : words.replace(", ", ","), Picture.LABEL_SIZE,
+                WIDEST - GAP - 8);
         }
         return item.fact() instanceof Fact.Epoch epoch && epoch.leader().isPresent() ? "leader " + epoch.leader().getAsInt()
             : Widths.fitted(item.label(), Picture.LABEL_SIZE, WIDEST - GAP - 8);

@@ -128,8 +128,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         if (height >= Symbol.BAR) {
             fitting(captions, width - PADDING).ifPresent(text -> {
                 double margin = Math.min(PADDING, (width - width(text)) / 2);
-                // The node is only known to have been down at the end of such a bar.
-                double x = symbol == Symbol.WENT_DOWN ? left + width - margin - width(text) : left + margin;
+                double x = symbol.isDatedByItsEnd() ? left + width - margin - width(text) : left + margin;
                 symbol.caption(ink, x, top + height / 2 + 3.5, text, width(text));
             });
         }
@@ -158,7 +157,9 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         Placed worst = Collections.max(group, Comparator.comparingInt(mark -> weight(mark.symbol())));
         Symbol symbol = worst.symbol();
         ink.titled(worst.figure::tooltip, () -> {
-            ink.fill(worst.left - 1, y + Symbol.MARK, 2, PADDING, symbol.colour(ink));
+            if (hasExactPlace(worst)) {
+                ink.fill(worst.left - 1, y + Symbol.MARK, 2, PADDING, symbol.colour(ink));
+            }
             symbol.draw(ink, worst.left, y + 1, 0, Symbol.MARK);
         });
         double after = worst.left + Symbol.MARK / 2 + 4;
@@ -169,9 +170,16 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         if (text.isEmpty()) {
             return after;
         }
-        double left = width(text.get()) <= next - after ? after : before - width(text.get());
+        // A caption that ends close to the next mark would seem to belong to that one.
+        boolean goesLeft = width(text.get()) <= before - free && width(text.get()) + 2 * Symbol.MARK > next - after;
+        double left = goesLeft ? before - width(text.get()) : after;
         ink.caption(left, y + 12, text.get(), symbol.textColour(ink));
         return Math.max(after, left + width(text.get()) + PADDING);
+    }
+
+    /** A change without a time stands near the surviving record at its offset, which can be much later. */
+    private boolean hasExactPlace(Placed mark) {
+        return viewport.axis() == Axis.OFFSET || mark.figure instanceof ChangeFigure its && its.change().timestamp().isPresent();
     }
 
     /** Which of several figures on the same pixels is shown and selected. */

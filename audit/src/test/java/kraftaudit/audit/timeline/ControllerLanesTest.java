@@ -8,10 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Captures;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.figures.ChangeFigure;
+import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Control;
@@ -46,6 +53,46 @@ class ControllerLanesTest {
         Timeline timeline = timeline(Samples.folder("lost-voter-change"));
         assertEquals(List.of("VOTERS/controller 1", "VOTERS/controller 4"),
             Ending.of(timeline, timeline.mainEnd()).byRow().keySet().stream().filter(row -> row.startsWith("VOTERS")).toList());
+    }
+
+    /** Controllers 2 and 5 were killed and came back. Then 1 and 4 were frozen. */
+    @Test
+    void aRestartDiffersFromAnOutageThatMayBeOngoing(@TempDir Path folder) throws Exception {
+        Captures.unpack(Path.of("src/test/members/two-of-five-frozen.tar.xz"), folder);
+        Timeline timeline = timeline(folder);
+        assertEquals(List.of(2, 5), controllersWith("restarted (voter)", timeline));
+        assertEquals(List.of(1, 4), controllersWith("may be down (voter)", timeline));
+    }
+
+    private static List<Integer> controllersWith(String label, Timeline timeline) {
+        return IntStream.rangeClosed(1, 5).filter(id -> labels(timeline, "controller " + id).contains(label)).boxed().toList();
+    }
+
+    /** On Kafka 4.4.0, controller 1 was removed, and added again just before the log ends. */
+    @Test
+    void theLastVotersAreNamedAndARemovalHasItsOwnSign(@TempDir Path folder) throws Exception {
+        Captures.unpack(Path.of("src/test/resources/timeline/voter-added-last.tar.xz"), folder);
+        Timeline timeline = timeline(folder);
+        String svg = TimelineSvg.inset(timeline, 900);
+        assertTrue(svg.lastIndexOf(">1, 2, 3, 5</text>") > svg.lastIndexOf(">2, 3, 5</text>"));
+        assertEquals(List.of(Symbol.REMOVED, Symbol.ADDED), timeline.lanes().stream()
+            .filter(lane -> lane.name().equals("voter changes of controller 1"))
+            .flatMap(lane -> lane.items().stream().map(item -> lane.figure(item).orElseThrow().symbol())).toList());
+    }
+
+    @Test
+    void theEndColumnSaysWhenTheLastVotersAreUnproven() throws Exception {
+        String svg = TimelineSvg.inset(timeline(Samples.folder("lost-voter-change").resolve("node1")), 900);
+        assertTrue(svg.contains(">unproven: 1, 2, 3, 4</text>"));
+    }
+
+    @Test
+    void everyCaptionOfAChangeWithoutATimeSaysSo() {
+        Reconfiguration change = new Reconfiguration(OptionalLong.empty(), OptionalLong.of(29), OptionalInt.of(1),
+            Reconfiguration.Kind.REMOVE, OptionalInt.of(3), Optional.empty(), List.of(1, 2, 3), List.of(1, 2),
+            Reconfiguration.Outcome.LOST, Reconfiguration.Source.METADATA_LOG, "removing controller 3", "", "", Optional.empty());
+        assertEquals(List.of("remove: lost (time unknown)", "lost, time unknown", "time unknown", "time?"),
+            new ChangeFigure(change).captions());
     }
 
     @Test

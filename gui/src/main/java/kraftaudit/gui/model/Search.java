@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
@@ -90,7 +91,7 @@ public final class Search {
     }
 
     private static boolean hasOutcome(Lane lane, Item item, String text) {
-        return lane.figure(item).filter(figure -> figure.symbol().isMark() && begins(figure.symbol().words(), text)).isPresent();
+        return lane.figure(item).filter(figure -> figure instanceof ChangeFigure mark && begins(mark.outcome(), text)).isPresent();
     }
 
     private static Result result(Lane lane, Item item) {
