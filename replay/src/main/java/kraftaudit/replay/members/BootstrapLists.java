@@ -53,6 +53,7 @@ final class BootstrapLists {
 
     private void verify(List<Integer> nodes, List<Integer> expected) {
         draft.take(Kind.VERIFY_LIST, draft.among(nodes, member -> member.inForce().isEmpty() && !member.hasWrongSettings()
+            && first.member(member.id()).inForce().isEmpty()
             && (member.configured().isEmpty() || member.configured().containsAll(expected))), expected);
     }
 

@@ -102,7 +102,8 @@ final class Draft {
     /** A controller reads its super users only when it starts. An ACL would not count after a restart of all controllers. */
     void authorizeNewcomers() {
         List<Integer> newcomers = among(target.voters(), member -> member.has(Trait.UNAUTHORIZED));
-        if (newcomers.isEmpty()) {
+        // While static lists differ, a restart can elect a leader that a voter does not know. So the lists have to agree first.
+        if (newcomers.isEmpty() || quorum.listsInForce().size() > 1) {
             return;
         }
         List<Integer> controllers = quorum.ids(member -> !member.has(Trait.NEW_MACHINE)

@@ -46,6 +46,11 @@ public final class Invariants {
         if (!move.starts()) {
             return Optional.empty();
         }
+        boolean electsWithEmptyLog = after.phase() != Phase.LED && members.stream().anyMatch(member -> member.log() == Log.EMPTY);
+        if (electsWithEmptyLog
+            && !forgetfulLists(withUnseenRunning(before)).containsAll(forgetfulLists(withUnseenRunning(after)))) {
+            return Optional.of(Obstacle.FORGETFUL_MAJORITY);
+        }
         if (members.stream().anyMatch(member -> member.disk() == Disk.FOREIGN)
             || !listsApart(before).containsAll(listsApart(after))) {
             return Optional.of(Obstacle.TWO_MAJORITIES);
@@ -57,6 +62,12 @@ public final class Invariants {
             return Optional.of(Obstacle.TWO_PROCESSES);
         }
         return Optional.empty();
+    }
+
+    /** A voter of which the files show nothing may run, and may have missed records. */
+    private static Quorum withUnseenRunning(Quorum quorum) {
+        return quorum.changing(quorum.voters(voter -> voter.process() == Process.UNKNOWN),
+            voter -> voter.with(Process.RUNNING).with(voter.disk() == Disk.NOT_COPIED ? Disk.OWN : voter.disk()));
     }
 
     private static Optional<Obstacle> endangersQuorum(Move move, Quorum after) {
@@ -191,6 +202,7 @@ public final class Invariants {
         // A static node cannot follow a leader that its list lacks.
         boolean knowsLeader = quorum.isDynamic() || member.configured().equals(List.of(member.id()))
             || member.configured().containsAll(quorum.counting(quorum.voters()));
-        return listFitsRole && knowsLeader && member.disk() != Disk.BLANK && !member.has(Trait.OTHER_ID);
+        boolean settingsWork = !member.has(Trait.OTHER_ID) && !member.has(Trait.REFUSED) && !member.has(Trait.NO_ROLE);
+        return listFitsRole && knowsLeader && member.disk() != Disk.BLANK && settingsWork;
     }
 }

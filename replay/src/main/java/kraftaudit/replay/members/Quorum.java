@@ -157,7 +157,7 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
      * to be a running voter. In a static quorum, it can only use a leader that is in its list.
      */
     List<Integer> strandedBrokers() {
-        List<Integer> mayLead = isDynamic ? voters(voter -> !voter.isAway())
+        List<Integer> mayLead = isDynamic ? voters(voter -> !voter.isAway() && voter.disk() != Disk.FOREIGN)
             : ids(member -> member.counts() && member.inForce().contains(member.id()));
         return Ids.those(observingBrokers(), id -> {
             List<Integer> known = member(id).inForce();

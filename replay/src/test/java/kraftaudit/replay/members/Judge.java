@@ -182,7 +182,7 @@ final class Judge {
         int candidates = IntStream.range(0, NODES).map(id -> counting() & inForce[id] & 1 << id).sum();
         int observers = running & ~foreign & ~clones & (dynamic ? serving & ~voters : brokers);
         return IntStream.range(0, NODES).filter(id -> (observers & 1 << id) != 0 && inForce[id] != 0)
-            .filter(id -> dynamic ? (inForce[id] & voters & running) == 0 : (candidates & ~inForce[id]) != 0)
+            .filter(id -> dynamic ? (inForce[id] & voters & running & ~foreign) == 0 : (candidates & ~inForce[id]) != 0)
             .map(id -> 1 << id).sum();
     }
 

@@ -178,6 +178,15 @@ class RoutePlannerTest {
     }
 
     @Test
+    void anEmptiedVoterDoesNotElectOneThatRunsUnseen() {
+        Quorum quorum = States.of(false, States.OLDEST, sorts("NOT_COPIED FOLLOWING FOLLOWING"), List.of())
+            .changing(List.of(3), voter -> voter.with(Trait.DYNAMIC_FORMAT));
+        judge(quorum, new Target(List.of(2, 3), false), quorum::toString);
+
+        assertEquals(Map.of(), faults);
+    }
+
+    @Test
     void aVoterWithoutACopyMayStillRunWithTheOldList() {
         judge(false, List.of(Sort.NOT_COPIED, Sort.ROLLED, Sort.ROLLED), List.of(Sort.DOWN, Sort.EMPTY), true);
         assertEquals(Map.of(), faults);
