@@ -42,7 +42,9 @@ class NewTroubleTest {
         String text = AuditText.render(report, "COPIES", Style.PLAIN);
         assertTrue(text.startsWith("ACT NOW  " + SUMMARY) && text.contains("1. On controller 3: " + STEP), text);
         String html = AuditHtml.render(report, report.clusters().stream().map(Timeline::of).toList(), CaseFile.NONE);
-        assertTrue(html.contains(STEP) && html.indexOf(SUMMARY) < html.indexOf("was lost"), html);
+        String incidents = html.substring(html.indexOf("<dt>Incidents"), html.indexOf("</header>"));
+        assertTrue(html.contains(STEP) && incidents.contains(SUMMARY), html);
+        assertTrue(incidents.indexOf(SUMMARY) < incidents.indexOf("was lost"), incidents);
         assertTrue(TriageTables.diagnosesCsv(answers.triage(), false).lines().toList().get(1).contains(SUMMARY));
         assertTrue(TriageTables.planCsv(answers.triage(), false).lines().toList().get(1).contains(STEP));
         assertTrue(Sarif.render(report).contains(SUMMARY));

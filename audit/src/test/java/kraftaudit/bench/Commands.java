@@ -88,6 +88,7 @@ public final class Commands {
         for (String command : List.of("voters", "describe")) {
             group.put(command + ", -Xmx256m", List.of("env", "JDK_JAVA_OPTIONS=-Xmx256m", launcher, command, week.toString()));
         }
+        group.put("check, -Xmx1g", List.of("env", "JDK_JAVA_OPTIONS=-Xmx1g", launcher, "check", week.toString()));
         group.put("audit, -Xmx1g", ours(week, "-Xmx1g"));
         group.put("a case folder, -Xmx1g", List.of("env", "JDK_JAVA_OPTIONS=-Xmx1g", launcher, "audit", "--overwrite", "--output",
             captures.folder().resolve("case").toString(), week.toString()));

@@ -170,7 +170,8 @@ final class Rows {
         // In a layout a folded row is a narrow strip, but a closed row that stands for others has its full height.
         Set<String> strips = choice.folded().stream().filter(key -> !opens(key) && !answers.contains(key))
             .collect(Collectors.toSet());
-        List<String> quorum = top.stream().filter(key -> !choice.hidden().contains(key) && !choice.pinned().contains(key)).toList();
+        List<String> quorum = top.stream().filter(key -> !choice.hidden().contains(key) && !choice.pinned().contains(key))
+            .toList();
         List<String> onTop = Stream.of(answers, choice.pinned(), quorum).flatMap(List::stream).distinct().toList();
         Layout layout = Layout.of(of(timeline, choice).stream().filter(filter::test).toList(),
             new Layout.Choice(onTop, choice.order(), strips, choice.hidden()));

@@ -91,7 +91,8 @@ public final class Search {
     }
 
     private static boolean hasOutcome(Lane lane, Item item, String text) {
-        return lane.figure(item).filter(figure -> figure instanceof ChangeFigure mark && begins(mark.outcome(), text)).isPresent();
+        return lane.figure(item).filter(figure -> figure instanceof ChangeFigure mark
+            && begins(mark.outcome(), text)).isPresent();
     }
 
     private static Result result(Lane lane, Item item) {
