@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.RaftMessage;
@@ -32,6 +33,7 @@ final class NodeReplay {
     private long dynamicAt = Long.MIN_VALUE;
     /** Voters at the very beginning of a text log. The line that says that they come from a checkpoint can be cut off. */
     private final Set<RaftLine> perhapsFromCheckpoint = new HashSet<>();
+    private final Map<RaftMessage, List<RaftLine>> versionLines;
     private long resumedAt = Long.MIN_VALUE;
     private long checkpointEnd = -1;
     private int epoch = -1;
@@ -43,6 +45,8 @@ final class NodeReplay {
     }
 
     NodeReplay(List<RaftLine> lines) {
+        versionLines = lines.stream().filter(line -> line.message() instanceof RaftMessage.Dynamic)
+            .collect(Collectors.groupingBy(RaftLine::message));
         lines.forEach(this::accept);
         forget();
         sightings.removeIf(one -> perhapsFromCheckpoint.contains(one.line()) && one.truncated().isEmpty());
@@ -111,7 +115,7 @@ final class NodeReplay {
         } else if (held.isEmpty() && epoch < 0 && line.time().written() <= resumedAt + LOADING_MS) {
             perhapsFromCheckpoint.add(line);
         }
-        if (voters.offset() != checkpointEnd - 1) {
+        if (!isFromCheckpoint(line, voters)) {
             // A node can miss records after a truncation, and Kafka changes one voter at a time.
             Optional<VoterSet> before = Optional.ofNullable(held.lastEntry()).map(Map.Entry::getValue)
                 .filter(set -> set.changeTo(voters.voters()).steps() <= 1);
@@ -121,6 +125,16 @@ final class NodeReplay {
                 leads ? Sighting.Arrival.WRITTEN : fetched, Optional.empty(), Optional.empty(), false));
         }
         held.put(voters.offset(), voters.voters());
+    }
+
+    /**
+     * Only a checkpoint has the voters and the kraft.version at the same offset. That also shows where a log was rotated in the
+     * middle of these lines, which can leave their order in doubt.
+     */
+    private boolean isFromCheckpoint(RaftLine line, RaftMessage.Voters voters) {
+        return voters.offset() == checkpointEnd - 1
+            || versionLines.getOrDefault(new RaftMessage.Dynamic(voters.offset()), List.of()).stream()
+                .anyMatch(version -> Math.abs(version.time().written() - line.time().written()) <= LOADING_MS);
     }
 
     /** Only within one file is it certain that no truncation is missing between two lines. */

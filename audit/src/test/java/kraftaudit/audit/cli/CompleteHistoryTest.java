@@ -84,6 +84,15 @@ class CompleteHistoryTest {
         }
     }
 
+    /** Controller 2 fetched the snapshot that ends at offset 451. */
+    @Test
+    void aCheckpointIsNoChangeEvenWithoutTheLineThatLoadsIt() throws Exception {
+        Path copy = Path.of(capture("lost-stays-undecided/node2"));
+        Path log = copy.resolve("logs/server.log");
+        Files.writeString(log, Files.readString(log).replaceAll(".*Loading snapshot .*offset=451.*\\n", ""));
+        assertEquals("", changesAt(copy.toString(), "450"));
+    }
+
     /** Only the observer that was to be added still shows the lost change. */
     @Test
     void aLostChangeKeepsItsTimeWithoutItsLeader() throws Exception {
