@@ -37,6 +37,7 @@ module kraftaudit.audit {
     exports kraftaudit.audit.explore to kraftaudit.gui;
     exports kraftaudit.audit.figures to kraftaudit.gui;
     exports kraftaudit.audit.logs to kraftaudit.gui;
+    exports kraftaudit.audit.meaning to kraftaudit.gui;
     exports kraftaudit.audit.nodes to kraftaudit.gui;
     exports kraftaudit.audit.quorum to kraftaudit.gui;
     exports kraftaudit.audit.quorum.rows to kraftaudit.gui;

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.PartitionLeaders;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
@@ -43,7 +44,7 @@ public record ClusterReport(CaptureHistory cluster, List<RuleOutcome> outcomes, 
 
     /** Names of the copies with a checkpoint whose state is wrong (C11). */
     public Set<String> wrongCheckpoints() {
-        return findings.stream().filter(finding -> finding.ruleId().equals("C11") && finding.severity() != Severity.NOTE)
+        return findings.stream().filter(finding -> RuleId.C11.is(finding.ruleId()) && finding.severity() != Severity.NOTE)
             .map(finding -> finding.where().copy()).collect(Collectors.toSet());
     }
 

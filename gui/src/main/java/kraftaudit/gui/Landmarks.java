@@ -23,6 +23,7 @@ import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.LogEntry;
 import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.figures.Symbol;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.FindingItems;
@@ -41,7 +42,7 @@ import kraftaudit.replay.state.Origin;
 /** Connects diagnoses, incidents and rows with their marks on the timeline, in both directions. */
 final class Landmarks {
     /** The rule that no two quorums committed different records. */
-    private static final String SPLIT = "R01";
+    private static final String SPLIT = RuleId.R01.name();
     /** The least margin around an incident, in milliseconds and in records. */
     private static final double MARGIN_MS = 30_000;
     private static final double MARGIN_RECORDS = 60;

@@ -12,6 +12,7 @@ import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
@@ -36,7 +37,7 @@ import kraftaudit.replay.nodes.NodeEnd;
 /** What the copies of a cluster leave open. It breaks no rule, but there can be no all-clear beside it. */
 final class Doubts {
     /** The root cause that missing voters share with the findings of the rule about them. */
-    private static final RootCause MAJORITY = new RootCause.OfRule("R08");
+    private static final RootCause MAJORITY = RuleId.R08.rootCause();
 
     private Doubts() {
     }
@@ -46,7 +47,7 @@ final class Doubts {
         CaptureHistory history = report.cluster();
         List<Assessment> doubts = new ArrayList<>();
         Unread.sentence(findings).ifPresent(unread -> doubts.add(
-            Assessment.of(Urgency.AT_RISK, new RootCause.OfRule(Unread.RULE), unread).as(Assessment.Role.CAUSE)));
+            Assessment.of(Urgency.AT_RISK, RuleId.F01.rootCause(), unread).as(Assessment.Role.CAUSE)));
         Optional<SortedSet<Integer>> proven = recovery.lastProven().flatMap(VoterSpan::voters).map(VoterSet::ids);
         boolean sameNodes = proven.isPresent() && proven.equals(history.main().flatMap(Branch::lastVoters).map(VoterSet::ids));
         Optional<Transition> open = last.change().filter(change -> change.status() == Status.UNPROVEN)

@@ -3,9 +3,9 @@ package kraftaudit.audit.answers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.meaning.Meaning.Trait;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
@@ -26,9 +26,6 @@ import kraftaudit.replay.copy.Step;
  * @param why        a clause without a full stop
  */
 public record Strain(Assumption assumption, String copy, String why) {
-    /** Rules that faults of Kafka itself have broken: a leader of a minority, and checkpoints that differ from their log. */
-    private static final Set<String> FAULTS_OF_KAFKA = Set.of("E12", "C11");
-
     /**
      * Every reason in a capture to doubt an assumption.
      *
@@ -58,7 +55,7 @@ public record Strain(Assumption assumption, String copy, String why) {
      * findings, since a cause always comes before what it explains.
      */
     public static boolean mayCome(String ruleId) {
-        return "FOEC".indexOf(ruleId.charAt(0)) >= 0 && !FAULTS_OF_KAFKA.contains(ruleId);
+        return "FOEC".indexOf(ruleId.charAt(0)) >= 0 && !Trait.KNOWN_BUG_OF_KAFKA.isOf(ruleId);
     }
 
     /** The strains that weaken a proof. */

@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.replay.CaptureHistory;
 
 /** Names the files that could not be read. Every report begins with them, since its answers had to do without them. */
 public final class Unread {
-    static final String RULE = "F01";
     private static final int MOST_NAMED = 8;
     /** What a finding of F14 is about if a log lacks its last records. */
     public static final String LOG_END = "end of the log";
@@ -43,12 +43,12 @@ public final class Unread {
     /** Whether a finding says that a log lacks its last records. */
     static boolean isLogEnd(Finding finding, CaptureHistory history) {
         OptionalLong from = finding.where().offset();
-        return finding.ruleId().equals("F14") && from.isPresent() && history.copy(finding.where().copy())
+        return RuleId.F14.is(finding.ruleId()) && from.isPresent() && history.copy(finding.where().copy())
             .filter(copy -> from.getAsLong() >= copy.held().endOffset()).isPresent();
     }
 
     /** Whether a finding is about a file that the answers need. */
     static boolean isOne(Finding finding) {
-        return finding.ruleId().equals(RULE) && finding.severity() != Severity.NOTE;
+        return RuleId.F01.is(finding.ruleId()) && finding.severity() != Severity.NOTE;
     }
 }

@@ -13,6 +13,7 @@ import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -110,7 +111,7 @@ public final class QuorumSentences {
         if (!where(facts -> facts.voters().disputed()).isEmpty()) {
             Split.all(cluster.report().cluster()).forEach(split -> failures.add(split.sentence()));
         }
-        if (examined.stream().anyMatch(row -> row.brokenRules().contains("E12"))) {
+        if (examined.stream().anyMatch(row -> row.brokenRules().contains(RuleId.E12.name()))) {
             failures.add("A leader was elected without a majority of the voters.");
         }
         List<String> broken = examined.stream().flatMap(row -> row.brokenRules(Family.V).stream()).distinct().toList();

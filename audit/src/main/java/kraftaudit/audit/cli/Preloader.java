@@ -2,6 +2,7 @@ package kraftaudit.audit.cli;
 
 import java.util.HashSet;
 import java.util.List;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.record.Schemas;
 
@@ -31,7 +32,7 @@ final class Preloader extends Thread {
         for (int key : USUAL_RECORDS) {
             Schemas.builtIn().layouts(key, 0);
         }
-        Rules.find("F01");
+        Rules.find(RuleId.F01.name());
         new HashSet<>(List.of(new Key("", 0, 0, false), new Key("", 0, 0, false))).clear();
     }
 

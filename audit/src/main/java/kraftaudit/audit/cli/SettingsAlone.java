@@ -17,6 +17,7 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.diagnosis.UnusedSettings;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Product;
 import kraftaudit.audit.settings.Acceptance;
@@ -176,7 +177,7 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
         if (together.stream().anyMatch(problem -> problem.effect() != Problem.Effect.NOTE)) {
             return Answer.IMPAIRED;
         }
-        boolean hasOpenAddress = together.stream().anyMatch(problem -> problem.rule().equals("N09"));
+        boolean hasOpenAddress = together.stream().anyMatch(problem -> RuleId.N09.is(problem.rule()));
         boolean hasDoubt = nodes.stream().anyMatch(node -> !node.notExamined().isEmpty());
         boolean lacksFiles = !remarks.isEmpty() || !absent.isEmpty() || nodes.isEmpty();
         return hasOpenAddress || hasDoubt || lacksFiles ? Answer.UNKNOWN : Answer.NO_OBSTACLE;
@@ -198,7 +199,7 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
             problem.fix().stream().map(step -> step.words()).collect(Collectors.joining(" "))));
         Stream<SettingsDocument.Finding> ofVariables = nodes.stream()
             .flatMap(node -> IgnoredVariable.of(settings(node.file())).stream()).map(variable -> new SettingsDocument.Finding(
-                "N13", Severity.NOTE, variable.name() + " has no effect.", "Did you mean " + variable.meant() + "?"));
+                RuleId.N13.name(), Severity.NOTE, variable.name() + " has no effect.", "Did you mean " + variable.meant() + "?"));
         return Stream.concat(ofCluster, ofVariables).distinct().toList();
     }
 

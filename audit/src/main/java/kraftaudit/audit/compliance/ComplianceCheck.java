@@ -14,6 +14,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.meaning.Control;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -51,7 +52,7 @@ public final class ComplianceCheck {
         request.maxAge().ifPresent(age -> results.put(Control.COPIES_RECENT, Age.judge(cluster.analysis(), age)));
         results.replaceAll((control, own) -> RuleControls.objection(control, report, cluster).map(own::orWorse).orElse(own));
 
-        List<Compliance.Control> controls = results.entrySet().stream().map(one -> one.getKey().with(one.getValue())).toList();
+        List<Compliance.Control> controls = results.entrySet().stream().map(one -> one.getValue().on(one.getKey())).toList();
         HistoryCoverage coverage = history.coverage();
         return new Compliance(cluster.clusterId(), summary(controls, coverage), time(coverage.from()), time(coverage.until()),
             coverage.percent(), controls);
@@ -61,7 +62,7 @@ public final class ComplianceCheck {
     public static Compliance unreadable(String reason) {
         Judgement unread = Judgement.incomplete("The copies could not be read: " + reason);
         return new Compliance("", unread.details(), Optional.empty(), Optional.empty(), OptionalDouble.of(0),
-            List.of(Control.FILES_INTACT.with(unread)));
+            List.of(unread.on(Control.FILES_INTACT)));
     }
 
     private static Judgement filesRead(CaptureHistory cluster) {

@@ -1,7 +1,9 @@
 package kraftaudit.audit.compliance;
 
 import java.util.List;
+import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
+import kraftaudit.audit.meaning.Control;
 
 /** A result with its reason. */
 record Judgement(Result result, String details, String evidence) {
@@ -19,6 +21,10 @@ record Judgement(Result result, String details, String evidence) {
 
     Judgement shownBy(String source) {
         return new Judgement(result, details, source);
+    }
+
+    Compliance.Control on(Control control) {
+        return new Compliance.Control(control.id(), control.title(), result, details, evidence);
     }
 
     /** A failure outranks missing evidence, which outranks a pass. Between equals, this one gives the reason. */

@@ -3,8 +3,9 @@ package kraftaudit.audit.diagnosis;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import kraftaudit.audit.Finding;
+import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.meaning.Subject;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.reader.event.Voter;
@@ -16,9 +17,6 @@ import kraftaudit.replay.members.Quorum;
 
 /** Finds the later record that has put right what a finding is about. The finding stands, but its trouble is over. */
 final class Corrections {
-    /** Each list of voters replaces the one before, and these rules judge every list by itself. */
-    private static final Set<String> OF_VOTER_LISTS = Set.of("V01", "V11", "V12", "V13");
-
     private Corrections() {
     }
 
@@ -35,7 +33,7 @@ final class Corrections {
         }
         long offset = last.get().record().offset();
         // A finding that stands for several has only the offset of the first.
-        boolean isSound = finding.ruleId().equals("V01") && main.get().lastVoters().filter(set -> set.voters().size()
+        boolean isSound = RuleId.V01.is(finding.ruleId()) && main.get().lastVoters().filter(set -> set.voters().size()
             == Math.min(set.ids().size(), set.voters().stream().map(Voter::directoryId).distinct().count())).isPresent();
         boolean allEarlier = isSound || scene.cluster().get().findings().stream().filter(other -> other.ruleId()
             .equals(finding.ruleId()))
@@ -46,8 +44,12 @@ final class Corrections {
 
     /** The voters that a node was formatted with only count until it has fetched the log, and a recovery ends once all follow. */
     static boolean isOutlived(Scene scene) {
-        String rule = scene.finding().ruleId();
-        return (Set.of("C12", "V22").contains(rule) || Set.of("E08", "E12").contains(rule) && precedesRecovery(scene))
+        boolean isTransient = switch (scene.rule()) {
+            case C12, V22 -> true;
+            case E08, E12 -> precedesRecovery(scene);
+            default -> false;
+        };
+        return isTransient
             && scene.cluster().flatMap(report -> Members.of(report.analysis()).quorum())
             .filter(quorum -> quorum.phase() == Quorum.Phase.LED && quorum.working().equals(quorum.voters())).isPresent();
     }
@@ -55,7 +57,7 @@ final class Corrections {
     /** Kafka loads only the newest checkpoint, so wrong voters in an earlier one do no harm once that has the right ones. */
     static boolean isSupersededCheckpoint(Scene scene) {
         Finding finding = scene.finding();
-        if (!finding.ruleId().equals("C03") || scene.cluster().isEmpty() || finding.where().offset().isEmpty()) {
+        if (!RuleId.C03.is(finding.ruleId()) || scene.cluster().isEmpty() || finding.where().offset().isEmpty()) {
             return false;
         }
         CaptureHistory cluster = scene.cluster().get().cluster();
@@ -71,7 +73,7 @@ final class Corrections {
 
     /** A recovery has given a static quorum other voters than its last election had. */
     static boolean isReplacedByRecovery(Scene scene) {
-        return scene.finding().ruleId().equals("E08")
+        return RuleId.E08.is(scene.finding().ruleId())
             && scene.cluster().filter(report -> Traces.awaitRecoveredQuorum(report.cluster())).isPresent();
     }
 
@@ -79,14 +81,14 @@ final class Corrections {
     private static boolean precedesRecovery(Scene scene) {
         long offset = scene.finding().where().offset().orElse(Long.MAX_VALUE);
         return scene.finding().count() == 1 && scene.cluster().stream().flatMap(report -> report.findings().stream())
-            .anyMatch(other -> other.ruleId().equals("V22") && other.where().offset().orElse(-1) > offset);
+            .anyMatch(other -> RuleId.V22.is(other.ruleId()) && other.where().offset().orElse(-1) > offset);
     }
 
     private static Optional<Step<?>> lastStep(String rule, Branch main) {
         long end = main.held().endOffset();
-        if (OF_VOTER_LISTS.contains(rule)) {
+        if (Subject.VOTER_ENTRIES.includes(rule)) {
             return Optional.of(main.state().voters().at(end));
         }
-        return rule.equals("M10") ? Optional.of(main.state().clusterId().at(end)) : Optional.empty();
+        return RuleId.M10.is(rule) ? Optional.of(main.state().clusterId().at(end)) : Optional.empty();
     }
 }

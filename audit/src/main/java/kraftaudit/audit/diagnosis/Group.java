@@ -18,6 +18,8 @@ import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.meaning.Subject;
 import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.words.IncidentWords;
@@ -29,7 +31,6 @@ import kraftaudit.replay.nodes.NodeEnd;
 
 /** The assessments that share a root cause, on their way to becoming a diagnosis. */
 final class Group {
-
     private final Optional<ClusterReport> cluster;
     private final List<Member> members = new ArrayList<>();
     /** Findings that follow from the root cause and add nothing to it. */
@@ -103,7 +104,7 @@ final class Group {
     /** Whether it is about a quorum that has no leader at the end. Nothing else can recover before that does. */
     boolean stopsQuorum() {
         return members.stream().filter(member -> member.assessment().urgency() == Urgency.DOWN)
-            .flatMap(member -> member.finding().stream()).anyMatch(finding -> List.of("E13", "H14").contains(finding.ruleId()));
+            .flatMap(member -> member.finding().stream()).anyMatch(finding -> Subject.WORKING_QUORUM.includes(finding.ruleId()));
     }
 
     /** Whether it has the diagnosis of the quorum's members. */
@@ -118,7 +119,7 @@ final class Group {
             return false;
         }
         boolean ofMessages = !lead.partitions().isEmpty() && !(lead.rootCause() instanceof RootCause.OfIncident);
-        boolean ofNode = leadingRule().filter(List.of("E13", "H08")::contains).isPresent()
+        boolean ofNode = leadingRule().filter(List.of(RuleId.E13, RuleId.H08)::contains).isPresent()
             || incident().stream().flatMap(incident -> incident.absences().stream()).anyMatch(Absence::lasts);
         boolean mayGoOn = lead.role() == Assessment.Role.CAUSE
             && (lead.rootCause() instanceof RootCause.OfIncident || lead.rootCause() instanceof RootCause.OfFault);
@@ -127,9 +128,10 @@ final class Group {
 
     /** Such errors can be about another node, which is down. */
     boolean isOnlyLoggedByNodesThatAreUp() {
-        List<String> rules = findings().stream().map(Finding::ruleId).distinct().toList();
+        boolean isOnlyLogged = !findings().isEmpty()
+            && findings().stream().map(Finding::ruleId).allMatch(Subject.TEXT_LOGS::includes);
         List<Integer> nodes = lead().nodes();
-        return rules.equals(List.of("H10")) && !nodes.isEmpty()
+        return isOnlyLogged && !nodes.isEmpty()
             && cluster.filter(one -> ClusterEnd.of(one.analysis()).in(NodeEnd.State.UP).containsAll(nodes)).isPresent();
     }
 
@@ -143,8 +145,8 @@ final class Group {
     }
 
     /** The rule of the finding that gives the headline, or else of its first finding. */
-    Optional<String> leadingRule() {
-        return findings().stream().findFirst().map(Finding::ruleId);
+    Optional<RuleId> leadingRule() {
+        return findings().stream().findFirst().map(Finding::ruleId).map(RuleId::of);
     }
 
     List<Integer> nodes() {

@@ -23,6 +23,7 @@ import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.RuleDefaults.Headline;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Blame;
@@ -108,7 +109,7 @@ final class Grouping {
     /** With the message of the finding and the cause of its rule, unless it has its own. */
     private Assessment completed(Assessment assessment, Finding finding) {
         Assessment worded = assessment.summary().isEmpty() ? assessment.saying(FindingWords.sentence(finding)) : assessment;
-        CauseKind cause = RuleDefaults.cause(finding.rule());
+        CauseKind cause = RuleId.of(finding.ruleId()).meaning().causeKind();
         return assessment.blame().isEmpty() && cause.isShown() ? worded.blaming(new Blame(cause, assessment.nodes())) : worded;
     }
 
@@ -149,7 +150,7 @@ final class Grouping {
         } else if (advice.isEmpty()) {
             return List.of(assessment);
         }
-        Action.Type usual = RuleDefaults.action(finding.rule());
+        Action.Type usual = RuleDefaults.action(scene.rule());
         if (finding.rule().family() == Family.F && usual.holdsBack() && isCrashedObserver(cluster, scene.node())) {
             return List.of(assessment.because("Only voters sync the metadata log, so a crash can take its end from a broker. The "
                 + "broker fetches it again when it starts."));

@@ -10,16 +10,16 @@ import kraftaudit.audit.Family;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.meaning.Meaning.Trait;
 import kraftaudit.audit.nodes.Nodes;
 
 /** The diagnoses that are still true after a recovery of the quorum, and what they need done. */
 public record Obstacles(List<Diagnosis> diagnoses, List<Action> actions) {
-
     public static final Obstacles NONE = new Obstacles(List.of(), List.of());
 
     /** A recovery replaces every metadata log and the settings that name the quorum, and so settles what is wrong with those. */
     public static boolean outlastsRecovery(Rule rule) {
-        return EnumSet.of(Family.N, Family.H, Family.D).contains(rule.family()) && !RuleDefaults.isSettledByRecovery(rule);
+        return EnumSet.of(Family.N, Family.H, Family.D).contains(rule.family()) && !Trait.SETTLED_BY_RECOVERY.isOf(rule.id());
     }
 
     /** @param report of the cluster as it is after the recovery */

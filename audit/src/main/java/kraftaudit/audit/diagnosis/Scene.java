@@ -10,6 +10,7 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.words.Names;
@@ -18,6 +19,9 @@ import kraftaudit.replay.copy.CopyHistory;
 
 /** The nodes that have to do with a finding, and the steps that many diagnoses share. */
 record Scene(Finding finding, Optional<ClusterReport> cluster) {
+    RuleId rule() {
+        return RuleId.of(finding.ruleId());
+    }
 
     private Optional<CopyHistory> copy() {
         return cluster.flatMap(report -> report.cluster().copy(finding.where().copy()));

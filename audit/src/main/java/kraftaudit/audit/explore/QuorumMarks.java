@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.LongPredicate;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Family;
@@ -21,6 +20,7 @@ import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.figures.LeaderFigure;
 import kraftaudit.audit.figures.StateFigure;
+import kraftaudit.audit.meaning.Subject;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Timeline;
@@ -28,9 +28,6 @@ import kraftaudit.replay.health.Episode;
 
 /** Connects the marks and bars of the controllers' lanes with voter changes, diagnoses and incidents. */
 public final class QuorumMarks {
-    /** The rules that report a quorum which cannot elect a leader. */
-    private static final Set<String> QUORUM_RULES = Set.of("E13", "H14");
-
     private final Map<Item, Figure> figures = new HashMap<>();
     private final Map<Reconfiguration, Item> changes = new LinkedHashMap<>();
     private final Map<Item, ControllerState> outages = new LinkedHashMap<>();
@@ -111,7 +108,7 @@ public final class QuorumMarks {
 
     private static boolean reports(Diagnosis diagnosis, LeaderFigure bar) {
         return bar.isLast() && bar.period().stalled() && diagnosis.urgency() == Urgency.DOWN
-            && diagnosis.rules().stream().anyMatch(QUORUM_RULES::contains);
+            && diagnosis.rules().stream().anyMatch(Subject.WORKING_QUORUM::includes);
     }
 
     private static boolean reports(Diagnosis diagnosis, Reconfiguration change) {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.meaning.MemberFault;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
@@ -18,8 +20,6 @@ import kraftaudit.replay.nodes.Meaning;
 
 /** Tells which other findings only show what the diagnosis of the members says. They stand under it, and give no advice. */
 public final class MemberSymptoms {
-    private static final Set<String> OF_VOTER_LISTS = Set.of("N02", "I08", "I11", "C12", "V01", "V13", "E08");
-    private static final Set<String> OF_ABSENCE = Set.of("H08", "H12", "F14", "I06");
     private static final Set<String> LOGGED = Set.of("NO_VOTERS", "WRONG_VOTERS", "WRONG_NODE_ID", "BROKER_WITH_VOTER_ID",
         "VOTER_LOST_DATA", "METADATA_DIVERGED", "FORGOTTEN_LEADERSHIP", "LEADS_WITHOUT_VOTERS", "NO_CONTROLLERS",
         "UNROUTABLE_VOTER");
@@ -28,20 +28,24 @@ public final class MemberSymptoms {
     }
 
     /** @param nodes those that the finding is about */
-    public static boolean includes(Members members, String rule, List<Integer> nodes) {
-        boolean ofConcerned = !nodes.isEmpty() && members.concerned(Concern.Type.values()).containsAll(nodes);
-        if (MemberAdvice.isOnlyAbsence(members)) {
-            return rule.equals("H08") && ofConcerned;
+    public static boolean includes(Members members, RuleId rule, List<Integer> nodes) {
+        return rule.meaning().memberFault().filter(fault -> isPresent(members, fault, nodes)).isPresent();
+    }
+
+    private static boolean isPresent(Members members, MemberFault fault, List<Integer> nodes) {
+        if (MemberAdvice.isOnlyAbsence(members) && fault != MemberFault.ABSENT_VOTER) {
+            return false;
         }
-        return switch (rule) {
-            case "R03", "R07" -> !members.rivals().foreign().isEmpty();
-            case "E12" -> members.machines().isLedByStranger();
-            case "R01", "R05" -> members.machines().onlyTwinsDiverge();
-            case "R02" -> members.machines().onlyTwinsDiverge() || !members.concerned(Concern.Type.UNSAVED).isEmpty();
-            case "I07", "R04" -> !members.concerned(Concern.Type.CLONE, Concern.Type.TWIN).isEmpty();
-            case "H07", "H09" -> !Collections.disjoint(members.concerned(Concern.Type.TWIN), nodes);
-            case "E13", "R08" -> explainsLostLeader(members);
-            default -> OF_VOTER_LISTS.contains(rule) || OF_ABSENCE.contains(rule) && ofConcerned;
+        return switch (fault) {
+            case ANY_FAULT -> true;
+            case FAULTY_NODE, ABSENT_VOTER -> !nodes.isEmpty() && members.concerned(Concern.Type.values()).containsAll(nodes);
+            case SECOND_QUORUM -> !members.rivals().foreign().isEmpty();
+            case FOREIGN_LEADER -> members.machines().isLedByStranger();
+            case DIVERGED_DUPLICATES -> members.machines().onlyTwinsDiverge();
+            case LOST_BRANCH -> members.machines().onlyTwinsDiverge() || !members.concerned(Concern.Type.UNSAVED).isEmpty();
+            case CLONED_DISK -> !members.concerned(Concern.Type.CLONE, Concern.Type.TWIN).isEmpty();
+            case DUPLICATE_NODE -> !Collections.disjoint(members.concerned(Concern.Type.TWIN), nodes);
+            case LOST_MAJORITY -> explainsLostLeader(members);
         };
     }
 

@@ -2,6 +2,7 @@ package kraftaudit.audit.rules;
 
 import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.replay.Branch;
@@ -34,11 +36,11 @@ import kraftaudit.replay.traces.StrayElection;
 /** R: across copies. */
 final class BranchRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("R01", "No two copies have committed records that contradict each other", VIOLATION,
-        Set.of(Need.SEVERAL_COPIES, Need.LOG), List.of("E12"), (Check.OnCluster) BranchRules::noConflict),
-        new Rule("R02", "The copies of a cluster do not diverge", NOTE, Set.of(Need.SEVERAL_COPIES, Need.LOG), List.of("R01"),
+        rule(RuleId.R01, "No two copies have committed records that contradict each other", VIOLATION,
+        Set.of(Need.SEVERAL_COPIES, Need.LOG), (Check.OnCluster) BranchRules::noConflict),
+        rule(RuleId.R02, "The copies of a cluster do not diverge", NOTE, Set.of(Need.SEVERAL_COPIES, Need.LOG),
             (Check.OnCluster) BranchRules::noDivergence),
-        new Rule("R03", "One cluster id means one history", VIOLATION, Set.of(), List.of(),
+        rule(RuleId.R03, "One cluster id means one history", VIOLATION, Set.of(),
         (Check.OnCapture) BranchRules::oneHistory));
 
     private BranchRules() {

@@ -1,6 +1,7 @@
 package kraftaudit.audit.rules;
 
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.HashSet;
 import java.util.List;
@@ -13,15 +14,16 @@ import kraftaudit.audit.Registry;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.copy.LogState;
 
 /** M06 and M07: what brokers get from the controller, epochs and blocks of producer ids. */
 final class BrokerRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("M06", "Every record about a broker carries the epoch of its registration", VIOLATION, Set.of(Need.LOG),
-        List.of("F03", "F04", "O01"), (Check.OnCluster) BrokerRules::epochs),
-        new Rule("M07", "Producer id blocks never go backwards", VIOLATION, Set.of(Need.LOG), List.of("F03", "F04", "O01"),
+        rule(RuleId.M06, "Every record about a broker carries the epoch of its registration", VIOLATION, Set.of(Need.LOG),
+        (Check.OnCluster) BrokerRules::epochs),
+        rule(RuleId.M07, "Producer id blocks never go backwards", VIOLATION, Set.of(Need.LOG),
         (Check.OnCluster) ProducerIdBlocks::check));
 
     private BrokerRules() {

@@ -3,6 +3,7 @@ package kraftaudit.audit.rules;
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.rules.CheckpointBorders.Border;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CheckpointFacts;
@@ -28,13 +30,13 @@ import kraftaudit.replay.copy.VoterSet;
 /** C09 to C12: compares checkpoints with the batches of the log and with each other. */
 final class CheckpointPairRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("C09", "A checkpoint ends between two batches", IRREGULAR, Set.of(Need.CHECKPOINT, Need.SEGMENT), List.of("C05"),
+        rule(RuleId.C09, "A checkpoint ends between two batches", IRREGULAR, Set.of(Need.CHECKPOINT, Need.SEGMENT),
         (Check.OnCluster) CheckpointPairRules::onBorder),
-        new Rule("C10", "A checkpoint's header has the time of the last batch that it covers", NOTE,
-        Set.of(Need.CHECKPOINT, Need.SEGMENT), List.of("C02", "C05", "C09"), (Check.OnCluster) CheckpointPairRules::headerTime),
-        new Rule("C11", "A checkpoint holds the state of the cluster at its end", VIOLATION, Set.of(Need.CHECKPOINT),
-            List.of("C02", "C03", "C04"), (Check.OnCluster) CheckpointStates::check),
-        new Rule("C12", "The zero checkpoints of the initial voters agree", VIOLATION, Set.of(Need.BOOTSTRAP), List.of("C02"),
+        rule(RuleId.C10, "A checkpoint's header has the time of the last batch that it covers", NOTE,
+        Set.of(Need.CHECKPOINT, Need.SEGMENT), (Check.OnCluster) CheckpointPairRules::headerTime),
+        rule(RuleId.C11, "A checkpoint holds the state of the cluster at its end", VIOLATION, Set.of(Need.CHECKPOINT),
+            (Check.OnCluster) CheckpointStates::check),
+        rule(RuleId.C12, "The zero checkpoints of the initial voters agree", VIOLATION, Set.of(Need.BOOTSTRAP),
             (Check.OnCapture) CheckpointPairRules::zeroCheckpoints));
 
     private CheckpointPairRules() {

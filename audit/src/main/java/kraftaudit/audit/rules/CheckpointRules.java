@@ -3,6 +3,7 @@ package kraftaudit.audit.rules;
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
@@ -36,21 +38,22 @@ import kraftaudit.replay.copy.VoterSet;
 /** C: checkpoints. */
 final class CheckpointRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("C01", "The start of every log is covered by a checkpoint", VIOLATION, Set.of(Need.SEGMENT),
-            List.of("C02", "F01"), (Check.OnCluster) CheckpointRules::startCovered),
-        new Rule("C02", "Every checkpoint is complete: header first, footer last, no damage in between", IRREGULAR, Set.of(),
-        List.of(), (Check.OnCluster) CheckpointRules::whole),
-        new Rule("C03", "A checkpoint holds the voters and the kraft.version of the log before its end", VIOLATION,
-        Set.of(Need.CHECKPOINT), List.of("C02", "C05"), (Check.OnCluster) CheckpointRules::sameVoters),
-        new Rule("C04", "A checkpoint holds the feature levels of the log before its end", VIOLATION, Set.of(Need.CHECKPOINT),
-            List.of("C02", "C05"), (Check.OnCluster) CheckpointRules::sameFeatures),
-        new Rule("C05", "A checkpoint's name has the epoch of the last record before its end", VIOLATION, Set.of(Need.CHECKPOINT),
-        List.of(), (Check.OnCluster) CheckpointRules::epochInName),
-        new Rule("C06", "No checkpoint ends beyond its log", IRREGULAR, Set.of(Need.CHECKPOINT),
-        List.of("F03", "F04", "F05", "F06", "F13", "O01"), (Check.OnCluster) CheckpointRules::insideLog),
-        new Rule("C07", "A bootstrap file holds a metadata.version that a start would accept", IRREGULAR, Set.of(Need.BOOTSTRAP),
-            List.of("C02"), (Check.OnCluster) CheckpointRules::bootstrapLevel),
-        new Rule("C08", "The bootstrap files of a node agree", NOTE, Set.of(Need.BOOTSTRAP), List.of("C02"),
+        rule(RuleId.C01, "The start of every log is covered by a checkpoint", VIOLATION, Set.of(Need.SEGMENT),
+            (Check.OnCluster) CheckpointRules::startCovered),
+        rule(RuleId.C02, "Every checkpoint is complete: header first, footer last, no damage in between", IRREGULAR, Set.of(),
+        (Check.OnCluster) CheckpointRules::whole),
+        rule(RuleId.C03, "A checkpoint holds the voters and the kraft.version of the log before its end", VIOLATION,
+        Set.of(Need.CHECKPOINT), (Check.OnCluster) CheckpointRules::sameVoters),
+        rule(RuleId.C04, "A checkpoint holds the feature levels of the log before its end", VIOLATION, Set.of(Need.CHECKPOINT),
+            (Check.OnCluster) CheckpointRules::sameFeatures),
+        rule(RuleId.C05, "A checkpoint's name has the epoch of the last record before its end", VIOLATION,
+            Set.of(Need.CHECKPOINT),
+        (Check.OnCluster) CheckpointRules::epochInName),
+        rule(RuleId.C06, "No checkpoint ends beyond its log", IRREGULAR, Set.of(Need.CHECKPOINT),
+        (Check.OnCluster) CheckpointRules::insideLog),
+        rule(RuleId.C07, "A bootstrap file holds a metadata.version that a start would accept", IRREGULAR, Set.of(Need.BOOTSTRAP),
+            (Check.OnCluster) CheckpointRules::bootstrapLevel),
+        rule(RuleId.C08, "The bootstrap files of a node agree", NOTE, Set.of(Need.BOOTSTRAP),
             (Check.OnCluster) CheckpointRules::bootstrapsAgree));
 
     private CheckpointRules() {

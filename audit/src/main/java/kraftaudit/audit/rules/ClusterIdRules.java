@@ -2,6 +2,7 @@ package kraftaudit.audit.rules;
 
 import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
@@ -42,23 +44,23 @@ import kraftaudit.replay.copy.Steps;
  */
 final class ClusterIdRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("M10", "A cluster id is recorded at every high watermark whose metadata.version supports it", VIOLATION,
-            Set.of(Need.PROFILE), List.of("M01"), (Check.OnCluster) ClusterIdPresence::present),
-        new Rule("M11", "The cluster id is written together with the first metadata.version that supports it", VIOLATION,
-            Set.of(Need.LOG, Need.PROFILE), List.of("M10", "M13"), (Check.OnCluster) ClusterIdPresence::beside),
-        new Rule("M12", "At most one distinct cluster id is recorded", VIOLATION, Set.of(Need.PROFILE), List.of(),
+        rule(RuleId.M10, "A cluster id is recorded at every high watermark whose metadata.version supports it", VIOLATION,
+            Set.of(Need.PROFILE), (Check.OnCluster) ClusterIdPresence::present),
+        rule(RuleId.M11, "The cluster id is written together with the first metadata.version that supports it", VIOLATION,
+            Set.of(Need.LOG, Need.PROFILE), (Check.OnCluster) ClusterIdPresence::beside),
+        rule(RuleId.M12, "At most one distinct cluster id is recorded", VIOLATION, Set.of(Need.PROFILE),
             (Check.OnCluster) ClusterIdRules::distinct),
-        new Rule("M13", "No cluster id is recorded below the first level that supports it", VIOLATION, Set.of(Need.PROFILE),
-            List.of("M01"), (Check.OnCluster) ClusterIdRules::notPremature),
-        new Rule("M14", "The recorded cluster id equals that of every meta.properties", VIOLATION,
-            Set.of(Need.META_PROPERTIES, Need.PROFILE), List.of("M12"), (Check.OnCluster) ClusterIdRules::equalsIdentity),
-        new Rule("M15", "Every node has persisted the cluster id that its log holds", NOTE,
-            Set.of(Need.META_PROPERTIES, Need.PROFILE), List.of(), (Check.OnCluster) ClusterIdRules::persisted),
-        new Rule("M16", "Nodes of one quorum are formatted with one cluster id", VIOLATION, Set.of(), List.of("N01"),
+        rule(RuleId.M13, "No cluster id is recorded below the first level that supports it", VIOLATION, Set.of(Need.PROFILE),
+            (Check.OnCluster) ClusterIdRules::notPremature),
+        rule(RuleId.M14, "The recorded cluster id equals that of every meta.properties", VIOLATION,
+            Set.of(Need.META_PROPERTIES, Need.PROFILE), (Check.OnCluster) ClusterIdRules::equalsIdentity),
+        rule(RuleId.M15, "Every node has persisted the cluster id that its log holds", NOTE,
+            Set.of(Need.META_PROPERTIES, Need.PROFILE), (Check.OnCluster) ClusterIdRules::persisted),
+        rule(RuleId.M16, "Nodes of one quorum are formatted with one cluster id", VIOLATION, Set.of(),
             (Check.OnCapture) FormattedIds::check),
-        new Rule("M17", "A checkpoint at a level that supports it holds exactly one cluster id", VIOLATION, Set.of(Need.PROFILE),
-        List.of("M10", "C02"), (Check.OnCluster) ClusterIdRules::checkpoints),
-        new Rule("M18", "No record looks like a ClusterIdRecord under another key", NOTE, Set.of(Need.LOG), List.of(),
+        rule(RuleId.M17, "A checkpoint at a level that supports it holds exactly one cluster id", VIOLATION, Set.of(Need.PROFILE),
+        (Check.OnCluster) ClusterIdRules::checkpoints),
+        rule(RuleId.M18, "No record looks like a ClusterIdRecord under another key", NOTE, Set.of(Need.LOG),
             (Check.OnCluster) ClusterIdRules::lookalikes));
 
     private ClusterIdRules() {

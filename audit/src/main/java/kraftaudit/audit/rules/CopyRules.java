@@ -3,6 +3,7 @@ package kraftaudit.audit.rules;
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +28,7 @@ import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.reader.batch.Sorted;
@@ -46,15 +48,15 @@ import kraftaudit.replay.copy.VoterSet;
 /** R04 to R08: how copies relate to each other and to the quorum. */
 final class CopyRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("R04", "No node id is claimed by two copies", IRREGULAR, Set.of(Need.SEVERAL_COPIES), List.of("I07"),
+        rule(RuleId.R04, "No node id is claimed by two copies", IRREGULAR, Set.of(Need.SEVERAL_COPIES),
         (Check.OnCluster) CopyRules::claimed),
-        new Rule("R05", "Copies hold equal bytes for equal offsets and epochs", VIOLATION, Set.of(Need.SEVERAL_COPIES, Need.LOG),
-        List.of("E02", "R03", "R01", "R02"), (Check.OnCluster) EqualBytes::check),
-        new Rule("R06", "No proven record is missing from a copy that moved on to a later epoch", VIOLATION,
-        Set.of(Need.SEVERAL_COPIES, Need.LOG), List.of("R01", "E01", "E12"), (Check.OnCluster) CopyRules::lostProven),
-        new Rule("R07", "No observer is epochs ahead of every voter", VIOLATION, Set.of(Need.LOG), List.of("R03"),
+        rule(RuleId.R05, "Copies hold equal bytes for equal offsets and epochs", VIOLATION, Set.of(Need.SEVERAL_COPIES, Need.LOG),
+        (Check.OnCluster) EqualBytes::check),
+        rule(RuleId.R06, "No proven record is missing from a copy that moved on to a later epoch", VIOLATION,
+        Set.of(Need.SEVERAL_COPIES, Need.LOG), (Check.OnCluster) CopyRules::lostProven),
+        rule(RuleId.R07, "No observer is epochs ahead of every voter", VIOLATION, Set.of(Need.LOG),
         (Check.OnCapture) CopyRules::observersBehind),
-        new Rule("R08", "A majority of the last proven voters has a copy here", NOTE, Set.of(Need.LOG), List.of("R07"),
+        rule(RuleId.R08, "A majority of the last proven voters has a copy here", NOTE, Set.of(Need.LOG),
             (Check.OnCluster) CopyRules::majorityHere));
 
     /** In a live capture, voters may be copied before observers, with a few elections in between. */

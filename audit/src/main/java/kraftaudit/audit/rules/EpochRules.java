@@ -3,6 +3,7 @@ package kraftaudit.audit.rules;
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
@@ -41,31 +43,31 @@ import kraftaudit.replay.crash.RepairBatch;
  */
 final class EpochRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("E01", "Leader epochs never decrease along a log", VIOLATION, Set.of(Need.SEGMENT), List.of(),
+        rule(RuleId.E01, "Leader epochs never decrease along a log", VIOLATION, Set.of(Need.SEGMENT),
             (Check.OnCluster) EpochRules::monotonic),
-        new Rule("E02", "An epoch has one leader", VIOLATION, Set.of(Need.LOG), List.of("E01"),
+        rule(RuleId.E02, "An epoch has one leader", VIOLATION, Set.of(Need.LOG),
         (Check.OnCluster) EpochRules::oneLeader),
-        new Rule("E03", "An epoch begins with its only LeaderChange record", IRREGULAR, Set.of(Need.LOG),
-        List.of("E01", "E02", "O01"), (Check.OnCluster) EpochRules::begins),
-        new Rule("E04", "No quorum-state is behind its log", IRREGULAR, Set.of(Need.LOG, Need.QUORUM_STATE), List.of("I02"),
+        rule(RuleId.E03, "An epoch begins with its only LeaderChange record", IRREGULAR, Set.of(Need.LOG),
+        (Check.OnCluster) EpochRules::begins),
+        rule(RuleId.E04, "No quorum-state is behind its log", IRREGULAR, Set.of(Need.LOG, Need.QUORUM_STATE),
             (Check.OnCluster) EpochRules::quorumState),
-        new Rule("E05", "Every leader-epoch-checkpoint agrees with its log", IRREGULAR, Set.of(Need.LOG, Need.LEADER_EPOCHS),
-            List.of("E01", "I03", "O01", "F03", "F04", "F05", "F06", "F13"), (Check.OnCluster) EpochRules::leaderEpochs),
-        new Rule("E06", "A leader is among the voters that its LeaderChange record lists", IRREGULAR, Set.of(Need.LOG),
-        List.of("E08"), (Check.OnCluster) LeaderChangeRules::leaderListed),
-        new Rule("E07", "A majority of the listed voters granted every leader its epoch", VIOLATION, Set.of(Need.LOG),
-        List.of("E06"), (Check.OnCluster) LeaderChangeRules::granted),
-        new Rule("E08", "A LeaderChange record lists the voters in force before it", IRREGULAR, Set.of(Need.LOG), List.of("E12"),
+        rule(RuleId.E05, "Every leader-epoch-checkpoint agrees with its log", IRREGULAR, Set.of(Need.LOG, Need.LEADER_EPOCHS),
+            (Check.OnCluster) EpochRules::leaderEpochs),
+        rule(RuleId.E06, "A leader is among the voters that its LeaderChange record lists", IRREGULAR, Set.of(Need.LOG),
+        (Check.OnCluster) LeaderChangeRules::leaderListed),
+        rule(RuleId.E07, "A majority of the listed voters granted every leader its epoch", VIOLATION, Set.of(Need.LOG),
+        (Check.OnCluster) LeaderChangeRules::granted),
+        rule(RuleId.E08, "A LeaderChange record lists the voters in force before it", IRREGULAR, Set.of(Need.LOG),
             (Check.OnCluster) LeaderChangeRules::votersListed),
-        new Rule("E09", "Every epoch that a quorum-state names has left a record", NOTE, Set.of(Need.LOG, Need.QUORUM_STATE),
-        List.of("I02"), (Check.OnCluster) ElectionRules::leftRecord),
-        new Rule("E10", "Fewer than " + ElectionRules.CHURN + " leaders take over within an hour", NOTE, Set.of(Need.LOG),
-        List.of(), (Check.OnCluster) ElectionRules::churn),
-        new Rule("E11", "A log with regular NoOpRecords never pauses for a minute", NOTE, Set.of(Need.SEGMENT), List.of("F12"),
+        rule(RuleId.E09, "Every epoch that a quorum-state names has left a record", NOTE, Set.of(Need.LOG, Need.QUORUM_STATE),
+        (Check.OnCluster) ElectionRules::leftRecord),
+        rule(RuleId.E10, "Fewer than " + ElectionRules.CHURN + " leaders take over within an hour", NOTE, Set.of(Need.LOG),
+        (Check.OnCluster) ElectionRules::churn),
+        rule(RuleId.E11, "A log with regular NoOpRecords never pauses for a minute", NOTE, Set.of(Need.SEGMENT),
         (Check.OnCluster) ElectionRules::silence),
-        new Rule("E12", "A majority of the voters in force elected every leader", VIOLATION, Set.of(Need.LOG, Need.VOTERS),
-        List.of(), (Check.OnCluster) LeaderChangeRules::elected),
-        new Rule("E13", "The quorum has a leader at the end", IRREGULAR, Set.of(), List.of(),
+        rule(RuleId.E12, "A majority of the voters in force elected every leader", VIOLATION, Set.of(Need.LOG, Need.VOTERS),
+        (Check.OnCluster) LeaderChangeRules::elected),
+        rule(RuleId.E13, "The quorum has a leader at the end", IRREGULAR, Set.of(),
             (Check.OnCluster) LeaderAtEnd::check));
 
     private EpochRules() {

@@ -3,6 +3,7 @@ package kraftaudit.audit.rules;
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -20,6 +21,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
@@ -31,38 +33,38 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Remark;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
 
 /** F: files and bytes. The C rules cover damage in checkpoints. */
 final class FileRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("F01", "Every file and folder of the capture could be read", IRREGULAR, Set.of(), List.of(),
+        rule(RuleId.F01, "Every file and folder of the capture could be read", IRREGULAR, Set.of(),
             (Check.OnCapture) MissingFiles::readable),
-        new Rule("F02", "Every byte of every segment and checkpoint is accounted for", IRREGULAR, Set.of(), List.of("F01"),
+        rule(RuleId.F02, "Every byte of every segment and checkpoint is accounted for", IRREGULAR, Set.of(),
             (Check.OnCluster) FileRules::accounted),
-        new Rule("F03", "The checksum of every batch matches its bytes", VIOLATION, Set.of(Need.SEGMENT), List.of(),
+        rule(RuleId.F03, "The checksum of every batch matches its bytes", VIOLATION, Set.of(Need.SEGMENT),
             (Check.OnCluster) (in, v) -> damage(in, v, EnumSet.of(Damage.Reason.CHECKSUM))),
-        new Rule("F04", "The length and header of every batch are possible", VIOLATION, Set.of(Need.SEGMENT), List.of(),
+        rule(RuleId.F04, "The length and header of every batch are possible", VIOLATION, Set.of(Need.SEGMENT),
             (Check.OnCluster) (in, v) -> damage(in, v, EnumSet.of(Damage.Reason.FRAMING))),
-        new Rule("F05", "No batch is torn", VIOLATION, Set.of(Need.SEGMENT), List.of(),
+        rule(RuleId.F05, "No batch is torn", VIOLATION, Set.of(Need.SEGMENT),
             (Check.OnCluster) (in, v) -> damage(in, v, EnumSet.of(Damage.Reason.TORN))),
-        new Rule("F06", "No segment ends in zeros", VIOLATION, Set.of(Need.SEGMENT), List.of(),
+        rule(RuleId.F06, "No segment ends in zeros", VIOLATION, Set.of(Need.SEGMENT),
         (Check.OnCluster) FileRules::zeros),
-        new Rule("F07", "Every record of an audited type in a sound batch can be decoded", IRREGULAR, Set.of(Need.SEGMENT),
-        List.of("M18"), (Check.OnCluster) FileRules::decodable),
-        new Rule("F08", "Every record type and version is known", NOTE, Set.of(), List.of(), (Check.OnCluster) FileRules::known),
-        new Rule("F09", "Batches and records have the form that KRaft writes", IRREGULAR, Set.of(), List.of(),
+        rule(RuleId.F07, "Every record of an audited type in a sound batch can be decoded", IRREGULAR, Set.of(Need.SEGMENT),
+        (Check.OnCluster) FileRules::decodable),
+        rule(RuleId.F08, "Every record type and version is known", NOTE, Set.of(), (Check.OnCluster) FileRules::known),
+        rule(RuleId.F09, "Batches and records have the form that KRaft writes", IRREGULAR, Set.of(),
             (Check.OnCluster) FileRules::form),
-        new Rule("F10", "A segment is named after the offset of its first batch", IRREGULAR, Set.of(Need.SEGMENT), List.of(),
+        rule(RuleId.F10, "A segment is named after the offset of its first batch", IRREGULAR, Set.of(Need.SEGMENT),
             (Check.OnCluster) FileRules::names),
-        new Rule("F11", "No file is left over from a write, rename or deletion", NOTE, Set.of(), List.of(),
+        rule(RuleId.F11, "No file is left over from a write, rename or deletion", NOTE, Set.of(),
             (Check.OnCluster) FileRules::leftOver),
-        new Rule("F12", "Every timestamp is a possible time", NOTE, Set.of(), List.of(),
+        rule(RuleId.F12, "Every timestamp is a possible time", NOTE, Set.of(),
             (Check.OnCluster) FileRules::times),
-        new Rule("F13", "No segment that should have records is empty", IRREGULAR, Set.of(Need.SEGMENT), List.of(),
+        rule(RuleId.F13, "No segment that should have records is empty", IRREGULAR, Set.of(Need.SEGMENT),
             (Check.OnCluster) FileRules::empty),
-        new Rule("F14", "A log reaches as far as the files next to it show", IRREGULAR, Set.of(), List.of("F01", "F05", "F13"),
+        rule(RuleId.F14, "A log reaches as far as the files next to it show", IRREGULAR, Set.of(),
             (Check.OnCluster) MissingFiles::complete));
 
     private static final Set<FileKind> LEFT_OVER = EnumSet.of(FileKind.DELETED, FileKind.TEMPORARY, FileKind.ALMOST,

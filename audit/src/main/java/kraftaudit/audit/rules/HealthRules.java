@@ -2,6 +2,7 @@ package kraftaudit.audit.rules;
 
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.IncidentWords;
@@ -34,42 +36,41 @@ import kraftaudit.replay.state.Origin;
  */
 final class HealthRules {
     static final List<Rule> ROWS = List.of(
-        row("H01", "Outside routine, every partition has a leader and its min ISR", NOTE, IRREGULAR,
+        row(RuleId.H01, "Outside routine, every partition has a leader and its min ISR", NOTE, IRREGULAR,
             Episode::isOutage),
-        row("H02", "No replica that is out of sync becomes a leader", IRREGULAR, IRREGULAR,
+        row(RuleId.H02, "No replica that is out of sync becomes a leader", IRREGULAR, IRREGULAR,
             episode -> episode.type() == Episode.Type.UNCLEAN_ELECTION),
-        row("H03", "Brokers leave in order and come back", NOTE, IRREGULAR,
+        row(RuleId.H03, "Brokers leave in order and come back", NOTE, IRREGULAR,
             episode -> episode.type() == Episode.Type.BROKER_DOWN),
-        row("H04", "No broker loses a log directory", NOTE, IRREGULAR,
+        row(RuleId.H04, "No broker loses a log directory", NOTE, IRREGULAR,
             episode -> episode.trigger().type() == Cause.Type.DIRECTORY_FAILED),
-        row("H05", "Replicas on brokers that are online come back into sync", IRREGULAR, IRREGULAR,
+        row(RuleId.H05, "Replicas on brokers that are online come back into sync", IRREGULAR, IRREGULAR,
             episode -> episode.type() == Episode.Type.OUT_OF_SYNC),
-        row("H06", "Reassignments finish", IRREGULAR, IRREGULAR,
+        row(RuleId.H06, "Reassignments finish", IRREGULAR, IRREGULAR,
             episode -> episode.type() == Episode.Type.REASSIGNMENT),
-        row("H07", "The quorum elects a new leader within seconds", NOTE, NOTE,
+        row(RuleId.H07, "The quorum elects a new leader within seconds", NOTE, NOTE,
             episode -> episode.type() == Episode.Type.NO_QUORUM_LEADER),
-        row("H08", "Every copied voter follows the log to its end", NOTE, NOTE,
+        row(RuleId.H08, "Every copied voter follows the log to its end", NOTE, NOTE,
             episode -> episode.type() == Episode.Type.VOTER_DOWN || episode.type() == Episode.Type.VOTER_ENDS_EARLY),
-        new Rule("H09", "A node restarts only as part of planned work", NOTE, Set.of(), List.of(),
+        rule(RuleId.H09, "A node restarts only as part of planned work", NOTE, Set.of(),
             (Check.OnCluster) HealthRules::planned),
-        new Rule("H10", "Kafka's text logs report no fatal error and no serious trouble", IRREGULAR, Set.of(), List.of(),
+        rule(RuleId.H10, "Kafka's text logs report no fatal error and no serious trouble", IRREGULAR, Set.of(),
             (Check.OnCluster) LoggedTrouble::check),
-        new Rule("H11", "Every replica is on a registered broker", IRREGULAR, Set.of(), List.of(),
+        rule(RuleId.H11, "Every replica is on a registered broker", IRREGULAR, Set.of(),
             (Check.OnCluster) EndRules::replicasOnBrokers),
-        new Rule("H12", "Every node answers the others at the end", IRREGULAR, Set.of(), List.of(),
+        rule(RuleId.H12, "Every node answers the others at the end", IRREGULAR, Set.of(),
             (Check.OnCluster) EndRules::nodesAnswer),
-        new Rule("H13", "The active controller neither freezes nor is cut off", NOTE, Set.of(), List.of(),
+        rule(RuleId.H13, "The active controller neither freezes nor is cut off", NOTE, Set.of(),
             (Check.OnCluster) HealthRules::leadersStay),
-        new Rule("H14", "The disks, addresses and settings of the controllers make a sound quorum", IRREGULAR, Set.of(),
-        List.of(),
+        rule(RuleId.H14, "The disks, addresses and settings of the controllers make a sound quorum", IRREGULAR, Set.of(),
             (Check.OnCluster) MemberAdvice::check));
 
     private HealthRules() {
     }
 
     /** @param lasting the severity if an episode lasts when the log ends */
-    private static Rule row(String id, String title, Severity severity, Severity lasting, Predicate<Episode> about) {
-        return new Rule(id, title, severity, Set.of(), List.of(), (Check.OnCluster) (input, verdict) -> {
+    private static Rule row(RuleId id, String title, Severity severity, Severity lasting, Predicate<Episode> about) {
+        return rule(id, title, severity, Set.of(), (Check.OnCluster) (input, verdict) -> {
             Analysis analysis = input.analysis();
             for (Incident incident : analysis.unplanned()) {
                 List<Episode> episodes = incident.episodes().stream().filter(about).toList();
@@ -79,13 +80,13 @@ final class HealthRules {
                         words(incident, episodes.get(0), lasts), assess(input, incident, episodes.get(0)));
                 }
             }
-            if (id.equals("H06")) {
+            if (id == RuleId.H06) {
                 EndRules.throttles(input, verdict);
             }
-            if (id.equals("H08")) {
+            if (id == RuleId.H08) {
                 UnfinishedNodes.checkFetches(input, verdict);
             }
-            cover(input.period(), id.equals("H01"), verdict);
+            cover(input.period(), id == RuleId.H01, verdict);
         });
     }
 

@@ -3,6 +3,7 @@ package kraftaudit.audit.rules;
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.Members;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
@@ -36,22 +38,22 @@ import kraftaudit.replay.copy.CopyHistory;
 /** I: identity files and the other small files beside the log. */
 final class IdentityRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("I01", "Every meta.properties has the format that Kafka writes", IRREGULAR, Set.of(), List.of("M15"),
+        rule(RuleId.I01, "Every meta.properties has the format that Kafka writes", IRREGULAR, Set.of(),
             (Check.OnCluster) (in, v) -> readings(in, v, DirectoryScan::metaProperties, IRREGULAR, "no meta.properties")),
-        new Rule("I02", "Every quorum-state has the format that Kafka writes", IRREGULAR, Set.of(), List.of(),
+        rule(RuleId.I02, "Every quorum-state has the format that Kafka writes", IRREGULAR, Set.of(),
             (Check.OnCluster) (in, v) -> readings(in, v, DirectoryScan::quorumState, IRREGULAR, "no quorum-state")),
-        new Rule("I03", "Every leader-epoch-checkpoint has the format that Kafka writes", IRREGULAR, Set.of(), List.of(),
+        rule(RuleId.I03, "Every leader-epoch-checkpoint has the format that Kafka writes", IRREGULAR, Set.of(),
             (Check.OnCluster) IdentityRules::leaderEpochs),
-        new Rule("I04", "Every partition.metadata names the topic of the metadata log", NOTE, Set.of(), List.of(),
+        rule(RuleId.I04, "Every partition.metadata names the topic of the metadata log", NOTE, Set.of(),
             (Check.OnCluster) IdentityRules::partitionMetadata),
-        new Rule("I05", "Every copy has its meta.properties", IRREGULAR, Set.of(), List.of("N01"),
+        rule(RuleId.I05, "Every copy has its meta.properties", IRREGULAR, Set.of(),
         (Check.OnCluster) IdentityRules::hasIdentity),
-        new Rule("I06", "Every copy has its quorum-state", IRREGULAR, Set.of(Need.LOG), List.of(),
+        rule(RuleId.I06, "Every copy has its quorum-state", IRREGULAR, Set.of(Need.LOG),
         (Check.OnCluster) IdentityRules::hasQuorumState),
-        new Rule("I07", "No two nodes share a directory id", VIOLATION, Set.of(Need.META_PROPERTIES), List.of("I01"),
+        rule(RuleId.I07, "No two nodes share a directory id", VIOLATION, Set.of(Need.META_PROPERTIES),
             (Check.OnCapture) IdentityRules::directoryIds),
-        new Rule("I08", "Every quorum-state of a static quorum lists the same voters", IRREGULAR, Set.of(Need.QUORUM_STATE),
-        List.of("I02"), (Check.OnCluster) IdentityRules::staticVoters));
+        rule(RuleId.I08, "Every quorum-state of a static quorum lists the same voters", IRREGULAR, Set.of(Need.QUORUM_STATE),
+        (Check.OnCluster) IdentityRules::staticVoters));
 
     private IdentityRules() {
     }

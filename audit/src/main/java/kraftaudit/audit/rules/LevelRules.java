@@ -2,6 +2,7 @@ package kraftaudit.audit.rules;
 
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Describe;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.batch.Sorted;
@@ -34,12 +36,12 @@ import kraftaudit.replay.copy.Steps;
 /** M03 to M05: what the feature levels in force require from releases, from records and from each other. */
 final class LevelRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("M03", "metadata.version has a level that the newest releases can read", NOTE, Set.of(Need.LOG), List.of("M01"),
+        rule(RuleId.M03, "metadata.version has a level that the newest releases can read", NOTE, Set.of(Need.LOG),
             (Check.OnCluster) LevelRules::read),
-        new Rule("M04", "Every record type and version is one that metadata.version allows", IRREGULAR, Set.of(),
-        List.of("M01", "F03"), (Check.OnCluster) LevelRules::allowed),
-        new Rule("M05", "Every feature has a known level and its dependencies are in force", IRREGULAR, Set.of(Need.LOG),
-        List.of("M01"), (Check.OnCluster) LevelRules::dependencies));
+        rule(RuleId.M04, "Every record type and version is one that metadata.version allows", IRREGULAR, Set.of(),
+        (Check.OnCluster) LevelRules::allowed),
+        rule(RuleId.M05, "Every feature has a known level and its dependencies are in force", IRREGULAR, Set.of(Need.LOG),
+        (Check.OnCluster) LevelRules::dependencies));
 
     private static final int ANY = -1;
 

@@ -18,6 +18,7 @@ import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quorum.Split;
@@ -184,7 +185,7 @@ final class LostBranches {
         if (id < 0 || !analysis.replicas().liveness(id).isKnownDown()) {
             return List.of();
         }
-        return List.of(Assessment.of(Urgency.ACT_NOW, new RootCause.OfRule("R07"), "Do not start "
+        return List.of(Assessment.of(Urgency.ACT_NOW, RuleId.R07.rootCause(), "Do not start "
             + Nodes.of(analysis).name(List.of(id))
                 + " yet: a start can discard metadata that no controller has.").about(List.of(id))
             .because("Its metadata log goes further than that of every controller, to offset " + observer.endOffset()

@@ -2,6 +2,7 @@ package kraftaudit.audit.rules;
 
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,6 +24,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Describe;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.rules.FormattedIds.Node;
@@ -39,13 +41,13 @@ import kraftaudit.replay.copy.VoterSet;
 /** I09 to I12: nodes and their log directories. */
 final class NodeRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("I09", "The log directories of a node have one node id", IRREGULAR, Set.of(Need.META_PROPERTIES), List.of("I01"),
+        rule(RuleId.I09, "The log directories of a node have one node id", IRREGULAR, Set.of(Need.META_PROPERTIES),
             (Check.OnCapture) NodeRules::oneNodeId),
-        new Rule("I10", "A node has one metadata log directory", NOTE, Set.of(Need.META_PROPERTIES), List.of(),
+        rule(RuleId.I10, "A node has one metadata log directory", NOTE, Set.of(Need.META_PROPERTIES),
         (Check.OnCluster) NodeRules::oneMetadataLog),
-        new Rule("I11", "Every voter has the directory id that the voter set names", IRREGULAR, Set.of(Need.VOTERS),
-        List.of("I01", "V02"), (Check.OnCluster) NodeRules::votersDirectory),
-        new Rule("I12", "Every .kafka_cleanshutdown has the format that Kafka writes", NOTE, Set.of(), List.of(),
+        rule(RuleId.I11, "Every voter has the directory id that the voter set names", IRREGULAR, Set.of(Need.VOTERS),
+        (Check.OnCluster) NodeRules::votersDirectory),
+        rule(RuleId.I12, "Every .kafka_cleanshutdown has the format that Kafka writes", NOTE, Set.of(),
             (Check.OnCluster) (in, v) -> IdentityRules.readings(in, v, DirectoryScan::cleanShutdown, NOTE,
             "no .kafka_cleanshutdown")));
 

@@ -2,6 +2,7 @@ package kraftaudit.audit.rules;
 
 import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +14,9 @@ import kraftaudit.audit.Check;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
@@ -26,10 +27,10 @@ import kraftaudit.replay.copy.CopyHistory;
 /** O: offsets, and timestamps along the log. */
 final class OffsetRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("O01", "Offsets follow each other inside and across segments", VIOLATION, Set.of(Need.SEGMENT),
-            List.of("F03", "F04", "F05", "F06", "F13"), (Check.OnCluster) OffsetRules::contiguous),
-        new Rule("O02", "Timestamps never step back by more than a second while one leader writes", NOTE, Set.of(Need.SEGMENT),
-            List.of("F12", "E01"), (Check.OnCluster) OffsetRules::timeGoesOn));
+        rule(RuleId.O01, "Offsets follow each other inside and across segments", VIOLATION, Set.of(Need.SEGMENT),
+            (Check.OnCluster) OffsetRules::contiguous),
+        rule(RuleId.O02, "Timestamps never step back by more than a second while one leader writes", NOTE, Set.of(Need.SEGMENT),
+            (Check.OnCluster) OffsetRules::timeGoesOn));
 
     /** A clock that is only corrected in small steps never jumps this far. */
     private static final long SKEW_MS = 1000;

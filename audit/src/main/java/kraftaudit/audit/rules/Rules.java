@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.Audit;
 import kraftaudit.audit.AuditReport;
@@ -17,6 +16,8 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Unread;
+import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.meaning.Subject;
 import kraftaudit.audit.start.StartRules;
 
 /** All rules, by family in the order of {@link kraftaudit.audit.Family}, then by number. */
@@ -45,12 +46,12 @@ public final class Rules {
 
     /** What could not be read of a capture. */
     public static Optional<String> unread(CaptureInput capture) {
-        return Unread.sentence(Audit.audit(List.of(find("F01").orElseThrow()), capture).findings());
+        return Unread.sentence(Audit.audit(List.of(find(RuleId.F01.name()).orElseThrow()), capture).findings());
     }
 
     /** Applies only the rule that compares checkpoints with the log. */
     public static List<ClusterReport> checkCheckpoints(CaptureInput capture) {
-        return Audit.audit(List.of(find("C11").orElseThrow()), capture).clusters();
+        return Audit.audit(List.of(find(RuleId.C11.name()).orElseThrow()), capture).clusters();
     }
 
     /** Applies only the rules whose findings strain the assumptions of proofs, see {@link Strain}. */
@@ -71,15 +72,16 @@ public final class Rules {
 
     private static boolean isAboutQuorum(Rule rule) {
         if (rule.onCapture()) {
-            return rule.id().equals("M16");
+            return RuleId.M16.is(rule.id());
         }
         return rule.family() == Family.V || rule.needs().contains(Need.PROFILE) || mayStrain(rule)
-            || Set.of("E12", "R01").contains(rule.id());
+            || RuleId.E12.is(rule.id()) || RuleId.R01.is(rule.id());
     }
 
     /** Only a violation strains a proof. The rules that are left out never find one, and would replay every partition. */
     private static boolean mayStrain(Rule rule) {
-        return Strain.mayCome(rule.id()) && !Set.of("E09", "E10", "E11", "E13", "F14").contains(rule.id());
+        boolean isCostly = Subject.ELECTION_PACE.includes(rule.id()) || Subject.WORKING_QUORUM.includes(rule.id());
+        return Strain.mayCome(rule.id()) && !isCostly && !RuleId.F14.is(rule.id());
     }
 
     /** The rule with an id, in upper or lower case. */

@@ -16,6 +16,8 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.Symptoms;
+import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.meaning.Subject;
 import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
@@ -38,10 +40,6 @@ import kraftaudit.replay.nodes.Reachability;
 
 /** Finds what other rules report about the same event as a text log, so that it makes one diagnosis. */
 final class SameEvent {
-    /** Kafka names the first mistake that it meets, and the same mistake can be found under any of these rules. */
-    private static final List<String> ON_SETTINGS = List.of("N02", "N09", "N13");
-    private static final List<String> ON_DIRECTORIES = List.of("N01", "N04");
-    private static final List<String> ON_METADATA_LOG = List.of("R03", "R05");
     /** An error that is still repeated this long after an incident is trouble of its own. */
     private static final long AFTERMATH_MS = 10_000;
 
@@ -107,7 +105,7 @@ final class SameEvent {
     /** Whether the node's files are here, and the rule that looks for this cause of a failed start does not find it. */
     boolean isNotInFiles(LogTrouble trouble) {
         Optional<String> rule = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule)
-            .filter(ON_DIRECTORIES::contains);
+            .filter(Subject.DIRECTORIES::includes);
         boolean copied = trouble.node().nodeId().stream().anyMatch(id -> analysis.replicas().node(id).isPresent());
         return trouble.kind() == LogTrouble.Kind.DOWN && rule.isPresent() && copied && problems(trouble).isEmpty();
     }
@@ -115,7 +113,7 @@ final class SameEvent {
     /** Whether a node failed on its metadata log, and has since been formatted again. No process has used the new one. */
     boolean isOfFormerLog(LogTrouble trouble) {
         boolean isOfLog = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule)
-            .filter(ON_METADATA_LOG::contains).isPresent();
+            .filter(Subject.LINEAGE::includes).isPresent();
         List<CopyHistory> own = analysis.cluster().series().current().stream()
             .filter(copy -> trouble.node().nodeId().isPresent() && copy.id().nodeId().equals(trouble.node().nodeId())).toList();
         return trouble.kind() == LogTrouble.Kind.DOWN && isOfLog && !own.isEmpty() && own.stream().allMatch(SameEvent::isUnused);
@@ -213,8 +211,10 @@ final class SameEvent {
         }
         if (!isVague(trouble)) {
             Optional<String> named = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule);
-            boolean onSettings = named.filter(ON_SETTINGS::contains).isPresent() || trouble.blame().kind() == CauseKind.SETTING;
-            return on(node, Stream.concat(named.stream(), onSettings ? ON_SETTINGS.stream() : Stream.empty()).distinct()
+            boolean onSettings = named.filter(Subject.SETTINGS::includes).isPresent() || trouble.blame()
+                .kind() == CauseKind.SETTING;
+            return on(node, Stream.concat(named.stream(), onSettings ? Subject.SETTINGS.rules().map(RuleId::name)
+                : Stream.empty()).distinct()
                 .flatMap(rule -> start.of(rule).stream()));
         }
         List<Problem> obstacles = StartRules.ROWS.stream().flatMap(rule -> start.of(rule.id()).stream())

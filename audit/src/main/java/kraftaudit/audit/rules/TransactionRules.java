@@ -2,6 +2,7 @@ package kraftaudit.audit.rules;
 
 import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.copy.EpochRange;
@@ -31,12 +33,12 @@ import kraftaudit.replay.copy.Transaction;
 /** T: transactions (KIP-868), and the records with which a log begins. */
 final class TransactionRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("T01", "No transaction begins inside another or ends without a beginning", VIOLATION, Set.of(Need.LOG),
-            List.of("F03", "F04", "O01"), (Check.OnCluster) TransactionRules::paired),
-        new Rule("T02", "Every transaction takes effect", NOTE, Set.of(Need.LOG), List.of("T01"),
+        rule(RuleId.T01, "No transaction begins inside another or ends without a beginning", VIOLATION, Set.of(Need.LOG),
+            (Check.OnCluster) TransactionRules::paired),
+        rule(RuleId.T02, "Every transaction takes effect", NOTE, Set.of(Need.LOG),
         (Check.OnCluster) TransactionRules::takesEffect),
-        new Rule("T03", "A log begins with metadata.version, in a transaction from level 13 on", NOTE, Set.of(Need.LOG),
-        List.of("T01", "F07"), (Check.OnCluster) TransactionRules::bootstrap));
+        rule(RuleId.T03, "A log begins with metadata.version, in a transaction from level 13 on", NOTE, Set.of(Need.LOG),
+        (Check.OnCluster) TransactionRules::bootstrap));
 
     /** 3.6-IV1, the first level with metadata transactions. */
     private static final int FIRST_WITH_TRANSACTIONS = 13;

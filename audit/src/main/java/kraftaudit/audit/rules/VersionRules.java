@@ -3,6 +3,7 @@ package kraftaudit.audit.rules;
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
+import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.List;
 import java.util.Set;
@@ -11,9 +12,9 @@ import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
@@ -21,9 +22,9 @@ import kraftaudit.replay.copy.Steps;
 /** M: metadata versions. {@link ClusterIdRules} has the rules for KIP-1262. */
 public final class VersionRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("M01", "Every metadata.version is a level that a release knows", VIOLATION, Set.of(Need.LOG), List.of(),
+        rule(RuleId.M01, "Every metadata.version is a level that a release knows", VIOLATION, Set.of(Need.LOG),
             (Check.OnCluster) VersionRules::known),
-        new Rule("M02", "metadata.version never goes down", IRREGULAR, Set.of(Need.LOG), List.of("M01"),
+        rule(RuleId.M02, "metadata.version never goes down", IRREGULAR, Set.of(Need.LOG),
         (Check.OnCluster) VersionRules::rises));
 
     private VersionRules() {

@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Check;
 import kraftaudit.audit.ClusterInput;
@@ -36,7 +35,7 @@ final class DiskRules {
     static final List<Rule> ROWS = List.of(
         StartRules.row(SpaceChecks.RULE, "The file system of every log directory has free space", NOT_NOTED,
             analysis -> Disks.of(analysis).measured().size()),
-        new Rule(RETENTION, "Nothing blocks the retention or compaction of a partition", Severity.IRREGULAR, Set.of(), List.of(),
+        StartRules.rule(RETENTION, "Nothing blocks the retention or compaction of a partition", Severity.IRREGULAR,
             (Check.OnCluster) DiskRules::retention),
         StartRules.row(OwnerChecks.RULE, "Kafka's user may write the log directories", NOT_NOTED, DiskRules::withOwners));
 

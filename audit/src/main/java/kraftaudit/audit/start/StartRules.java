@@ -11,6 +11,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.NodeSettings;
@@ -38,7 +39,7 @@ public final class StartRules {
             nodes(node -> node.disks().get(0).hasMetadataLog())),
         row("N04", "A node can load everything in its log directories", NO_FOLDERS, StartRules::folders),
         row("N05", "A broker takes every folder of its partitions as it is", NO_FOLDERS, StartRules::folders),
-        new Rule("N06", "The leader of a partition has every committed message", Severity.VIOLATION, Set.of(), List.of(),
+        rule("N06", "The leader of a partition has every committed message", Severity.VIOLATION,
             check("N06", NO_FOLDERS, StartRules::folders)),
         row("N07", "The metadata knows the topics that are on the disks", NO_FOLDERS, StartRules::folders),
         row("N08", "Settings, offset checkpoints and the ends of partitions can be read", NO_FOLDERS, StartRules::folders),
@@ -48,7 +49,7 @@ public final class StartRules {
             analysis -> analysis.migration().stream().count()),
         row(UpgradeChecks.RULE, "Nothing stands in the way of an upgrade", "no copy holds a log",
             analysis -> analysis.last().offset() < 0 ? 0 : 1),
-        new Rule(LostMessages.RULE, "Some replica holds every committed message", Severity.VIOLATION, Set.of(), List.of(),
+        rule(LostMessages.RULE, "Some replica holds every committed message", Severity.VIOLATION,
             check(LostMessages.RULE, NO_FOLDERS, StartRules::folders)),
         row(SettingsChecks.RULE, "Kafka accepts the settings of a node", NO_SETTINGS, StartRules::settings),
         row(AdmissionChecks.RULE, "The metadata lets a node register and load its partitions", "no copy holds a log",
@@ -89,7 +90,11 @@ public final class StartRules {
     }
 
     static Rule row(String id, String title, String otherwise, ToLongFunction<Analysis> examined) {
-        return new Rule(id, title, Severity.IRREGULAR, Set.of(), List.of(), check(id, otherwise, examined));
+        return rule(id, title, Severity.IRREGULAR, check(id, otherwise, examined));
+    }
+
+    static Rule rule(String id, String title, Severity severity, Check check) {
+        return new Rule(id, title, severity, Set.of(), RuleId.of(id).explainedBy(), check);
     }
 
     private static List<Assessment> assess(Analysis analysis, NextStart start, Problem problem) {

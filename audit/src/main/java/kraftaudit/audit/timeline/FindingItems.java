@@ -9,6 +9,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
@@ -21,8 +22,6 @@ import kraftaudit.replay.copy.CopyHistory;
 
 /** Turns findings into items. */
 public final class FindingItems {
-    /** The rule that no change of the voters was lost. */
-    private static final String LOST_CHANGE = "V10";
     private static final long NEAR = Duration.ofMinutes(10).toMillis();
 
     private FindingItems() {
@@ -45,7 +44,7 @@ public final class FindingItems {
         // A damaged file can name the highest offset, which has no next one.
         long from = Math.max(-1, Math.min(offset, Long.MAX_VALUE - 1));
         return new Item(Kind.ofSeverity(finding.severity().word()), from, from < 0 ? -1 : from + 1, time,
-            time, finding.ruleId().equals(LOST_CHANGE) ? Optional.of(Status.LOST) : Optional.empty(),
+            time, RuleId.V10.is(finding.ruleId()) ? Optional.of(Status.LOST) : Optional.empty(),
             finding.ruleId() + " " + message, locator).with(new Fact.Found(finding.ruleId(), message));
     }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
@@ -30,7 +31,7 @@ public record ClusterIdNow(Result result, Optional<Integer> level, Optional<Stri
 
     /** The result in the terms of a row. */
     public ClusterIdCheck check(List<String> brokenRules) {
-        if (brokenRules.contains("M13")) {
+        if (brokenRules.contains(RuleId.M13.name())) {
             return ClusterIdCheck.PREMATURE;
         }
         return switch (result) {

@@ -10,6 +10,7 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
@@ -129,7 +130,8 @@ public final class ClusterIdWords {
             return undecided ? Optional.of(whyUndecided(table)) : Optional.empty();
         }
         List<String> rules = brokenRules(table);
-        String otherwise = rules.isEmpty() ? whyBroken("M16") : whyBroken(rules.get(0)) + " (" + English.list(rules) + ")";
+        String otherwise = rules.isEmpty() ? whyBroken(RuleId.M16) : whyBroken(RuleId.of(rules.get(0))) + " ("
+            + English.list(rules) + ")";
         return table.rows().stream().filter(row -> row.facts().filter(facts -> facts.check().fails()).isPresent()).findFirst()
             .flatMap(ClusterIdWords::why).or(() -> Optional.of(otherwise));
     }
@@ -145,26 +147,27 @@ public final class ClusterIdWords {
         String notShown = facts.clusterId().isPresent() ? UnnamedVoters.WHY_UNDECIDED : NOT_SHOWN;
         return switch (facts.check()) {
             case MISSING -> Optional.of("the metadata.version requires a cluster id record, and there is none");
-            case DIFFERS -> Optional.of(row.lacksIdOfVoter() ? whyBroken("M15")
+            case DIFFERS -> Optional.of(row.lacksIdOfVoter() ? whyBroken(RuleId.M15)
                 : "the recorded cluster id differs from that of a node or of an earlier record");
-            case PREMATURE -> Optional.of(whyBroken("M13"));
+            case PREMATURE -> Optional.of(whyBroken(RuleId.M13));
             case UNKNOWN -> Optional.of(!facts.mayBeRequired() ? notShown
                 : Profiles.whyUndecided(facts.profile(), facts.level().orElseThrow()));
             case RECORDED -> Optional.of("there is no meta.properties to compare the recorded cluster id with");
-            case NOT_REQUIRED, MATCHES -> row.brokenRules(Family.M).stream().findFirst().map(ClusterIdWords::whyBroken);
+            case NOT_REQUIRED, MATCHES -> row.brokenRules(Family.M).stream().findFirst().map(RuleId::of)
+                .map(ClusterIdWords::whyBroken);
         };
     }
 
-    private static String whyBroken(String rule) {
+    private static String whyBroken(RuleId rule) {
         return switch (rule) {
-            case "M10" -> "a cluster id record is missing";
-            case "M11" -> "the metadata.version was raised without a new cluster id record";
-            case "M12" -> "a second, different cluster id is recorded";
-            case "M13" -> "the cluster id was recorded before the metadata.version supported it";
-            case "M14" -> "a node and the metadata log have different cluster ids";
-            case "M15" -> "a controller that can lead has no cluster.id in its meta.properties";
-            case "M16" -> "the nodes have different cluster ids in meta.properties";
-            case "M17" -> "a checkpoint does not have exactly one cluster id record";
+            case M10 -> "a cluster id record is missing";
+            case M11 -> "the metadata.version was raised without a new cluster id record";
+            case M12 -> "a second, different cluster id is recorded";
+            case M13 -> "the cluster id was recorded before the metadata.version supported it";
+            case M14 -> "a node and the metadata log have different cluster ids";
+            case M15 -> "a controller that can lead has no cluster.id in its meta.properties";
+            case M16 -> "the nodes have different cluster ids in meta.properties";
+            case M17 -> "a checkpoint does not have exactly one cluster id record";
             default -> "the cluster id records are not as KIP-1262 requires";
         };
     }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.MetadataVersions;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.reader.record.Profile;
@@ -100,12 +101,14 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
 
     /** Whether the cluster id check fails for more than the nodes' different ids, which fail it under any profile. */
     public boolean failsByProfile() {
-        return facts.filter(known -> known.check().fails()).isPresent() || !List.of("M16").containsAll(brokenRules(Family.M));
+        return facts.filter(known -> known.check().fails()).isPresent() || !List.of(RuleId.M16.name())
+            .containsAll(brokenRules(Family.M));
     }
 
     /** Whether the recorded id only differs in that a voter has none. */
     public boolean lacksIdOfVoter() {
-        return brokenRules.contains("M15") && !brokenRules.contains("M12") && !brokenRules.contains("M14");
+        return brokenRules.contains(RuleId.M15.name()) && !brokenRules.contains(RuleId.M12.name())
+            && !brokenRules.contains(RuleId.M14.name());
     }
 
     /** The broken rules about elections (E), the voters (V) or the cluster id (M). */

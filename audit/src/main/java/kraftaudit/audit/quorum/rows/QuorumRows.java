@@ -16,6 +16,7 @@ import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.watermarks.VoterAnswer;
@@ -186,7 +187,7 @@ public final class QuorumRows {
             return List.of();
         }
         // M16 is a rule of the whole capture, so the report of a cluster need not have its finding.
-        Stream<String> formatted = cluster.clusterIds().size() > 1 ? Stream.of("M16") : Stream.empty();
+        Stream<String> formatted = cluster.clusterIds().size() > 1 ? Stream.of(RuleId.M16.name()) : Stream.empty();
         Stream<String> found = findings.stream().filter(finding -> isBrokenIn(row, finding)).map(Finding::ruleId);
         return Stream.concat(formatted, found).distinct().sorted().toList();
     }
@@ -194,13 +195,13 @@ public final class QuorumRows {
     /** Some rules point at one record or file, but are broken for as long as its effect lasts. */
     private boolean isBrokenIn(QuorumRow row, Finding finding) {
         Facts facts = row.facts().orElseThrow();
-        boolean lasts = switch (finding.ruleId()) {
-            case "M10" -> facts.check() == ClusterIdCheck.MISSING;
-            case "M12", "M14" -> facts.check() == ClusterIdCheck.DIFFERS;
-            case "M13" -> facts.check() == ClusterIdCheck.PREMATURE;
-            case "M15" -> facts.clusterId().isPresent() && finding.severity() != Severity.NOTE;
-            case "R01" -> facts.voters().disputed();
-            case "E12" -> facts.voters().actedOn().isPresent() && finding.where().offset().stream().anyMatch(election ->
+        boolean lasts = switch (RuleId.of(finding.ruleId())) {
+            case M10 -> facts.check() == ClusterIdCheck.MISSING;
+            case M12, M14 -> facts.check() == ClusterIdCheck.DIFFERS;
+            case M13 -> facts.check() == ClusterIdCheck.PREMATURE;
+            case M15 -> facts.clusterId().isPresent() && finding.severity() != Severity.NOTE;
+            case R01 -> facts.voters().disputed();
+            case E12 -> facts.voters().actedOn().isPresent() && finding.where().offset().stream().anyMatch(election ->
                 election < row.last().orElseThrow() && finding.where().epoch().equals(branch.held().epochAt(election)));
             default -> false;
         };
@@ -210,7 +211,7 @@ public final class QuorumRows {
     /** A rule about the cluster id or a safety rule about the voters. M10 points at its level, and the row shows its effect. */
     private static boolean failsTheTable(Finding finding) {
         if (finding.rule().needs().contains(Need.PROFILE)) {
-            return finding.severity() != Severity.NOTE && !finding.ruleId().equals("M10");
+            return finding.severity() != Severity.NOTE && !RuleId.M10.is(finding.ruleId());
         }
         return finding.rule().family() == Family.V && finding.severity() == Severity.VIOLATION;
     }

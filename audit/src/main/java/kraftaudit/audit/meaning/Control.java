@@ -1,7 +1,6 @@
-package kraftaudit.audit.compliance;
+package kraftaudit.audit.meaning;
 
 import java.util.Locale;
-import kraftaudit.audit.answers.Compliance;
 
 /** What must hold for a cluster to pass. */
 public enum Control {
@@ -20,8 +19,12 @@ public enum Control {
         this.title = title;
     }
 
-    Compliance.Control with(Judgement judgement) {
-        return new Compliance.Control(name().toLowerCase(Locale.ROOT).replace('_', '-'), title, judgement.result(),
-            judgement.details(), judgement.evidence());
+    /** Such as {@code one-history}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public String title() {
+        return title;
     }
 }
