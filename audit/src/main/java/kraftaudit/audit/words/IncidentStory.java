@@ -3,6 +3,8 @@ package kraftaudit.audit.words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -162,6 +164,14 @@ final class IncidentStory {
                 && explained.stream().map(Absence::node).distinct().count() > 1;
             String series = causes.all() + (inTurn ? " one after another, starting " : ", starting ") + at;
             say(down.isEmpty() ? series : "during this incident, " + series);
+        } else if (clauses.size() == 1 && !explained.stream().allMatch(absence -> absence.beginsWith(explained.get(0)))
+            && causes.silence().isPresent()) {
+            boolean ofOneNode = explained.stream().map(Absence::node).distinct().count() == 1;
+            say(clauses.get(0) + (ofOneNode ? ", first " : " one after another, starting ") + at + ", and "
+                + causes.silence().orElseThrow());
+        } else if (hasOneCause() && explained.isEmpty() && causes.silence().isPresent() && restart().isPresent()) {
+            say(causes.silence().orElseThrow() + ", starting " + at + ", and " + clauses.get(0) + " at "
+                + TimeWords.second(restart().get(), from));
         } else if (causes.silence().isEmpty() || hasOneCause()) {
             say(at + ", " + causes.all());
         } else {
@@ -176,6 +186,13 @@ final class IncidentStory {
             }
             say("the cluster was back to normal at " + TimeWords.second(incident.until().timestamp(), from));
         }
+    }
+
+    /** When the first new process registered, if only that shows that its broker had stopped. */
+    private Optional<Long> restart() {
+        return incident.of(Episode.Type.BROKER_DOWN).stream().filter(down -> down.began().type() == Cause.Type.RESTARTED)
+            .findFirst().flatMap(down -> Stream.concat(Stream.of(down), incident.of(Episode.Type.CONTROLLER_RESTART).stream())
+                .filter(episode -> episode.node() == down.node()).map(episode -> episode.began().time()).min(Long::compare));
     }
 
     /** Whether it has one known cause, and that took down just the brokers that are down at the end. */

@@ -3,17 +3,16 @@ package kraftaudit.audit.words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.history.OutageLength;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
-import kraftaudit.replay.nodes.Absences;
-import kraftaudit.replay.nodes.Notice;
-import kraftaudit.replay.nodes.Standstill;
 import kraftaudit.replay.state.Origin;
 
 /** An incident in words. Clauses have no full stop. */
@@ -125,46 +124,28 @@ public final class IncidentWords {
 
     private static Optional<String> afterSilence(Incident incident, List<Episode> episodes, String how) {
         Reach reach = Reach.of(episodes, incident.until());
-        return silentSince(incident, reach)
-            .map(from -> were(episodes, reach) + how
-                + length(incident, reach, episodes.get(0).type()) + ", starting at " + TimeWords.second(from));
-    }
-
-    /** Nobody is fenced without a quorum leader, so an outage that the next leader finds can have begun with the last one. */
-    private static Optional<Long> silentSince(Incident incident, Reach outage) {
-        long logged = outage.from().orElseThrow().timestamp();
-        Stream<Long> leaderless = incident.of(Episode.Type.NO_QUORUM_LEADER).stream()
-            .filter(silence -> logged - silence.until(incident.until()).timestamp() <= Absences.FENCED_WITHIN_MS)
-            .map(silence -> silence.began().time());
-        Stream<Long> paused = incident.absences().stream().flatMap(absence -> absence.notice().pause().stream())
-            .map(Notice.Pause::time).filter(still -> still.explainsFencing(logged)).map(Standstill::from);
-        return Stream.concat(leaderless, paused).filter(from -> from < logged && !isCut(incident)).findFirst();
+        OptionalLong silentSince = OutageLength.of(incident, episodes).silentSince();
+        if (silentSince.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean repeated = IncidentParts.lastStretch(episodes, incident.until()).size() < episodes.size();
+        return Optional.of(were(episodes, reach) + how + length(incident, reach, episodes.get(0).type())
+            + (repeated ? " at a time, on and off from " : ", starting at ") + TimeWords.second(silentSince.getAsLong()));
     }
 
     /** For how long the partitions of an outage were in it; empty if no time passed. */
     static String length(Incident incident, Reach outage, Episode.Type type) {
-        Optional<Long> since = outage.lasting() > 0 ? Optional.empty() : silentSince(incident, outage);
-        long longest = since.map(from -> Math.max(outage.longest(), endOfFirstOutage(incident, type) - from))
-            .orElse(outage.longest());
-        boolean noticedLate = since.isEmpty()
-            && incident.of(type).stream().anyMatch(one -> one.trigger().type() == Cause.Type.FENCED);
-        if (longest == 0) {
+        OutageLength length = OutageLength.of(incident, counted(incident, outage, type));
+        if (length.millis() == 0) {
             return "";
         }
         String atLeast = outage.partitions() == 1 ? " for at least " : ", the longest for at least ";
-        return (noticedLate ? atLeast : " for up to ") + TimeWords.lasted(longest);
+        return (length.isUpperBound() ? " for up to " : atLeast) + TimeWords.lasted(length.millis());
     }
 
-    /** The first time at which no partition was in an outage of this type any more. */
-    private static long endOfFirstOutage(Incident incident, Episode.Type type) {
-        List<Episode> outages = incident.of(type);
-        long end = outages.get(0).until(incident.until()).timestamp();
-        for (Episode outage : outages) {
-            if (outage.from().timestamp() <= end) {
-                end = Math.max(end, outage.until(incident.until()).timestamp());
-            }
-        }
-        return end;
+    /** A partition that was offline does not also count as below min ISR. */
+    private static List<Episode> counted(Incident incident, Reach outage, Episode.Type type) {
+        return incident.of(type).stream().filter(episode -> episode.milliseconds(incident.until()) <= outage.longest()).toList();
     }
 
     /** Such as {@code 2 partitions are offline when the log ends (the first since ...)}. */
@@ -181,8 +162,7 @@ public final class IncidentWords {
         Reach reach = Reach.of(episodes, end);
         boolean open = episodes.stream().anyMatch(one -> one.from().checkpoint() || one.wasEndedBy(Cause.Type.GAP));
         boolean alike = episodes.stream().allMatch(one -> reach.longest() - one.milliseconds(end) < 1000);
-        // A broker is fenced only once its session has timed out.
-        boolean fenced = episodes.stream().anyMatch(one -> one.trigger().type() == Cause.Type.FENCED);
+        boolean fenced = episodes.stream().anyMatch(OutageLength::isNoticedLate);
         String were = were(episodes, reach) + how;
         String from = TimeWords.second(reach.from().orElseThrow().timestamp());
         String longest = TimeWords.lasted(reach.longest());

@@ -70,13 +70,16 @@ final class Parts {
         List<Absence> shown = notices.absences(List.of(episode));
         long began = episode.began().time();
         Interval times = shown.stream().map(Absence::extent)
-            .reduce(new Interval(began, began + Thresholds.SECOND), Interval::with).with(Interval.at(episode.trigger().time()));
+            .reduce(new Interval(began, began + Thresholds.SECOND), Interval::with).with(Interval.at(episode.trigger().time()))
+            .with(Interval.at(isSilence(episode) ? episode.until(end).timestamp() : began));
         List<Absence> possible = causesByTime.near(times)
             .filter(cause -> lasting.contains(cause) || !episode.lasts() || lasting.isEmpty()).toList();
         Predicate<Absence> own = cause -> shown.stream().anyMatch(cause::isSameAs)
             || cause.notice().at().equals(episode.trigger().at()) && cause.node() == episode.trigger().node();
         Predicate<Absence> away = cause -> cause.covers(began) && cause.workedUntil() <= began + Thresholds.SECOND;
-        return Stream.of(own, away.and(cause -> isNeeded(cause.node(), episode)), away.and(cause -> !isSilence(episode)))
+        Predicate<Absence> ofLeader = cause -> isSilence(episode) && cause.node() == episode.node() && cause.covers(began);
+        return Stream.of(own, away.and(cause -> isNeeded(cause.node(), episode)), ofLeader,
+                away.and(cause -> !isSilence(episode)))
             .flatMap(test -> possible.stream().filter(test).reduce((earlier, later) -> later).stream()).findFirst();
     }
 
