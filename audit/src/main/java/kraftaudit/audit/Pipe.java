@@ -22,6 +22,7 @@ import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.cluster.LogZones;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.lives.NodeFolders;
 
 /** Loads a capture: finds its files, reads them and replays them. Every command and the window use this. */
 public final class Pipe {
@@ -139,7 +140,7 @@ public final class Pipe {
         }
         Map<String, Long> registrations = textFiles.isEmpty() ? Map.of() : TextLogReading.registrations(scans);
         TextLogs textLogs = textFiles.isEmpty() ? TextLogs.NONE
-            : TextLogReading.read(textFiles, registrations, settings, progress::read);
+            : TextLogReading.read(textFiles, registrations, NodeFolders.of(scans), settings, progress::read);
         Witnessed files = look.again(taking, progress::read);
         progress.read(0);
         List<CaptureHistory> clusters = CapturedNodes.withWholeNodes(Replay.replay(scans, reading, settings.options()),

@@ -19,6 +19,7 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.threads.SecondThread;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lives.LogScanner;
+import kraftaudit.replay.lives.NodeFolders;
 import kraftaudit.replay.lives.NodeLogs;
 import kraftaudit.replay.lives.ScannedFile;
 
@@ -28,13 +29,13 @@ final class TextLogReading {
     }
 
     /** @param registrations those of the same capture, which can show the time zone of a node */
-    static TextLogs read(List<CapturedFile> files, Map<String, Long> registrations, Pipe.Settings settings,
+    static TextLogs read(List<CapturedFile> files, Map<String, Long> registrations, NodeFolders folders, Pipe.Settings settings,
         LongConsumer progress) {
         ExecutorService threads = Executors.newFixedThreadPool(Math.min(settings.threads(), files.size()));
         try {
             List<Future<ScannedFile>> pending = files.stream()
                 .map(file -> threads.submit(() -> scan(file, files.size(), progress))).toList();
-            return NodeLogs.of(pending.stream().map(SecondThread::await).toList(), settings.logZones(), registrations);
+            return NodeLogs.of(pending.stream().map(SecondThread::await).toList(), settings.logZones(), registrations, folders);
         } finally {
             threads.shutdownNow();
         }

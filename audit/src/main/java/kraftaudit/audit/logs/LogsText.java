@@ -1,6 +1,7 @@
 package kraftaudit.audit.logs;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -64,7 +65,7 @@ public final class LogsText {
         }
         boolean severalClusters = logs.nodes().stream().flatMap(node -> node.log().clusterId().stream()).distinct().count() > 1;
         for (ChosenLogs.Node node : logs.nodes()) {
-            node(page, node, details, logs.filtered(), severalClusters);
+            node(page, node, details, logs, severalClusters);
         }
         page.blank();
         account(logs.files()).forEach(sentence -> page.line(0, 2, sentence));
@@ -180,7 +181,8 @@ public final class LogsText {
                 + LogWords.time(process.last()) + ".").stream()).toList();
     }
 
-    private static void node(Page page, ChosenLogs.Node node, boolean details, boolean filtered, boolean withCluster) {
+    private static void node(Page page, ChosenLogs.Node node, boolean details, ChosenLogs logs, boolean withCluster) {
+        boolean filtered = logs.filtered();
         NodeLog log = node.log();
         String folder = commonFolder(log.files());
         List<String> facts = new ArrayList<>();
@@ -202,7 +204,9 @@ public final class LogsText {
         shown.forEach(row -> row(page, row, folder));
         if (!filtered) {
             log.current().filter(process -> process.ending().isEmpty() && process.last().isKnown()).ifPresent(process ->
-                row(page, LogWords.time(process.last()), LogLevel.INFO, "the log ends here, without a shutdown"));
+                row(page, LogWords.time(process.last()), LogLevel.INFO, isOutlivedInFile(log, logs)
+                    ? "last line of this node, without a shutdown" : "the log ends here, without a shutdown"));
+            log.continuedIn().ifPresent(later -> page.line(2, 4, "the log continues under another cluster id"));
         }
         if (shown.size() < rows.size()) {
             page.line(2, 4, English.count(rows.size() - shown.size(), "older or lesser row") + " left out; --details shows all");
@@ -212,6 +216,12 @@ public final class LogsText {
         if (!details && !filtered && unknown > 0) {
             page.line(2, 4, "--details also lists " + English.count(unknown, "warning") + " that kraft-audit does not recognise");
         }
+    }
+
+    /** Nodes on one machine can share a file. */
+    private static boolean isOutlivedInFile(NodeLog log, ChosenLogs logs) {
+        return logs.nodes().stream().map(ChosenLogs.Node::log)
+            .anyMatch(other -> !Collections.disjoint(other.files(), log.files()) && other.last().compareTo(log.last()) > 0);
     }
 
     private static void row(Page page, LogRow row, String folder) {

@@ -78,7 +78,9 @@ final class CopySigns {
         signs.put(Sign.SAID_STOPPED, seen.contains(CopyNotes.Kafka.STOPPED) || cluster.options().wasStopped(copy.id()));
         signs.put(Sign.BLOCKED,
             history.filter(log -> BrokerCopy.isBlocked(log) || RepairBatch.isOvertaken(cluster, log)).isPresent());
-        signs.put(Sign.SOME_DISK_CLOSED, node.disks().stream().anyMatch(Disk::stoppedInOrder));
+        boolean isFormerBroker = registration.isEmpty()
+            && history.filter(log -> restartedAsController(log, copy.id())).isPresent();
+        signs.put(Sign.SOME_DISK_CLOSED, !isFormerBroker && node.disks().stream().anyMatch(Disk::stoppedInOrder));
         signs.put(Sign.ALL_DISKS_CLOSED, node.disks().stream().filter(disk -> disk.servedBroker() || !disk.hasMetadataLog())
             .filter(disk -> !node.isOutsideLogDirs(disk)).allMatch(disk -> wasClosed(disk, copy, cluster, registration)));
         signs.put(Sign.NEW_DISKS, copy.blank() || hasOneNewDisk(copy, registration));
@@ -97,6 +99,14 @@ final class CopySigns {
         signs.values().removeIf(present -> !present);
         return new NodeSigns(copy.id(), copy.phase(), signs.keySet(), node.lastTime(), lastNote, lastStart(logs, copy.id()),
             () -> lostWrites.test(copy));
+    }
+
+    /** Only a broker removes the clean-shutdown file, so it stays when a combined node goes on as a dedicated controller. */
+    private static boolean restartedAsController(CopyHistory log, int node) {
+        OptionalLong asBroker = log.state().events().only(Event.RegisterBroker.class)
+            .filter(registered -> registered.brokerId() == node).mapToLong(registered -> registered.at().offset()).max();
+        return log.state().events().only(Event.RegisterController.class).filter(registered -> registered.controllerId() == node)
+            .skip(1).anyMatch(registered -> registered.at().offset() > asBroker.orElse(Long.MAX_VALUE));
     }
 
     /** A broker that runs has registered each of its log directories, and has written to it. */

@@ -25,6 +25,7 @@ import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.copy.CopyHistory;
@@ -107,7 +108,11 @@ final class SameEvent {
         Optional<String> rule = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule)
             .filter(Subject.DIRECTORIES::includes);
         boolean copied = trouble.node().nodeId().stream().anyMatch(id -> analysis.replicas().node(id).isPresent());
-        return trouble.kind() == LogTrouble.Kind.DOWN && rule.isPresent() && copied && problems(trouble).isEmpty();
+        // The cluster id that a start expects can come from an installer, which the node's files do not show.
+        boolean hasRefusedId = trouble.cause().flatMap(cause -> cause.field(Field.CLUSTER))
+            .filter(analysis.cluster().clusterIds()::contains).isPresent();
+        return trouble.kind() == LogTrouble.Kind.DOWN && rule.isPresent() && copied && !hasRefusedId
+            && problems(trouble).isEmpty();
     }
 
     /** Whether a node failed on its metadata log, and has since been formatted again. No process has used the new one. */

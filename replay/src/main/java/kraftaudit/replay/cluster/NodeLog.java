@@ -19,10 +19,11 @@ import kraftaudit.replay.traces.RaftMessage;
  * @param events    by their first time; without those whose role is {@link Role#LIFE}
  * @param failedCalls its latest calls to other nodes that failed, by their first time
  * @param raftLines what it logged about its voters and its metadata log, in order
+ * @param continuedIn the part with which the same log ends, if the node went on under another cluster id
  */
 public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
     List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls,
-    List<RaftLine> raftLines) {
+    List<RaftLine> raftLines, Optional<NodeLog> continuedIn) {
     public NodeLog {
         files = List.copyOf(files);
         offsets = List.copyOf(offsets);
@@ -30,6 +31,13 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
         events = List.copyOf(events);
         failedCalls = List.copyOf(failedCalls);
         raftLines = List.copyOf(raftLines);
+    }
+
+    /** A log that is not continued in another cluster. */
+    public NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
+        List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls,
+        List<RaftLine> raftLines) {
+        this(nodeId, clusterId, files, zoneSource, offsets, processes, events, failedCalls, raftLines, Optional.empty());
     }
 
     /** A log without lines of the Raft client. */
@@ -81,9 +89,12 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
 
     /**
      * The process that shows the state of the node at the end of its logs. That is the last one, unless it failed to start
-     * beside an earlier one that never ended.
+     * beside an earlier one that never ended. It is empty if the log is {@link #continuedIn continued in} another cluster.
      */
     public Optional<KafkaProcess> current() {
+        if (continuedIn.isPresent()) {
+            return Optional.empty();
+        }
         return processes.stream().filter(process -> process.ending().isEmpty()).reduce((earlier, later) -> later)
             .or(() -> processes.stream().max(Comparator.comparing(KafkaProcess::last).thenComparing(KafkaProcess::first)));
     }

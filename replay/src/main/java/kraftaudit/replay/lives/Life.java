@@ -16,6 +16,7 @@ final class Life {
     static final String STOPPED = "STOPPED";
     static final String PORT_IN_USE = "PORT_IN_USE";
     static final String DIRECTORY_LOCKED = "DIRECTORY_LOCKED";
+    static final String WRONG_NODE_ID = "WRONG_NODE_ID";
     static final String GC_PAUSE = "GC_PAUSE";
     static final String OOM_KILLED = "OOM_KILLED";
     static final String REQUEST_TIMED_OUT = "REQUEST_TIMED_OUT";

@@ -142,6 +142,10 @@ public final class LogScanner {
                 .or(() -> ExpiredOnArrival.of(text, from))
                 .map(same -> catalogue.message(same, 0, true)).orElse(null);
         }
+        if (message == null && text.startsWith("started", from) && entry.simpleLogger().equals("KafkaServer")) {
+            // This is how a start ends in ZooKeeper mode.
+            message = catalogue.message("Kafka Server started", 0, false);
+        }
         Run run = runOf(Context.node(text, contextEnd), message);
         run.spells.accept(text, from, stamp, entry.line(), message);
         run.ends.accept(text, from, stamp, entry.line(), message);

@@ -36,9 +36,7 @@ public final class NodeLogs {
         static Owner of(Run run) {
             if (run.node == Context.NO_NODE) {
                 String kind = run.origin == Entry.Origin.SYSTEM ? "system" : run.writer.name();
-                // The console output repeats server.log.
-                String files = Owners.folder(run) + (Owners.isOfServer(run) ? "" : Owners.family(run));
-                return new Owner(run.node, "", files + " " + run.writer.host() + " " + kind);
+                return new Owner(run.node, "", Owners.place(run) + " " + run.writer.host() + " " + kind);
             }
             return run.cluster == null ? new Owner(run.node, "", Owners.folder(run)) : new Owner(run.node, run.cluster, "");
         }
@@ -48,29 +46,43 @@ public final class NodeLogs {
         }
     }
 
+    /** Joins files that came without log directories. */
+    public static TextLogs of(List<ScannedFile> files, LogZones zones, Map<String, Long> registrations) {
+        return of(files, zones, registrations, NodeFolders.NONE);
+    }
+
     /**
      * Joins the files.
      *
      * @param registrations when the metadata log recorded each incarnation id of a broker, in milliseconds since 1970
      */
-    public static TextLogs of(List<ScannedFile> files, LogZones zones, Map<String, Long> registrations) {
+    public static TextLogs of(List<ScannedFile> files, LogZones zones, Map<String, Long> registrations, NodeFolders folders) {
         List<Run> runs = files.stream().flatMap(file -> file.runs.stream()).toList();
-        Owners.assign(runs);
+        Owners.assign(runs, folders);
+        Continuations continuations = new Continuations(runs);
         Map<Owner, List<Run>> byOwner = new TreeMap<>(OWNERS);
         runs.forEach(run -> byOwner.computeIfAbsent(Owner.of(run), owner -> new ArrayList<>()).add(run));
-        List<NodeLog> nodes = new ArrayList<>();
+        Map<Owner, NodeLog> parts = new TreeMap<>(OWNERS);
         Comparator<Mark> order = order(files);
         ShortLogs shortLogs = new ShortLogs();
         byOwner.forEach((owner, own) -> {
             NodeClock clock = NodeClock.of(own, zones.of(owner.id()), registrations);
             own.forEach(run -> shortLogs.add(owner.node(), run, stamp -> clock.time(run, stamp)));
-            NodeLog node = node(owner, own, clock, order);
+            NodeLog node = node(owner, own, clock, order, continuations.after(own).isPresent());
             if (node.nodeId().isPresent() || !node.events().isEmpty() || !node.processes().isEmpty()) {
-                nodes.add(node);
+                parts.put(owner, node);
             }
         });
-        nodes.replaceAll(shortLogs::addTo);
+        parts.replaceAll((owner, part) -> shortLogs.addTo(part));
+        List<NodeLog> nodes = new ArrayList<>();
+        parts.forEach((owner, part) -> nodes.add(continuations.after(byOwner.get(owner))
+            .map(end -> continued(part, parts.get(Owner.of(end)))).orElse(part)));
         return new TextLogs(nodes, files.stream().map(file -> file.read).toList());
+    }
+
+    private static NodeLog continued(NodeLog part, NodeLog last) {
+        return new NodeLog(part.nodeId(), part.clusterId(), part.files(), part.zoneSource(), part.offsets(), part.processes(),
+            part.events(), part.failedCalls(), part.raftLines(), Optional.of(last));
     }
 
     /** Some layouts have whole seconds, so that only the file shows the order. */
@@ -82,7 +94,7 @@ public final class NodeLogs {
             .thenComparingLong(mark -> turned.contains(mark.line().file()) ? -mark.line().number() : mark.line().number());
     }
 
-    private static NodeLog node(Owner owner, List<Run> runs, NodeClock clock, Comparator<Mark> order) {
+    private static NodeLog node(Owner owner, List<Run> runs, NodeClock clock, Comparator<Mark> order, boolean isContinued) {
         OptionalInt nodeId = owner.id();
         List<Mark> marks = new ArrayList<>();
         Map<Burst.Key, List<LogEvent>> byKey = new LinkedHashMap<>();
@@ -107,7 +119,7 @@ public final class NodeLogs {
         marks.sort(order);
         events.sort(Comparator.comparing(Mark.Event::new, order));
         boolean ofKafka = runs.stream().anyMatch(run -> run.origin != Entry.Origin.SYSTEM && !run.ambiguous);
-        List<KafkaProcess> processes = ofKafka ? Processes.of(marks) : List.of();
+        List<KafkaProcess> processes = ofKafka ? Processes.of(marks, isContinued) : List.of();
         if (nodeId.isEmpty()) {
             processes = processes.stream().filter(process -> process.startSeen() || process.ending().isPresent()).toList();
         }

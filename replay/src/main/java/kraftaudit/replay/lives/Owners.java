@@ -1,10 +1,10 @@
 package kraftaudit.replay.lives;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -16,7 +16,7 @@ import kraftaudit.replay.cluster.Field;
 
 /**
  * Finds the node and the cluster of runs that do not name them, such as a start that failed early or the log of the authorizer.
- * A run takes them from its neighbours, but only if those are all of one node.
+ * A run takes them from its neighbours, but only if those are all of one node, or else from the folder that it is in.
  */
 final class Owners {
     /** Other files in the same folder can be those of Connect or of a client. */
@@ -34,13 +34,40 @@ final class Owners {
         }
     }
 
-    static void assign(List<Run> runs) {
+    /** One node's log: what it wrote to Kafka's files in one folder, or to one other file and its rotations. */
+    private record Timeline(int node, Scope scope) {
+        static Timeline of(Run run) {
+            return new Timeline(run.node, new Scope(place(run), run.writer));
+        }
+    }
+
+    /** The runs of each node's log in the order of time, whichever clusters they are of. */
+    static Collection<List<Run>> timelines(List<Run> runs) {
+        return inOrder(runs, Timeline::of);
+    }
+
+    private static Collection<List<Run>> inOrder(List<Run> runs, Function<Run, Timeline> timeline) {
+        return runs.stream().filter(run -> run.node != Context.NO_NODE && run.origin != Entry.Origin.SYSTEM)
+            .sorted(Comparator.comparingLong(Run::inClusterSince))
+            .collect(Collectors.groupingBy(timeline, LinkedHashMap::new, Collectors.toList())).values();
+    }
+
+    static void assign(List<Run> runs, NodeFolders folders) {
         List<Run> ofProcesses = runs.stream().filter(run -> run.origin != Entry.Origin.SYSTEM && !run.ambiguous).toList();
-        ofProcesses.stream().collect(Collectors.groupingBy(run -> new Scope(run.line.file(), run.writer))).values()
-            .forEach(Owners::adoptMistakenStarts);
+        for (List<Run> ofFile : grouped(ofProcesses, run -> new Scope(run.line.file(), run.writer))) {
+            adoptMistakenStarts(ofFile);
+            adoptRetriedStarts(ofFile);
+        }
         inherit(ofProcesses, run -> new Scope(run.line.file(), run.writer), false);
         inherit(ofProcesses, run -> new Scope(folder(run) + family(run), run.writer), false);
         inherit(ofProcesses, run -> new Scope(folder(run), run.writer), true);
+        ofProcesses.stream().collect(Collectors.groupingBy(run -> folders.nodeOf(run.line.file())))
+            .forEach((node, inFolder) -> node.ifPresent(owner -> adoptFolder(inFolder, owner.id())));
+        for (List<Run> timeline : timelines(ofProcesses)) {
+            nameStarts(timeline);
+            inheritCluster(timeline);
+        }
+        inOrder(ofProcesses, run -> new Timeline(run.node, new Scope(folder(run), run.writer))).forEach(Owners::inheritCluster);
         for (Run run : runs) {
             if (run.origin == Entry.Origin.SYSTEM && run.has(Life.OOM_KILLED)) {
                 assignKill(run, ofProcesses);
@@ -61,20 +88,49 @@ final class Owners {
         }
     }
 
+    /** In a file that several nodes share, a start without a node id between two starts of one node is that node's too. */
+    private static void adoptRetriedStarts(List<Run> ofFile) {
+        int previous = Context.NO_NODE;
+        List<Run> between = new ArrayList<>();
+        for (Run start : ofFile.stream().filter(run -> run.hasStart).toList()) {
+            if (start.node == Context.NO_NODE) {
+                between.add(start);
+                continue;
+            }
+            if (start.node == previous) {
+                between.forEach(run -> run.node = start.node);
+            }
+            between.clear();
+            previous = start.node;
+        }
+    }
+
+    /** The only log in a node's folder is that node's, unless a line or a number in the file's name points to another. */
+    private static void adoptFolder(List<Run> inFolder, int node) {
+        boolean isOneLog = inFolder.stream().map(Timeline::of).distinct().count() == 1;
+        Run first = inFolder.get(0);
+        String number = (family(first) + first.writer.name()).replaceAll("[^0-9]", "");
+        boolean isOfKafka = inFolder.stream().anyMatch(run -> isOfNode(run) || run.fatalBursts > 0 && !run.ofOtherProgram);
+        boolean pointsElsewhere = first.node != Context.NO_NODE || !Set.of("", Integer.toString(node)).contains(number)
+            || inFolder.stream().anyMatch(Run::refusedNodeId);
+        if (isOneLog && isOfKafka && !pointsElsewhere) {
+            inFolder.forEach(run -> run.node = node);
+        }
+    }
+
+    private static Collection<List<Run>> grouped(List<Run> runs, Function<Run, Scope> scope) {
+        return runs.stream().collect(Collectors.groupingBy(scope)).values();
+    }
+
     private static void inherit(List<Run> runs, Function<Run, Scope> scope, boolean acrossFiles) {
-        for (List<Run> neighbours : runs.stream().collect(Collectors.groupingBy(scope)).values()) {
+        for (List<Run> neighbours : grouped(runs, scope)) {
             Set<Integer> nodes = neighbours.stream().map(run -> run.node).filter(node -> node != Context.NO_NODE)
                 .collect(Collectors.toSet());
-            Map<Integer, List<Run>> byNode = new LinkedHashMap<>();
             for (Run run : neighbours) {
                 if (run.node == Context.NO_NODE && nodes.size() == 1 && (!acrossFiles || isOfNode(run))) {
                     run.node = nodes.iterator().next();
                 }
-                if (run.node != Context.NO_NODE) {
-                    byNode.computeIfAbsent(run.node, node -> new ArrayList<>()).add(run);
-                }
             }
-            byNode.values().forEach(Owners::inheritCluster);
         }
     }
 
@@ -82,9 +138,25 @@ final class Owners {
         return run.hasStart || run.origin == Entry.Origin.GC || isOfServer(run);
     }
 
+    /** A dedicated controller logs its start in server.log, and a moment later its cluster id in controller.log. */
+    private static void nameStarts(List<Run> timeline) {
+        List<Run> latestStart = new ArrayList<>();
+        for (Run run : timeline) {
+            if (run.hasStart) {
+                // The console output has the same start again.
+                if (!latestStart.isEmpty() && latestStart.get(0).first.written() < run.first.written()) {
+                    latestStart.clear();
+                }
+                latestStart.add(run);
+            } else if (run.cluster != null) {
+                latestStart.stream().filter(start -> start.cluster == null && start.last.written() >= run.inClusterSince())
+                    .forEach(start -> start.cluster = run.cluster);
+            }
+        }
+    }
+
     /** A node stays in its cluster until a line names another one. Files such as state-change.log go on across that line. */
     private static void inheritCluster(List<Run> ofNode) {
-        ofNode.sort(Comparator.comparingLong(run -> run.first.written()));
         String cluster = ofNode.stream().filter(run -> run.cluster != null).map(run -> run.cluster).findFirst().orElse(null);
         List<Run> heirs = new ArrayList<>();
         for (Run run : ofNode) {
@@ -96,7 +168,7 @@ final class Owners {
                 heirs.clear();
                 cluster = run.cluster;
             }
-            if (run.inheritsCluster && !run.hasStart) {
+            if ((run.inheritsCluster || isOfServer(run)) && !run.hasStart) {
                 heirs.add(run);
             }
         }
@@ -117,8 +189,13 @@ final class Owners {
     }
 
     /** Whether its file has one of the names that Kafka's server gives to its logs. */
-    static boolean isOfServer(Run run) {
+    private static boolean isOfServer(Run run) {
         return OF_SERVER.matcher(family(run)).matches();
+    }
+
+    /** The same for all files of one log. The console output repeats server.log. */
+    static String place(Run run) {
+        return folder(run) + (isOfServer(run) ? "" : family(run));
     }
 
     static String folder(Run run) {

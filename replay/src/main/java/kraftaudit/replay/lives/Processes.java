@@ -25,13 +25,16 @@ final class Processes {
     private Processes() {
     }
 
-    /** @param marks in order */
-    static List<KafkaProcess> of(List<Mark> marks) {
+    /**
+     * @param marks       in order
+     * @param isContinued whether a process of another cluster follows in the same log
+     */
+    static List<KafkaProcess> of(List<Mark> marks, boolean isContinued) {
         Processes processes = new Processes();
         marks.forEach(processes::accept);
         processes.closeOthers();
         if (processes.current != null) {
-            processes.closed.add(processes.current.close(false));
+            processes.closed.add(processes.current.close(isContinued));
         }
         return processes.closed.stream().sorted(Comparator.comparing(KafkaProcess::first)).toList();
     }

@@ -72,6 +72,19 @@ final class Run {
         return bursts.stream().anyMatch(burst -> burst.is(id));
     }
 
+    /** The time, as written, from which it is of its cluster. Without a start, earlier lines can be of another process. */
+    long inClusterSince() {
+        if (hasStart) {
+            return first.written();
+        }
+        return bursts.stream().filter(burst -> burst.is(Life.IDENTITY)).map(Burst::first).findFirst().orElse(first).written();
+    }
+
+    /** Whether it failed because its node.id is not that of its log directory. */
+    boolean refusedNodeId() {
+        return bursts.stream().anyMatch(burst -> burst.key().reason().equals(Life.WRONG_NODE_ID));
+    }
+
     /** Whether both are runs of one node, and neither has a fatal line. */
     boolean continues(Run earlier) {
         return node == earlier.node && Objects.equals(cluster, earlier.cluster) && writer.equals(earlier.writer)

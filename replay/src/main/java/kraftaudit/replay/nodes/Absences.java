@@ -105,7 +105,8 @@ public final class Absences {
         Optional<Term> own = terms.at(notice.time())
             .filter(term -> term.leader() == notice.node() && term.epoch() == notice.at().epoch() && term.paced());
         boolean endsTerm = own.filter(term -> term.last() - notice.time() <= SHUTDOWN_MS)
-            .filter(term -> term.wasHandedOver() || term.successor().isPresent() && isOnlyLeader(notice.node())).isPresent();
+            .filter(term -> term.wasHandedOver()
+                || (term.successor().isPresent() || term.last() == terms.end()) && isOnlyLeader(notice.node())).isPresent();
         if (notice.type() == Notice.Type.DOWN && notice.pause().isEmpty() && endsTerm) {
             return open.as(CauseKind.STOPPED);
         }

@@ -27,7 +27,7 @@ public record CutStarts(List<KafkaProcess> ended) implements Missing {
         List<KafkaProcess> all = new ArrayList<>(log.processes());
         Optional<KafkaProcess> underWay = log.current().filter(process -> process.ending().isEmpty());
         underWay.ifPresent(all::remove);
-        return among(all).filter(found -> underWay.stream()
+        return among(all).filter(found -> log.continuedIn().isEmpty() && underWay.stream()
             .allMatch(process -> process.startup().isPresent() && lived(process) <= 2 * found.longest() + QUIET_MS));
     }
 

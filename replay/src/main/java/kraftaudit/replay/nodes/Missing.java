@@ -64,7 +64,7 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
 
     /** As far as the text logs show it. {@code log} is one of {@code all}. */
     static Optional<Missing> of(NodeLog log, TextLogs all) {
-        if (log.nodeId().isEmpty() || log.last().utc().isEmpty()) {
+        if (log.nodeId().isEmpty() || log.last().utc().isEmpty() || log.continuedIn().isPresent()) {
             return Optional.empty();
         }
         int node = log.nodeId().getAsInt();

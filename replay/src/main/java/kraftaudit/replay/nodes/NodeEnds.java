@@ -44,6 +44,7 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
             && !has(signs, Sign.SEEN_RUNNING);
         boolean isShown = !hasOnlyCheckpoints && (signs.isPresent() || broker != Broker.Phase.UNREGISTERED || newest.isPresent());
         Condition condition = newest.flatMap(process -> byProcess(node, process, signs, outOfService))
+            .or(() -> leftCluster(node, signs))
             .or(() -> broker == Broker.Phase.STARTING ? byRegistration(signs, outOfService) : Optional.empty())
             .orElseGet(() -> byOtherSigns(node, isShown, outOfService));
         boolean onlyFetches = broker == Broker.Phase.ONLINE && !quorum.voters().contains(node.id());
@@ -54,6 +55,10 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
         CauseKind cause = failed ? CauseKind.of(newest.orElseThrow().ending().orElseThrow())
             : chronicle.blame(node).kind();
         Optional<Absence> fault = chronicle.lasting(node.id());
+        if (!cause.isShown() && fault.isEmpty() && condition.state() == State.DOWN && broker == Broker.Phase.FENCED) {
+            // Kafka records no controlled shutdown of a broker that leads nothing.
+            cause = node.last().map(Absence::cause).filter(CauseKind.STOPPED::equals).orElse(cause);
+        }
         if (fault.isPresent() && (condition.state() == State.DOWN || condition.state() == State.UNHEARD)) {
             condition = new Condition(condition.state(), fault.get().from());
         }
@@ -66,6 +71,15 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
         long lastRecord = signs.map(NodeSigns::lastRecord).orElse(-1L);
         return logs.ofNode(node).stream().max(Comparator.comparing(NodeLog::last)).flatMap(NodeLog::current)
             .filter(process -> process.last().utc().isEmpty() || lastRecord - process.last().millis() <= Absences.SLACK_MS);
+    }
+
+    /** A node whose log goes on under another cluster id is down in this cluster, unless other files show that it is back. */
+    private Optional<Condition> leftCluster(NodeHistory node, Optional<NodeSigns> signs) {
+        long lastRecord = signs.map(NodeSigns::lastRecord).orElse(endTime);
+        return logs.ofNode(node.id()).stream().max(Comparator.comparing(NodeLog::last))
+            .filter(log -> log.continuedIn().filter(later -> later.last().millis() > lastRecord).isPresent())
+            .filter(log -> node.liveness() != Liveness.RUNNING)
+            .map(log -> new Condition(State.DOWN, Math.max(log.last().utc().orElse(-1), signs.isPresent() ? lastRecord : -1)));
     }
 
     /** Empty if the text log leaves it open. */

@@ -112,13 +112,6 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return Troubles.of(logs, List.of());
     }
 
-    Optional<LogTrouble> asPast() {
-        if (kind == Kind.DOWN) {
-            return Optional.of(new LogTrouble(Kind.FAILED_EARLIER, node, endings, events, blame, ended, missing, calls));
-        }
-        return lasts() ? Optional.empty() : Optional.of(this);
-    }
-
     /** Lost messages stay lost, and only a start shows that a failed log directory works again. */
     boolean isPast() {
         boolean diskInDoubt = node.current().stream().anyMatch(last -> events.stream()
@@ -226,7 +219,8 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     /** Whether a process finished starting after the last of its endings. */
     public boolean isRestarted() {
         LogTime failed = endings.get(endings.size() - 1).at();
-        return failed.isKnown() && node.processes().stream()
+        return failed.isKnown() && Stream.concat(Stream.of(node), node.continuedIn().stream())
+            .flatMap(part -> part.processes().stream())
             .anyMatch(process -> process.first().compareTo(failed) > 0 && process.ready().isPresent());
     }
 

@@ -134,6 +134,9 @@ public final class LogWords {
         if (event.field(Field.NUMBER).equals(Optional.of("1"))) {
             says = says.replace("{number} offsets", "{number} offset");
         }
+        if (known.id().equals("WRONG_CLUSTER_ID") && event.field(Field.EXPECTED).isPresent()) {
+            says = "it expected the cluster id {expected}, but its log directory has {cluster}";
+        }
         return HOLE.matcher(says).replaceAll(
             hole -> Matcher.quoteReplacement(value(event, Field.valueOf(hole.group(1).toUpperCase(Locale.ROOT)))));
     }

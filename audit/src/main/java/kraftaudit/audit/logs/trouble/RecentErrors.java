@@ -35,7 +35,7 @@ public final class RecentErrors {
 
     public static RecentErrors of(NodeLog node) {
         Optional<KafkaProcess> process = node.current();
-        if (process.flatMap(KafkaProcess::ending).isPresent()) {
+        if (node.continuedIn().isPresent() || process.flatMap(KafkaProcess::ending).isPresent()) {
             return new RecentErrors(List.of(), 0);
         }
         long since = process.map(running -> running.ready().orElse(running.first()).millis()).orElse(Long.MIN_VALUE);

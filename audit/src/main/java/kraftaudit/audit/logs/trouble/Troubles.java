@@ -1,7 +1,6 @@
 package kraftaudit.audit.logs.trouble;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +46,7 @@ public record Troubles(List<LogTrouble> all) {
             List<Absence> faults = cluster.map(one -> faultsIn(node, one)).orElse(List.of());
             List<LogTrouble> logged = OwnTrouble.of(node, cluster.map(one -> Histories.of(one).remedies()).orElse(alone), faults)
                 .stream().filter(trouble -> cluster.filter(one -> isDisproved(trouble, one)).isEmpty())
-                .map(trouble -> cluster.map(one -> explained(trouble, one)).orElse(trouble))
-                .flatMap(trouble -> goesOnElsewhere(node, logs) ? trouble.asPast().stream() : Stream.of(trouble)).toList();
+                .map(trouble -> cluster.map(one -> explained(trouble, one)).orElse(trouble)).toList();
             all.addAll(logged);
             strayedInNewCluster(node, logs).ifPresent(all::add);
             unstated(node, logged, faults, logs).stream()
@@ -128,17 +126,11 @@ public record Troubles(List<LogTrouble> all) {
             .filter(fault -> node.nodeId().equals(OptionalInt.of(fault.node())) && fault.workedUntil() <= until).toList();
     }
 
-    /** Whether the same file goes on with the same node in another cluster, because somebody formatted it again. */
-    private static boolean goesOnElsewhere(NodeLog log, TextLogs logs) {
-        return log.nodeId().stream().boxed().flatMap(id -> logs.ofNode(id).stream())
-            .anyMatch(other -> other.last().compareTo(log.last()) > 0 && !Collections.disjoint(other.files(), log.files()));
-    }
-
     /** The folders that a node set aside after its log had been that of another cluster. */
     private static Optional<LogTrouble> strayedInNewCluster(NodeLog log, TextLogs logs) {
         List<LogEvent> strays = log.events().stream().filter(event -> event.is("STRAY_FOLDER")).toList();
         boolean wasFormatted = log.nodeId().stream().boxed().flatMap(id -> logs.ofNode(id).stream())
-            .anyMatch(other -> other.last().compareTo(log.last()) < 0 && !Collections.disjoint(other.files(), log.files()));
+            .anyMatch(other -> other.continuedIn().filter(last -> last.clusterId().equals(log.clusterId())).isPresent());
         return strays.isEmpty() || !wasFormatted ? Optional.empty()
             : Optional.of(new LogTrouble(Kind.SURVIVED, log, List.of(), strays).blaming(CauseKind.ADMIN_ACTION));
     }
