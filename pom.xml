@@ -5,7 +5,7 @@
 
   <groupId>kraftaudit</groupId>
   <artifactId>kraft-audit</artifactId>
-  <version>0.1.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>kraft-audit</name>
   <description>Offline auditor of Apache Kafka KRaft metadata logs</description>
@@ -37,6 +37,9 @@
   </modules>
 
   <properties>
+    <!-- The version of kraft-audit. The modules, the launcher and the scripts all read it from here. -->
+    <revision>0.2.0</revision>
+
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -356,6 +359,26 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Writes the version into the poms that are installed or deployed. Maven 3 would leave the placeholder in them. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <id>resolve-version</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Checkstyle, once for the whole tree with its tests and samples. Its Ant task can take exempt files from a list. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>

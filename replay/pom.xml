@@ -5,7 +5,7 @@
   <parent>
     <groupId>kraftaudit</groupId>
     <artifactId>kraft-audit</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>replay</artifactId>
   <name>kraft-audit replay</name>

@@ -6,14 +6,13 @@
   <!-- A program of its own, which uses kraft-audit as a library: not part of the product's build. -->
   <groupId>kraftaudit</groupId>
   <artifactId>fleet</artifactId>
-  <version>0.1.0</version>
+  <version>1</version>
   <name>kraft-audit fleet</name>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <spark.version>4.0.1</spark.version>
-    <kraft-audit.version>0.1.0</kraft-audit.version>
     <!-- What Spark needs on Java 17. -->
     <spark.java.options>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.invoke=ALL-UNNAMED
       --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.io=ALL-UNNAMED
@@ -27,6 +26,7 @@
     <dependency>
       <groupId>kraftaudit</groupId>
       <artifactId>audit</artifactId>
+      <!-- The script build passes the version of this checkout. -->
       <version>${kraft-audit.version}</version>
       <exclusions>
         <!-- Spark brings its own Jackson, and refuses a newer one. -->
@@ -54,6 +54,7 @@
   <build>
     <!-- Outside of the samples, of which every file is looked at. -->
     <directory>${project.basedir}/../../target/fleet</directory>
+    <finalName>fleet</finalName>
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -6,7 +6,7 @@
   <!-- The jars of one release of Kafka, for the script beside this file. No part of the build of kraft-audit. -->
   <groupId>kraftaudit</groupId>
   <artifactId>harness</artifactId>
-  <version>0.1.0</version>
+  <version>1</version>
   <packaging>pom</packaging>
 
   <properties>

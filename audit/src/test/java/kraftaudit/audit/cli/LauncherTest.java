@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import kraftaudit.audit.report.Product;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,10 +47,11 @@ class LauncherTest {
         wrap("flock");
         script(project.resolve("kraft-audit"), Files.readString(LAUNCHER));
         script(project.resolve("gui/src/package/bin/kraft-audit"), Files.readString(INSTALLED));
-        for (String file : List.of("pom.xml", "audit/pom.xml", "audit/src/main/java/A.java", "gui/pom.xml",
+        for (String file : List.of("audit/pom.xml", "audit/src/main/java/A.java", "gui/pom.xml",
             "gui/src/main/java/B.java")) {
             write(project.resolve(file), "");
         }
+        write(project.resolve("pom.xml"), "  <revision>1.2.3</revision>\n");
         script(folder.resolve("jdk/bin/java"), """
                 #!/usr/bin/env bash
                 case ${JDK_JAVA_OPTIONS:-} in
@@ -76,7 +78,7 @@ class LauncherTest {
                 echo "words of Maven"
                 if [ -n "$FAKE_FAIL" ]; then exit 1; fi
                 cd "${4%/*}" && mkdir -p audit/target/lib gui/target/lib
-                touch audit/target/launcher.classes audit/target/audit-0.1.0.jar gui/target/gui-0.1.0.jar
+                touch audit/target/launcher.classes audit/target/audit-1.2.3.jar gui/target/gui-1.2.3.jar
                 """);
     }
 
@@ -127,7 +129,7 @@ class LauncherTest {
                 List.of("kraft-audit", "voters", "x"), List.of("bash", "ka", "voters", "x"))) {
             Outcome outcome = run(elsewhere, Map.of(), command.toArray(String[]::new));
             assertEquals(0, outcome.code(), command + outcome.err());
-            assertTrue(outcome.out().contains("[" + project.toRealPath() + "/audit/target/audit-0.1.0.jar:"), outcome.out());
+            assertTrue(outcome.out().contains("[" + project.toRealPath() + "/audit/target/audit-1.2.3.jar:"), outcome.out());
             assertTrue(outcome.out().endsWith("[voters]\n[x]\nin " + elsewhere.toRealPath() + "\n"), outcome.out());
         }
         assertEquals(1, builds());
@@ -270,7 +272,7 @@ class LauncherTest {
     @Test
     void opensTheWindowWithItsModule() throws Exception {
         Outcome outcome = run(project, Map.of(), "./kraft-audit", "gui", "logs");
-        assertTrue(outcome.out().contains("/gui/target/gui-0.1.0.jar:"), outcome.out());
+        assertTrue(outcome.out().contains("/gui/target/gui-1.2.3.jar:"), outcome.out());
         assertTrue(outcome.out().contains("[--add-modules]\n[kraftaudit.gui]\n"), outcome.out());
         assertTrue(outcome.out().contains("[gui]\n[logs]\n"), outcome.out());
         assertTrue(outcome.out().contains(".window]\n"), "an archive of its own: " + outcome.out());
@@ -337,10 +339,10 @@ class LauncherTest {
     }
 
     @Test
-    void knowsTheVersionOfTheBuild() throws IOException {
-        String pom = Files.readString(Path.of("..", "pom.xml"));
-        String version = pom.replaceAll("(?s).*?<version>([^<]+)</version>.*", "$1");
-        assertTrue(Files.readString(LAUNCHER).contains("\nrelease=" + version + "\n"), version);
+    void knowsTheVersionOfTheBuild() throws Exception {
+        write(project.resolve("pom.xml"), Files.readString(Path.of("..", "pom.xml")));
+        String started = run(project, Map.of(), "./kraft-audit").out();
+        assertTrue(started.contains("/audit-" + Product.THIS.version() + ".jar:"), started);
     }
 
     private void assertMissing(String message, Map<String, String> environment) throws Exception {

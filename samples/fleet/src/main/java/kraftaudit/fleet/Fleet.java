@@ -20,7 +20,7 @@ import org.apache.spark.util.SerializableConfiguration;
  * Audits every capture below a folder of any Hadoop file system, one task for each, and writes the results as Parquet tables,
  * partitioned by the day on which a capture was stored.
  *
- * <pre>{@code spark-submit --class kraftaudit.fleet.Fleet fleet-0.1.0.jar s3a://captures/2026 s3a://audits}</pre>
+ * <pre>{@code spark-submit --class kraftaudit.fleet.Fleet fleet.jar s3a://captures/2026 s3a://audits}</pre>
  */
 public final class Fleet {
     private Fleet() {
