@@ -119,7 +119,8 @@ public record FileState(long length, Instant modified, Optional<Mark> mark, Opti
     /** What has changed in a later state, as a clause; empty if nothing has. */
     Optional<String> difference(FileState later) {
         if (!problem.equals(later.problem)) {
-            return Optional.of(later.problem.isEmpty() ? "it could only be read at the end" : "at the end: " + later.problem);
+            return Optional.of(later.problem.isEmpty() ? "it could only be read at the end of the audit"
+                : "at the end of the audit: " + later.problem);
         }
         if (length != later.length) {
             return Optional.of("its length went from " + length + " to " + later.length);

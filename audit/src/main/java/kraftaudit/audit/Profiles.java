@@ -72,7 +72,7 @@ public final class Profiles {
             throw new BadProfile("no profile " + nameOrFile);
         }
         if (!Files.isRegularFile(file)) {
-            throw new BadProfile("no profile or file " + nameOrFile + "; built in are "
+            throw new BadProfile("no profile or file " + nameOrFile + "; the built-in profiles are "
                 + String.join(", ", BUILT_IN.stream().map(Profile::name).toList()));
         }
         if (file.toFile().length() > LONGEST) {
@@ -160,12 +160,12 @@ public final class Profiles {
             String name = names.next();
             if (!KEYS.contains(name)) {
                 throw new BadProfile(source + ": unknown key " + name
-                    + "; known are name, apiKey, firstLevel, schema, provisional");
+                    + "; the known keys are name, apiKey, firstLevel, schema, provisional");
             }
         }
         JsonNode name = json.path("name");
         if (!name.isTextual() || name.asText().isBlank()) {
-            throw new BadProfile(source + ": name: expected a text");
+            throw new BadProfile(source + ": name: expected a string");
         }
         JsonNode schema = json.path("schema");
         int apiKey = number(source, json, "apiKey", 0);

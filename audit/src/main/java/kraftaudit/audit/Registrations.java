@@ -74,7 +74,7 @@ public record Registrations(List<Registration> all, List<Registration> current, 
     public static Registrations of(CaptureHistory cluster, Branch branch) {
         Registry registry = Registry.of(cluster, branch).advance(Long.MAX_VALUE);
         if (!registry.isComplete()) {
-            return new Registrations(List.of(), List.of(), "the log is not all here");
+            return new Registrations(List.of(), List.of(), "part of the log is missing");
         }
         List<Registration> all = registry.registrations();
         return new Registrations(all, all.stream().filter(Registration::current).toList(), "");

@@ -123,7 +123,8 @@ public final class Verdict {
         more.forEach((severity, count) -> {
             Finding first = firstOfMore.get(severity);
             findings.add(new Finding(rule, severity, first.where(), first.subject(), first.expected(),
-                first.found() + (count > 1 ? "; and " + (count - 1) + " more findings of this rule, none graver" : ""), count,
+                first.found() + (count > 1 ? "; and " + (count - 1) + " more findings of this rule, none of them more severe"
+                    : ""), count,
                 assessmentsOfMore.get(severity), first.nodes()));
         });
         more.clear();

@@ -91,7 +91,7 @@ class FindsTest {
         Files.delete(log.resolve("00000000000000000000.log"));
         Files.write(log.resolve("quorum-state"), NodeFiles.quorumStateV1(1, 1, -1, Optional.empty()));
         assertTrue(run(0, "timeline", capture).contains("Controller 1 leads epoch 1"));
-        assertTrue(run(1, "audit", "--details", capture).contains("1 by quorum-state of node2 (epoch 1)"));
+        assertTrue(run(1, "audit", "--details", capture).contains("1 according to the quorum-state of node2 (epoch 1)"));
     }
 
     /** The first record of level 14 was aborted, so only the second one makes the registration illegal. */

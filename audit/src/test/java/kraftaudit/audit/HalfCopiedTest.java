@@ -120,7 +120,7 @@ class HalfCopiedTest {
         log[4445] ^= 1;
         Files.write(folder.resolve("node3").resolve(SEGMENT), log);
         String report = run(1, "audit", folder);
-        assertTrue(report.contains("may have later records: node3 has a later epoch behind a break"), report);
+        assertTrue(report.contains("may have later records: node3 has a later epoch after a break"), report);
         assertFalse(report.contains("the files contain no record of that epoch"), report);
     }
 
@@ -248,7 +248,8 @@ class HalfCopiedTest {
         Files.delete(log);
         Files.write(log.resolveSibling("00000000000000000322.log"), Arrays.copyOfRange(bytes, from, to));
         String report = run(1, "audit", "--details", folder);
-        assertTrue(report.contains("no gap here no partition was without one") && report.contains("Examined 2026-12-17 09:1"),
+        assertTrue(report.contains("no gap here every partition always had a leader")
+            && report.contains("Examined 2026-12-17 09:1"),
             report);
     }
 

@@ -54,7 +54,7 @@ class ProfilesTest {
         "[] | expected a JSON object",
         "'' | expected a JSON object",
         "{'nam':'x'} | unknown key nam",
-        "{'name':'','apiKey':31,'firstLevel':36} | name: expected a text",
+        "{'name':'','apiKey':31,'firstLevel':36} | name: expected a string",
         "{'name':'x','apiKey':'31','firstLevel':36} | apiKey: expected a whole number from 0 to 32767",
         "{'name':'x','apiKey':40000,'firstLevel':36} | apiKey: expected a whole number from 0 to 32767",
         "{'name':'x','apiKey':31,'firstLevel':36} | schema: expected a message definition with fields",
@@ -78,7 +78,7 @@ class ProfilesTest {
             Profiles.BadProfile thrown = assertThrows(Profiles.BadProfile.class, () -> Profiles.find(file(bad[0])));
             assertTrue(thrown.getMessage().contains(bad[1]), thrown.getMessage());
         }
-        assertEquals("no profile or file nothere; built in are kip-1262, kip-1262-draft",
+        assertEquals("no profile or file nothere; the built-in profiles are kip-1262, kip-1262-draft",
             assertThrows(Profiles.BadProfile.class, () -> Profiles.find("nothere")).getMessage());
         assertThrows(Profiles.BadProfile.class, () -> Profiles.find("a\0b"));
         assertThrows(Profiles.BadProfile.class, () -> Profiles.find(folder.toString()));

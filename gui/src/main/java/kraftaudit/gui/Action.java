@@ -61,7 +61,7 @@ enum Action {
     HIDE_LANE(Page.LANES, "hide the lane", lanes(Gestures::hideCurrent), "H"),
     ALL_LANES(Page.LANES, "show all lanes in their usual order", lanes(Gestures::showAll), "L"),
 
-    COPY_PLACE(Page.REST, "copy the place for commands", view(v -> v.details().copyLocator()), "C"),
+    COPY_PLACE(Page.REST, "copy the locator for the command line", view(v -> v.details().copyLocator()), "C"),
     COPY_TEXT(Page.REST, "copy as text", view(v -> v.details().copyText()), "Ctrl+C"),
     COPY_JSON(Page.REST, "copy as JSON", view(v -> v.details().copyJson()), "Ctrl+Shift+C"),
     OPEN_FOLDER(Page.REST, "open a folder", MainWindow::openFolder, "Ctrl+O"),
@@ -72,7 +72,7 @@ enum Action {
     EXPORT(Page.REST, "export", w -> w.tools().showExports(), "Ctrl+E"),
     LARGER(Page.REST, "larger text", w -> w.textScale(w.remembered().textScale() * 1.1), "Ctrl+Plus"),
     SMALLER(Page.REST, "smaller text", w -> w.textScale(w.remembered().textScale() / 1.1), "Ctrl+Minus"),
-    USUAL_SIZE(Page.REST, "text at its usual size", w -> w.textScale(1), "Ctrl+0"),
+    USUAL_SIZE(Page.REST, "reset the text size", w -> w.textScale(1), "Ctrl+0"),
     THEME(Page.REST, "switch between light and dark",
         w -> w.theme(w.palette() == Palette.DARK ? Palette.LIGHT : Palette.DARK), "Ctrl+L"),
     CLOSE_TAB(Page.REST, "close the tab", MainWindow::closeTab, "Ctrl+W"),
@@ -80,7 +80,7 @@ enum Action {
     PREVIOUS_TAB(Page.REST, "previous tab", w -> w.nextTab(-1), "Ctrl+Shift+Tab"),
     NEXT_PANE(Page.REST, "next pane", view(v -> v.focusNextPane(1)), "F6"),
     PREVIOUS_PANE(Page.REST, "previous pane", view(v -> v.focusNextPane(-1)), "Shift+F6"),
-    HELP(Page.REST, "show all keys and signs", MainWindow::showHelp, "?", "F1");
+    HELP(Page.REST, "show all keys and symbols", MainWindow::showHelp, "?", "F1");
 
     /** A section of the help sheet. */
     enum Page {

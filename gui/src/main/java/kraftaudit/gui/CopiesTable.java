@@ -47,7 +47,7 @@ final class CopiesTable {
             Column.number("End offset", copy -> copy.ranked().endOffset()),
             Column.<Copy>text("Lacks proven", CopiesTable::lacks)
                 .orderedBy(Comparator.comparingLong(copy -> copy.ranked().lacksProven())),
-            Column.text("Its branch holds after the fork", Copy::holds)), services.background(), services.saver());
+            Column.text("Records after the fork", Copy::holds)), services.background(), services.saver());
         Consumer<Copy> describe = copy -> exploration.inspect(new Focus.OfText("Copy " + copy.ranked().copy(), sentences(copy)));
         table.onRow(describe, describe, copy -> !copy.ranked().holdsProven());
         Hyperlink whole = Controls.link("Full comparison", () -> services.background().execute(() -> {
@@ -86,7 +86,7 @@ final class CopiesTable {
     }
 
     private static List<String> sentences(Copy copy) {
-        List<String> sentences = new ArrayList<>(List.of("Of what is proven, it lacks: " + lacks(copy) + "."));
+        List<String> sentences = new ArrayList<>(List.of("Proven records that it lacks: " + lacks(copy) + "."));
         copy.ranked().brokenAt().ifPresent(offset -> sentences.add("Its log is broken at offset " + offset + "."));
         copy.branch().ifPresent(content -> {
             sentences.add("After the fork, the " + VoterChangesText.named(content.branch()) + " holds " + copy.holds() + ".");

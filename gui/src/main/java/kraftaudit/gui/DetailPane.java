@@ -143,7 +143,7 @@ final class DetailPane extends VBox {
                 Optional<RecordDetail> found = records.find(place);
                 Platform.runLater(() -> {
                     if (question == asked) {
-                        found.ifPresentOrElse(this::fill, () -> none("No copy holds a sound record at " + place.text() + "."));
+                        found.ifPresentOrElse(this::fill, () -> none("No copy has an intact record at " + place.text() + "."));
                     }
                 });
             } catch (IOException unreadable) {

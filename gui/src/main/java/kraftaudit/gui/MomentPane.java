@@ -160,7 +160,7 @@ final class MomentPane extends VBox {
             return new Label("");
         }
         return chip(on.appendedStatus().get(), on.appendedStatus().get()
-            + (on.appendedAt().offset() < 0 ? " · by the zero checkpoint" : " · record at " + on.appendedAt().offset())
+            + (on.appendedAt().offset() < 0 ? " · from the zero checkpoint" : " · record at " + on.appendedAt().offset())
             + " on " + on.branch().copies().stream().sorted().collect(Collectors.joining(", ")));
     }
 

@@ -161,7 +161,7 @@ final class StatePane extends ScrollPane {
 
     /** A zero checkpoint has no offset. */
     static String at(long offset) {
-        return offset < 0 ? ", by the zero checkpoint" : ", offset " + Names.number(offset);
+        return offset < 0 ? ", from the zero checkpoint" : ", offset " + Names.number(offset);
     }
 
     private VBox fact(String question, String answer, String reason, Optional<Status> status) {

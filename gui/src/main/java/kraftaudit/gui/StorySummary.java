@@ -147,7 +147,7 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
 
     private void changes(Paragraphs out, String title, List<Change> changes, boolean lost) {
         if (!changes.isEmpty()) {
-            out.text(title + (lost ? ". The table of changes has all of them." : ", which is no proof of a cause"), "small");
+            out.text(title + (lost ? ". The table of changes has all of them." : ", which does not prove a cause"), "small");
             out.list(changes, (list, change) -> list.link(
                 TimeWords.second(change.at().timestamp()) + "  " + ChangeWords.of(change),
                 () -> links.record(Locator.offset(holder(change), change.at().offset()))));

@@ -272,7 +272,8 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
             out.fact("Advice", known.advice());
         });
         if (row.first().utc().isEmpty()) {
-            out.text("The zone of this log is unknown, so it has no place on the timeline. --log-zone names it.", "small");
+            out.text("The time zone of this log is unknown, so it is not shown on the timeline. Set it with --log-zone.",
+                "small");
         }
     }
 }

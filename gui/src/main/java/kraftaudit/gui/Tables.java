@@ -130,7 +130,7 @@ final class Tables {
 
     private static String about(Story story, Span span, String range) {
         if (story.offset().isPresent()) {
-            return "in trouble after offset " + Names.number(story.offset().getAsLong());
+            return "with problems after offset " + Names.number(story.offset().getAsLong());
         }
         if (story.isNone()) {
             return "with trouble " + range;

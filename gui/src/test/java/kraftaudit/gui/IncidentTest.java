@@ -80,7 +80,7 @@ class IncidentTest {
         assertEquals("shut down", besideTheAxis("broker 11"));
         assertEquals("Leader: controller 3", besideTheAxis("leader"), "its only record is the last one of the log");
         assertTrue(opened.words("drawer")
-            .startsWith("High watermark 480, 09:12:33Z\nCommitted voters\n1, 2, 3 (if it was reached)"), opened.words("drawer"));
+            .startsWith("High watermark 480, 09:12:33Z\nCommitted voters\n1, 2, 3 (undecided)"), opened.words("drawer"));
         assertTrue(opened.state().contains("Not serving\nbrokers 11, 12 and 13\n11 and 12 shut down, 13 fenced\n"),
             opened.state());
         assertTrue(opened.state().contains("21 partitions\norders, payments and 3 more topics\n"), opened.state());

@@ -44,7 +44,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 @ExtendWith(ApplicationExtension.class)
 class SameAsCommandsTest {
     /** The last number in the first sentence about the high watermark is its upper bound. */
-    private static final Pattern AT_MOST = Pattern.compile("high watermark was (?:at most|between \\S+ and) ([0-9,]*[0-9])");
+    private static final Pattern AT_MOST = Pattern.compile("high watermark was (?:at most |between \\S+ and )?([0-9,]*[0-9])");
 
     static Stream<String> captures() throws IOException {
         try (Stream<Path> files = Stream.concat(Files.walk(Path.of("../audit/src/test")), Files.walk(Path.of("../samples")))) {

@@ -352,7 +352,7 @@ class WindowTest extends LostVoterChange {
         assertFalse(opened.has("help"));
         robot.press(KeyCode.SHIFT).push(KeyCode.SLASH).release(KeyCode.SHIFT);
         opened.until(() -> opened.window().lookup("#help") != null);
-        assertTrue(opened.words("help").contains("copy the place"));
+        assertTrue(opened.words("help").contains("copy the locator"));
         robot.push(KeyCode.ESCAPE);
         opened.until(() -> opened.window().lookup("#help") == null);
     }

@@ -104,10 +104,10 @@ final class VoterSpans {
         if (step.offset() == -1) {
             return branch.held().startOffset() == 0 && !branch.held().isEmpty()
                 ? "no voters record so far, and no zero checkpoint of the first leader names them"
-                : "what came before the first offset is in no copy";
+                : "no copy shows what came before the first offset";
         }
-        return step.cause().place().length() > 0 ? "the record at " + step.offset() + " does not decode"
-            : "no copy holds offset " + step.offset() + " soundly";
+        return step.cause().place().length() > 0 ? "the record at " + step.offset() + " cannot be decoded"
+            : "no copy has an intact record at offset " + step.offset();
     }
 
     private static Status statusOfCheckpoint(Branch branch, Cause cause) {

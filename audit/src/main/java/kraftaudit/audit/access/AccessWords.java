@@ -37,7 +37,7 @@ final class AccessWords {
             && condition != Ruling.Condition.OTHER_AUTHORIZER && condition != Ruling.Condition.CLUSTER_DEFAULT_UNKNOWN)
             .map(AccessWords::condition).forEach(parts::add);
         span.status().filter(status -> status != Status.PROVEN)
-            .ifPresent(status -> parts.add("if the record that began this was committed (" + status + ")"));
+            .ifPresent(status -> parts.add("if the record that made this change was committed (" + status + ")"));
         return String.join("; ", parts);
     }
 

@@ -81,7 +81,7 @@ public record ClusterAccess(Analysis analysis, AccessQuery query, Authorizer aut
         Set<String> topics = analysis.acls().topics();
         query.resources().stream().filter(resource -> resource.type() == ResourceType.TOPIC).map(Resource::name)
             .filter(name -> topics.stream().noneMatch(Resource.glob(name).asMatchPredicate()))
-            .forEach(name -> sentences.add("These copies know no topic '" + name + "'" + nearest(name, topics)));
+            .forEach(name -> sentences.add("These copies have no topic '" + name + "'" + nearest(name, topics)));
         return sentences;
     }
 

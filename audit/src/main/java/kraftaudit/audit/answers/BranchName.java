@@ -21,7 +21,7 @@ public record BranchName(boolean main, OptionalLong forkOffset, boolean apart, L
     /** Where it parts, a clause without a full stop; empty for the main branch. */
     public String parting() {
         return main ? "" : apart ? "which shares no offset with the main branch"
-            : "which parts at offset " + forkOffset.orElse(0);
+            : "which diverges at offset " + forkOffset.orElse(0);
     }
 
     /** The name of a branch. */

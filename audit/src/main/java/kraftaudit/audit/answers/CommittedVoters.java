@@ -32,7 +32,11 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         return of(history, recovery, false);
     }
 
-    /** For the first screen, which gives times instead of offsets. */
+    /** The answer for the first line of a screen: one word for its certainty, and a time instead of an offset. */
+    public static CommittedVoters brief(CaptureHistory history) {
+        return brief(history, Recovering.recovery(history));
+    }
+
     static CommittedVoters brief(CaptureHistory history, Recovery recovery) {
         return of(history, recovery, true);
     }
@@ -86,13 +90,14 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             boolean fromFiles = main.staticVoters().claim().filter(claim -> claim.source().equals(span.why())).isPresent()
                 && history.options().staticVoters().isEmpty();
             if (fromFiles && new Watermarks(history, main).evenIfLost(span.to()).filter(VoterAnswer::assumed).isPresent()) {
-                return "a static quorum, by the setting at the last start";
+                return brief ? "by the settings" : "a static quorum, according to the setting at the last start";
             }
-            return "a static quorum, " + (fromFiles ? "as listed in quorum-state" : "known from " + span.why());
+            String source = fromFiles ? "as listed in quorum-state" : "known from " + span.why();
+            return brief ? "static quorum" : "a static quorum, " + source;
         }
         Optional<Cause> record = span.record().filter(cause -> cause.kind() != Cause.Kind.ZERO_CHECKPOINT);
         if (record.isEmpty()) {
-            return "as the first node was formatted; no later voters record is proven";
+            return brief ? "as formatted" : "as the first node was formatted; no later voters record is proven";
         }
         boolean checkpoint = record.get().kind() == Cause.Kind.CHECKPOINT;
         if (checkpoint && !main.held().isEmpty() && span.from() <= main.held().startOffset()) {
@@ -102,12 +107,12 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         if (watermarks.at(span.from()).filter(VoterAnswer::isOnlyDurable).isPresent()) {
             String earlier = watermarks.at(main.exposedEnd()).filter(reached -> reached.reached() == Status.PROVEN)
                 .flatMap(VoterAnswer::ids).filter(ids -> !ids.equals(List.copyOf(span.voters().orElseThrow().ids())))
-                .map(ids -> "; earlier " + English.list(ids)).orElse("");
-            return brief ? "the change" + When.text(" at ", record.get().timestamp()) + " can no longer be lost"
-                : "can no longer be lost; no file shows when it took effect" + earlier;
+                .map(ids -> "; the earlier voters were " + English.list(ids)).orElse("");
+            return brief ? "committed"
+                : "the change can no longer be lost, but no file shows when it took effect" + earlier;
         }
         if (brief) {
-            return "proven" + (checkpoint ? " by a checkpoint" : When.text(", last set at ", record.get().timestamp()));
+            return "proven" + (checkpoint ? "" : When.text(", last set at ", record.get().timestamp()));
         }
         return "proven; " + (checkpoint ? "in the checkpoint that ends at " + (record.get().offset() + 1)
             : "since high watermark " + (record.get().offset() + 1)

@@ -75,7 +75,7 @@ final class DescribedNodes {
 
     private NodeState state(Voter voter, NodeState.Role role) {
         List<CopyHistory> copies = Copies.of(history, voter);
-        return state(voter.id(), directory(voter), voter, role, copies, "no copy of it here");
+        return state(voter.id(), directory(voter), voter, role, copies, "not copied");
     }
 
     private NodeState state(int id, Optional<DirectoryId> directory, Voter voter, NodeState.Role role, List<CopyHistory> copies,
@@ -83,7 +83,7 @@ final class DescribedNodes {
         List<String> names = copies.stream().map(c -> c.id().name()).toList();
         if (copies.size() != 1) {
             return new NodeState(id, directory, voter.endpoints(), role, names, OptionalLong.empty(), OptionalLong.empty(),
-                copies.isEmpty() ? ifNone : "several copies claim to be it: " + String.join(", ", names));
+                copies.isEmpty() ? ifNone : "several copies have its id: " + String.join(", ", names));
         }
         CopyHistory copy = copies.get(0);
         long end = Copies.endOn(copy, branch);
@@ -95,10 +95,10 @@ final class DescribedNodes {
     private String note(CopyHistory copy, long end) {
         OptionalLong fork = copy.held().divergence(branch.held());
         if (fork.isPresent()) {
-            return "its copy leaves this branch at " + fork.getAsLong() + " and goes on to " + copy.held().endOffset();
+            return "its log diverges at offset " + fork.getAsLong() + " and ends at " + copy.held().endOffset();
         }
         return copy.held().firstBreak().isPresent() && copy.held().endOffset() > end
-            ? "its copy is broken at " + copy.held().firstBreak().getAsLong() : "";
+            ? "its log is damaged at offset " + copy.held().firstBreak().getAsLong() : "";
     }
 
     // ---- observers ----
@@ -121,7 +121,7 @@ final class DescribedNodes {
             if (voters.stream().noneMatch(v -> v.id() == broker)) {
                 observers.computeIfAbsent(broker, id ->
                     new NodeState(id, Optional.empty(), List.of(), NodeState.Role.OBSERVER, List.of(),
-                    OptionalLong.empty(), OptionalLong.empty(), "a registered broker, no copy of it here"));
+                    OptionalLong.empty(), OptionalLong.empty(), "a registered broker, not copied"));
             }
         }
         return observers.values().stream().map(o -> leader.map(l -> l.id() == o.id()).orElse(false) ? leading(o) : o).toList();

@@ -100,7 +100,7 @@ final class Doubts {
             return Optional.empty();
         }
         return Optional.of(Assessment.of(Urgency.UNCERTAIN, RootCause.Shared.PERIOD_NOT_EXAMINED,
-            "Nothing of this period was examined, because the copies hold no metadata record of it.")
+            "This period was not examined, because the copies contain no metadata records from it.")
             .because(Overview.period(all).map(times -> "Their first and last records span " + times + ".").stream().toList()));
     }
 

@@ -39,7 +39,7 @@ public record LastChange(String answer, Optional<Transition> change, String reas
                     "controller.quorum.voters was changed before offset " + (spans.get(i).from() - 1));
             }
         }
-        return new LastChange("none", Optional.empty(), "no change of the voters is in these copies");
+        return new LastChange("none", Optional.empty(), "these copies show no voter change");
     }
 
     private static String reason(Transition change) {

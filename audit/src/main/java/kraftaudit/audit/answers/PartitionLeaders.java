@@ -72,19 +72,19 @@ public record PartitionLeaders(State state, String reason, boolean over) impleme
             clauses.add(IncidentWords.ended(ended, analysis.last(), " offline"));
         }
         if (!routine.isEmpty()) {
-            clauses.add("during routine, " + IncidentWords.ended(routine, analysis.last(), " offline"));
+            clauses.add("during routine operations, " + IncidentWords.ended(routine, analysis.last(), " offline"));
         }
         Coverage coverage = analysis.coverage();
         if (!clauses.isEmpty()) {
             return new PartitionLeaders(State.MISSING, String.join("; ", clauses), lasting.isEmpty());
         } else if (!coverage.isComplete()) {
             return new PartitionLeaders(State.UNKNOWN, coverage.from().isEmpty() ? "no log could be examined"
-                : "none was missing in what could be examined" + shutdown);
+                : "no partition lost its leader in the records that could be examined" + shutdown);
         } else if (!analysis.health().hasPartitions()) {
             return new PartitionLeaders(State.NO_PARTITIONS, "the log names no partition");
         }
         return new PartitionLeaders(coverage.from().orElseThrow().offset() == 0 ? State.ALWAYS : State.NO_GAP_HERE,
-            shutdown.isEmpty() ? "no partition was without one" : "no gap" + shutdown);
+            shutdown.isEmpty() ? "every partition always had a leader" : "no gap" + shutdown);
     }
 
     /** Whether some partition had no leader. */

@@ -66,7 +66,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
     private static Readiness notNeeded(String level, Analysis analysis) {
         int first = analysis.profile().firstLevel();
         List<String> obstacles = obstacles(analysis, first);
-        return new Readiness(State.NOT_NEEDED, obstacles, "metadata.version is " + level + "; due from " + first + " on"
+        return new Readiness(State.NOT_NEEDED, obstacles, "metadata.version is " + level + "; required from " + first + " on"
             + (analysis.profile().provisional() ? " (provisional)" : "")
             + (obstacles.isEmpty() ? "" : "; upgrade to " + first + " blocked: " + String.join(", ", obstacles)));
     }

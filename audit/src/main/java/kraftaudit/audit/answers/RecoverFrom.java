@@ -41,7 +41,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
     /** The answer for a history that a wrong format has begun beside the cluster's own. */
     static RecoverFrom insteadOfMistaken(CaptureHistory own) {
         return new RecoverFrom(own.copies().stream().max(Comparator.comparing(Copies::tip)).map(copy -> copy.id().name()),
-            "it has the cluster's own history; do NOT recover from the one that began beside it");
+            "it has the cluster's own history; do NOT recover from the second history, which began separately");
     }
 
     /** The answer for a cluster. */
@@ -77,11 +77,11 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         // The other voters can have elected another leader, and gone on without what this one wrote.
         history.copy(best.copy()).flatMap(copy -> MinorityLeader.last(copy.state()))
             .ifPresent(leader -> signs.add("the last leader in this log had the votes of only " + leader.granted() + " of the "
-                + leader.inForce().value().orElseThrow().ids().size() + " voters, and the others may have gone on without it"));
+                + leader.inForce().value().orElseThrow().ids().size() + " voters, and the others may have continued without it"));
         BeyondCopies.of(history, recovery, names).ifPresent(signs::add);
         history.series().current().stream().filter(copy -> copy.held().firstBreak().isPresent()
             && copy.held().lastEpoch().orElse(-1) > best.lastEpoch()).findFirst().ifPresent(copy ->
-            signs.add(copy.id().name() + " has a later epoch behind a break in its log"));
+            signs.add(copy.id().name() + " has a later epoch after a break in its log"));
         return signs;
     }
 

@@ -69,7 +69,7 @@ public record Strain(Assumption assumption, String copy, String why) {
     /** Notes that were taken with the copies can confirm what would otherwise be assumed. */
     private static void howCopied(CaptureHistory history, List<Strain> strains) {
         List<Optional<CopyNotes>> all = history.copies().stream().map(Strain::notes).toList();
-        String live = "nothing says that the nodes were stopped when they were copied";
+        String live = "the nodes may have been running when they were copied";
         if (!history.options().stopped() && !all.stream()
             .allMatch(notes -> notes.filter(CopyNotes::logBeforeQuorumState).isPresent())) {
             strains.add(new Strain(Assumption.LOG_BEFORE_QUORUM_STATE, "", live));
@@ -98,7 +98,7 @@ public record Strain(Assumption assumption, String copy, String why) {
             : state.get().leaderEpoch() < lastEpoch
             ? "its quorum-state is at epoch " + state.get().leaderEpoch() + ", its log at " + lastEpoch
             : state.get().leaderEpoch() == lastEpoch && state.get().leaderId().isEmpty()
-                ? "its quorum-state names no leader for its last records, so it was written anew" : "";
+                ? "its quorum-state names no leader for its last records, so the file was recreated" : "";
         return why.isEmpty() || copy.held().isEmpty() ? Optional.empty()
             : Optional.of(new Strain(Assumption.QUORUM_STATE_KEPT, copy.id().name(), why));
     }
@@ -108,7 +108,7 @@ public record Strain(Assumption assumption, String copy, String why) {
         boolean covered = start == 0 || copy.checkpoints().stream().filter(CheckpointFacts::usable)
             .anyMatch(c -> c.id().endOffset() >= start);
         return covered ? Optional.empty() : Optional.of(new Strain(Assumption.NO_SEGMENT_REMOVED, copy.id().name(),
-            "no checkpoint of it covers what is missing below " + start + ", which Kafka never lets happen"));
+            "none of its checkpoints covers the missing records below " + start + ", which Kafka never lets happen"));
     }
 
     private static boolean isStatic(CaptureHistory history) {

@@ -106,7 +106,7 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         }
         Branch main = history.main().get();
         if (main.held().isEmpty() || main.provenEnd() < main.held().startOffset() || !main.held().gaps().isEmpty()) {
-            return "the log is not all here";
+            return "part of the log is missing";
         }
         long end = main.held().endOffset();
         int epoch = main.held().lastEpoch().getAsInt();

@@ -27,7 +27,7 @@ final class VoterChangeWords {
     static String lost(CaptureHistory history, Transition change) {
         Optional<Leader> next = history.main().flatMap(main -> Leader.after(history, main, change.appended().epoch()));
         return subject(change) + " was lost: " + next.map(leader -> "it never reached the new leader, controller " + leader.id())
-            .orElse("the quorum went on without it") + ".";
+            .orElse("the quorum continued without it") + ".";
     }
 
     private static String subject(Transition change) {

@@ -39,7 +39,7 @@ public final class AccessSentences {
         }
         long unknown = access.changes().stream().filter(change -> change.principal().isEmpty()).count();
         if (unknown > 0) {
-            facts.add(List.of("Unknown", "The copies do not show whom " + Names.count(unknown, "removed rule") + " concerned."));
+            facts.add(List.of("Unknown", "The copies do not show whom " + Names.count(unknown, "removed rule") + " applied to."));
         }
         return facts;
     }

@@ -88,7 +88,7 @@ public final class QuorumSentences {
                 + English.list(missing.stream().map(QuorumSentences::days).toList()) + ". The table has the exact times.");
         }
         QuorumRow longest = missing.stream().reduce((a, b) -> duration(List.of(b)) > duration(List.of(a)) ? b : a).orElseThrow();
-        return Optional.of(missing.size() + " stretches, " + TimeWords.lasted(duration(missing)) + " in all. The longest is "
+        return Optional.of(missing.size() + " periods, " + TimeWords.lasted(duration(missing)) + " in all. The longest is "
             + stretch(longest) + ". The table lists each as \"not examined\".");
     }
 
@@ -173,8 +173,9 @@ public final class QuorumSentences {
         if (records <= 0) {
             return "";
         }
-        return records == 1 ? " Only the last record of the log is not proven final, and it changes no voter."
-            : " Only the last " + Names.count(records, "record") + " of the log are not proven final, and they change no voter.";
+        return records == 1 ? " Only the last record of the log is not proven final, and it does not change the voters."
+            : " Only the last " + Names.count(records, "record") + " of the log are not proven final, and they do not change the "
+                + "voters.";
     }
 
     private static String set(QuorumRow row) {

@@ -6,13 +6,13 @@ import java.util.regex.Pattern;
 /** The words of the report for a reader who does not know Kafka. {@code explain} has a longer list for operators. */
 public final class Terms {
     private static final List<Term> ALL = List.of(
-        new Term("aborted", "aborted", "The leader gave a change of the voters up before it wrote anything."),
+        new Term("aborted", "aborted", "The leader abandoned a voter change before writing it to the log."),
         new Term("access rule (ACL)", "access rule|ACL", "Allows or denies a principal an operation, such as reading a topic."),
         new Term("as formatted", "as formatted", "Known only from the files with which a new cluster was set up."),
         new Term("broker", "broker", "A server that stores messages and serves applications."),
         new Term("by the settings", "by the settings", "Known only from a node's settings at its last start, which can differ "
             + "from the earlier ones."),
-        new Term("by the text logs", "by the text logs", "Known only from Kafka's server.log. That is evidence, but no proof."),
+        new Term("by the text logs", "by the text logs", "Known only from Kafka's server.log. That is evidence, but not proof."),
         new Term("checkpoint", "checkpoint", "A file with the whole state of the cluster at one offset. Kafka writes it only "
             + "from committed records, so it proves everything before it."),
         new Term("cluster id record", "cluster id", "A record that writes the cluster's id into its log, so that a node of "
@@ -26,7 +26,7 @@ public final class Terms {
             + "records 0 to 99 are final."),
         new Term("ISR, min ISR", "ISR", "The replicas of a partition that are up to date. With fewer than the minimum, Kafka "
             + "refuses safe writes."),
-        new Term("lost", "lost", "Of a change: a leader wrote it, but the quorum went on without it."),
+        new Term("lost", "lost", "A leader wrote the change, but the quorum continued without it."),
         new Term("metadata log", "metadata log", "The numbered list of every change to the cluster's configuration, topics and "
             + "access rules. It holds no messages."),
         new Term("metadata.version", "metadata\\.version", "The version of the log's format, which operators raise after an "
@@ -39,10 +39,11 @@ public final class Terms {
         new Term("proven", "proven", "The files themselves show that a record was committed. voters.csv lists the proofs."),
         new Term("quorum, voter", "voter", "The voters are the controllers that must agree on each change. Together they are "
             + "the quorum."),
-        new Term("split", "split", "Of a quorum: two groups of controllers each committed records of their own."),
+        new Term("split", "split", "Two groups of controllers committed different records."),
         new Term("topic", "topic", "A named stream of messages."),
         new Term("unclean election", "unclean", "A replica that was not up to date became the leader, which can lose messages."),
-        new Term("undecided", "undecided", "The copies do not hold enough to tell. That is neither good nor bad news."),
+        new Term("undecided", "undecided", "The copies do not contain enough evidence for an answer. That is neither good nor "
+            + "bad news."),
         new Term("violation, irregularity, note", "violation|irregular|note", "How serious a finding is: safety is at stake; "
             + "something needs attention; for information."));
 

@@ -12,19 +12,19 @@ import picocli.CommandLine.TypeConversionException;
 /** Limits for unpacking archives. */
 final class ArchiveOptions {
     @Option(names = "--archive-max-entries", paramLabel = "N", converter = CountConverter.class,
-        description = "files and folders that one archive may hold (default 200000)")
+        description = "the maximum number of files and folders in an archive (default 200000)")
     private Optional<Integer> entries = Optional.empty();
 
     @Option(names = "--archive-max-bytes", paramLabel = "N[K|M|G|T]", converter = BytesConverter.class,
-        description = "bytes that one archive may unpack to (default 64G)")
+        description = "the maximum unpacked size of an archive (default 64G)")
     private Optional<Long> bytes = Optional.empty();
 
     @Option(names = "--archive-max-ratio", paramLabel = "N", converter = CountConverter.class,
-        description = "how many times its own length an archive may unpack to (default 200, and only above 1G)")
+        description = "the maximum compression ratio of an archive (default 200, and only above 1G)")
     private Optional<Integer> ratio = Optional.empty();
 
     @Option(names = "--archive-max-depth", paramLabel = "N", converter = CountConverter.class,
-        description = "how many archives may lie inside each other (default 8); they share the limits of the outer one")
+        description = "how deeply archives may be nested (default 8); they share the limits of the outer one")
     private Optional<Integer> depth = Optional.empty();
 
     ArchiveLimits limits() {

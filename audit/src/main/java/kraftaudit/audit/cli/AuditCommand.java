@@ -107,7 +107,7 @@ final class AuditCommand extends CaptureCommand {
     private boolean each;
 
     @Option(names = "--upgrade-to", paramLabel = "RELEASE",
-        description = "also say what stands in the way of this release of Kafka, such as 4.4")
+        description = "also report what blocks an upgrade to this Kafka release, such as 4.4")
     private Optional<String> upgrade = Optional.empty();
 
     @Mixin
@@ -149,10 +149,10 @@ final class AuditCommand extends CaptureCommand {
                 + "'");
         }
         if (authorizer.isGiven() && !caseFolder.tables().contains(CompliancePackage.Table.ACCESS)) {
-            throw new WrongUsage("--super-users and --allow-everyone go with --with-access");
+            throw new WrongUsage("--super-users and --allow-everyone require --with-access");
         }
         if (caseFolder.isGiven() && format != Format.TEXT) {
-            throw new WrongUsage("--output writes every format; --format " + format + " goes with stdout");
+            throw new WrongUsage("--output writes every format; --format " + format + " applies only to standard output");
         }
         if (each && format == Format.SARIF) {
             throw new WrongUsage("--each: SARIF describes a single capture; --output writes one for each");

@@ -26,7 +26,8 @@ final class CaseOptions {
             + "of every file")
     private Optional<Path> folder = Optional.empty();
 
-    @Option(names = "--overwrite", description = "--output: DIR may hold files; those of the case folder are replaced")
+    @Option(names = "--overwrite", description = "--output: allow a DIR that is not empty, and replace the case folder's files "
+        + "in it")
     private boolean overwrite;
 
     @Option(names = "--with-state",
@@ -69,7 +70,7 @@ final class CaseOptions {
         }
         if (!tables().isEmpty()) {
             String table = tables().iterator().next().name().toLowerCase(Locale.ROOT);
-            throw new WrongUsage("--with-" + table + " goes with --output; `kraft-audit " + table + "` prints it");
+            throw new WrongUsage("--with-" + table + " requires --output; `kraft-audit " + table + "` prints it");
         }
         refuse(date.isPresent(), "--date");
         refuse(overwrite, "--overwrite");
@@ -79,7 +80,7 @@ final class CaseOptions {
 
     private static void refuse(boolean given, String option) throws WrongUsage {
         if (given) {
-            throw new WrongUsage(option + " goes with --output");
+            throw new WrongUsage(option + " requires --output");
         }
     }
 

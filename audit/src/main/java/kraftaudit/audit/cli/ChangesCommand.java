@@ -35,8 +35,8 @@ import picocli.CommandLine.Option;
 @Command(addMethodSubcommands = false, name = "changes", header = "what changed in the cluster, with the value before and after",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit changes [options] PATH...",
     description = {"", "Every change of topics, partitions, settings, ACLs, quotas, users, nodes and features, with the",
-        "value before and after. Routine, and changes with one cause, share a line; --details lists each.",
-        "The log does not record who made a change. JSON is one document a line.", ""},
+        "value before and after. Routine or related changes share a line; --details lists each.",
+        "The log does not record who made a change. JSON has one document per line.", ""},
     footer = {"", "Examples:", "  kraft-audit changes --since 02:10 --until 02:25 /captures/incident-42",
         "  kraft-audit changes --kind config --name orders node1", "  kraft-audit changes --net --since -1d node1"})
 final class ChangesCommand extends CaptureCommand {
@@ -67,7 +67,7 @@ final class ChangesCommand extends CaptureCommand {
     void check() throws WrongUsage {
         period.check();
         if (net && outages) {
-            throw new WrongUsage("--net and --outages exclude each other");
+            throw new WrongUsage("--net and --outages cannot be combined");
         }
         Wanted only = wanted.wanted();
         if (outages && (only.principal().isPresent() || !only.kinds().isEmpty() && !only.kinds().contains(Kind.PARTITION))) {
@@ -89,7 +89,7 @@ final class ChangesCommand extends CaptureCommand {
             Period part = period.of(cluster).withGap(cluster);
             ClusterChanges changes = new ClusterChanges(capture, cluster, wanted.wanted(), part);
             List<String> missing = Stream.of(
-                MissingLog.split(cluster, "changes of both are here, and each names its copies.").stream(),
+                MissingLog.split(cluster, "the changes of both are listed, each with the copies that contain it.").stream(),
                 MissingLog.outside(cluster, part.timeFrom(), part.timeTo()).stream(),
                 MissingLog.sentences(cluster, part.from(), part.to()).stream(),
                 outages ? CoverageWords.ofHealth(capture.analysis(cluster).coverage().within(part.from(), part.to()),
@@ -153,7 +153,7 @@ final class ChangesCommand extends CaptureCommand {
             out.print(new Page(output().style()).line(0, 2, MigrationWords.STILL_IN_ZOOKEEPER));
         } else if (text.groups() == 0 && analysis.coverage().within(part.from(), part.to()).holes().stream()
             .anyMatch(hole -> hole.reason() == Coverage.Reason.GAP)) {
-            out.print(new Page(output().style()).line(0, 2, "No change was found in the records that are here."));
+            out.print(new Page(output().style()).line(0, 2, "No change was found in the copied records."));
         } else if (text.groups() == 0) {
             out.print(new Page(output().style())
                 .line(0, 2, wanted.wanted().isAll() ? "Nothing changed." : "Nothing that matches these options changed."));

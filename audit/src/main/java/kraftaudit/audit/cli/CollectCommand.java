@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         "where the log of each partition ends, which the repair after a crash needs. No message leaves the node,",
         "and nothing is written there. The archive holds credentials: keep it private.",
         "Name each folder of log.dirs and metadata.log.dir, or one that holds them all, and server.properties,",
-        "of which only harmless keys are copied. It ends with 1 if anything could not be copied.",
+        "of which only keys without secrets are copied. It exits with 1 if anything could not be copied.",
         "Without a PATH, it prints a shell script for nodes without Java. The script takes the same arguments",
         "and writes the same archive, but verifies no log.", ""},
     footer = {"", "Examples:", "  umask 077; set -C",
@@ -43,7 +43,7 @@ final class CollectCommand implements Callable<Integer> {
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
     private boolean help;
 
-    @Option(names = "--logs", paramLabel = "FOLDER", description = "also take Kafka's text logs, except the request log")
+    @Option(names = "--logs", paramLabel = "FOLDER", description = "also copy Kafka's text logs, except the request log")
     private Optional<String> logs = Optional.empty();
 
     @Option(names = "--kubernetes", description = "print a script that stops pods, and collects and repairs their volumes")

@@ -67,7 +67,7 @@ public final class CommandLineTool {
         COMMANDS.put("man", ManCommand.class);
     }
 
-    static final String OWN_FAULT = "this is a fault of kraft-audit itself: ";
+    static final String OWN_FAULT = "this is a bug in kraft-audit: ";
     private static final int DEEPEST_CAUSE = 16;
     private static final String OUTPUT_FAILED = "the output could not be written";
 
@@ -94,7 +94,7 @@ public final class CommandLineTool {
             "time in the log.",
             "An argument @FILE stands for the arguments in that file; write a PATH that begins with @ as ./@x.", "",
             "Exit codes: 0 no finding as severe as --fail-on, 1 findings, 2 wrong usage,",
-            "3 input unreadable or nothing found, 70 a fault of kraft-audit.", "",
+            "3 input unreadable or nothing found, 70 a bug in kraft-audit.", "",
             "Examples:",
             "  kraft-audit audit /captures/incident-42                   what is wrong, and what to do",
             "  kraft-audit voters /captures/incident-42                  the committed voters over time",

@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
     header = "what kafka-metadata-quorum describe would have shown, with committed voters", synopsisHeading = "Usage: ",
     customSynopsis = "kraft-audit describe [options] PATH...",
     description = {"", "What DescribeQuorum with committed voters (KIP-1204) would have answered, in the layout of",
-        "kafka-metadata-quorum: by default for the highest high watermark that a leader is proven to have",
-        "exposed, with --at for any.", ""},
+        "kafka-metadata-quorum. By default it answers for the highest high watermark that was provably",
+        "reached. Use --at for another moment.", ""},
     footer = {"", "Examples:", "  kraft-audit describe /captures/incident-42",
     "  kraft-audit describe --at 100 --status node1 node2 node3"})
 final class DescribeCommand extends CaptureCommand {

@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
         "as other commands print them) says where to look in the capture at PATH.", ""},
     footer = {"", "Offsets are log offsets. A checkpoint has offsets of its own, so --from, --to and --committed leave",
         "out checkpoints that lie beside a log. Damage is shown where it is and does not change the exit",
-        "code; `audit` judges it.", "", "Examples:", "  kraft-audit dump node1 --no-noop",
+        "code; `audit` assesses it.", "", "Examples:", "  kraft-audit dump node1 --no-noop",
         "  kraft-audit dump node1 --from 120 --to 140 --status", "  kraft-audit dump node1 --at 02:13 --no-noop",
         "  kraft-audit dump --type PARTITION,TOPIC --format json node1/__cluster_metadata-0",
         "  kraft-audit dump /captures/incident-42 1609", "  kraft-audit dump /captures/incident-42 node1:offset=1609 --hex"})

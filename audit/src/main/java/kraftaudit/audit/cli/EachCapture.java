@@ -119,7 +119,7 @@ final class EachCapture {
         } catch (ArchiveRefused refused) {
             return CaptureSummary.failed(capture.name(), refused.getMessage(), ExitCode.INPUT, csvRaw);
         } catch (OutOfMemoryError tooLarge) {
-            return CaptureSummary.failed(capture.name(), "too large for the memory that Java has", ExitCode.INPUT, csvRaw);
+            return CaptureSummary.failed(capture.name(), "too large for Java's heap", ExitCode.INPUT, csvRaw);
         } catch (Exception | StackOverflowError fault) {
             return CaptureSummary.failed(capture.name(), CommandLineTool.OWN_FAULT + fault, ExitCode.FAULT, csvRaw);
         }

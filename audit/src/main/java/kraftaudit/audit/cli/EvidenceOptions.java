@@ -26,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
 final class EvidenceOptions {
 
     @Option(names = "--strict",
-        description = "also exit 1 if nothing of the period was examined, the copies have a gap in it, or the check of the "
+        description = "also exit 1 if no part of the period was examined, the copies have a gap in it, or the check of the "
             + "voters or the cluster id is undecided")
     private boolean strict;
 

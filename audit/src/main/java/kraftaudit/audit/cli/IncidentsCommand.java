@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     "what went wrong in the cluster, worst first",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit incidents [options] PATH...",
     description = {"", "Outages, unclean elections, failed brokers and quorum problems: when each began, what triggered",
-        "it, what it affected, what ended it and what changed just before. Routine takes one line.", ""},
+        "it, what it affected, what ended it and what changed just before. Routine events share one line.", ""},
     footer = {"", "Examples:", "  kraft-audit incidents --details /captures/incident-42",
         "  kraft-audit incidents --since -1d --topic orders node1", "  kraft-audit incidents --format csv node1 > incidents.csv"})
 final class IncidentsCommand extends CaptureCommand {
@@ -48,7 +48,7 @@ final class IncidentsCommand extends CaptureCommand {
     @Mixin
     private PeriodOptions period;
 
-    @Option(names = "--details", description = "text: the course of each incident, and each piece of routine")
+    @Option(names = "--details", description = "text: the timeline of each incident, and every routine event")
     private boolean details;
 
     @Mixin

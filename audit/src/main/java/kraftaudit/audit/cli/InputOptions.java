@@ -60,13 +60,13 @@ final class InputOptions {
     @Option(names = "--stopped", arity = "0..1", paramLabel = "IDS", fallbackValue = "true",
         preprocessor = StoppedNodes.OnlyIds.class, converter = StoppedNodes.Converter.class,
         description = "every node was stopped when it was copied, so the plan treats all as down and more can be proven; "
-            + "--stopped=1,3 says that only these were")
+            + "--stopped=1,3 says this of nodes 1 and 3 only")
     private Optional<StoppedNodes> stopped = Optional.empty();
 
     @Option(names = "--running", arity = "0..1", paramLabel = "IDS", fallbackValue = "true",
         preprocessor = StoppedNodes.OnlyIds.class, converter = StoppedNodes.Converter.class,
-        description = "the cluster was running when it was copied, so unequal replicas are no sign of a crash; --running=2 says "
-            + "that this node's process was")
+        description = "the cluster was running when it was copied, so differences between replicas do not indicate a crash; "
+            + "--running=2 says this of node 2 only")
     private Optional<StoppedNodes> running = Optional.empty();
 
     @Option(names = "--log-zone", paramLabel = "[ID=]ZONE", split = ",",
@@ -74,7 +74,7 @@ final class InputOptions {
     private List<String> logZones = List.of();
 
     @Option(names = "--jobs", paramLabel = "N", converter = ArchiveOptions.CountConverter.class,
-        description = "files read at a time (default: as many as there are cores)")
+        description = "how many files to read in parallel (default: the number of cores)")
     private Optional<Integer> jobs = Optional.empty();
 
     @Mixin

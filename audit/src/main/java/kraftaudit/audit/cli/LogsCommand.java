@@ -39,8 +39,8 @@ import picocli.CommandLine.Option;
 @Command(addMethodSubcommands = false, name = "logs",
     header = "why a node stopped or failed to start, according to server.log",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit logs [options] PATH...",
-    description = {"", "The life of each process: when it started, with which release, how it ended and for what stated cause.",
-        "A PATH is server.log or one of its relatives, the output of docker, kubectl or journalctl, a folder or",
+    description = {"", "Shows when each Kafka process started, which release it ran, and how and why it ended.",
+        "A PATH is server.log or another Kafka log, the output of docker, kubectl or journalctl, a folder or",
         "an archive of these, or - for standard input. No raw line and no secret is shown.", ""},
     footer = {"", "Examples:", "  kraft-audit logs /var/log/kafka", "  docker compose logs --timestamps | kraft-audit logs -",
         "  kraft-audit logs --since -1h --node 2 --format csv /captures/incident-42"})
@@ -66,12 +66,12 @@ final class LogsCommand extends CaptureCommand {
     @Option(names = "--principal", paramLabel = "NAME", description = "only requests of this user, such as alice or User:alice")
     private Optional<String> principal = Optional.empty();
 
-    @Option(names = "--details", description = "text: every event, unfolded, with routine warnings")
+    @Option(names = "--details", description = "text: every event on its own line, including routine warnings")
     private boolean details;
 
     @Option(names = "--fail-on", paramLabel = "SEVERITY", defaultValue = "never",
         description = "exit 1 at or above this: ${COMPLETION-CANDIDATES} (default never). A node that is down or blocked is "
-            + "irregular, and earlier trouble is a note")
+            + "irregular, and an earlier problem is a note")
     private AuditCommand.FailOn failOn;
 
     private List<KnownMessage> pasted = List.of();

@@ -13,7 +13,7 @@ import picocli.CommandLine;
 /** Prints the man page, made from the same definitions that parse the command line. */
 @Command(addMethodSubcommands = false, name = "man", header = "the man page", synopsisHeading = "Usage: ",
     customSynopsis = "kraft-audit man",
-    description = {"", "Prints the man page, in the language of man(7).", ""},
+    description = {"", "Prints the man page, in man(7) format.", ""},
     footer = {"", "Examples:", "  kraft-audit man | man -l -", "  kraft-audit man > /usr/local/share/man/man1/kraft-audit.1"})
 final class ManCommand implements Callable<Integer> {
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")

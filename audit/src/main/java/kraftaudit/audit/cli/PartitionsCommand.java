@@ -50,7 +50,7 @@ final class PartitionsCommand extends CaptureCommand {
         description = "only partitions of which this broker has a replica or a folder")
     private Optional<Integer> broker = Optional.empty();
 
-    @Option(names = "--details", description = "text: every partition, not only those in trouble")
+    @Option(names = "--details", description = "text: every partition, not only those with problems")
     private boolean details;
 
     @Option(names = {"-o", "--output"}, paramLabel = "DIR",

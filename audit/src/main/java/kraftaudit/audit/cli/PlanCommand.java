@@ -60,12 +60,14 @@ final class PlanCommand extends CaptureCommand {
     private Optional<Path> folder = Optional.empty();
 
     @Option(names = ChoiceWords.OPTION, arity = "0..1", paramLabel = "PARTITIONS", preprocessor = AcceptedLoss.OnlyAttached.class,
-        description = "where no replica has every message, keep in the topic what the default plan only saves, and give up "
-            + "others; --accept-loss=orders-0 does so in one partition. For a lost quorum, it works as in recover")
+        description = "if no replica has every message, elect the replica whose messages the default plan only saves to a "
+            + "folder, and lose other messages from the topic instead; --accept-loss=orders-0 does so in one partition. For a "
+            + "lost quorum, it works as in recover")
     private List<String> acceptLoss = new ArrayList<>();
 
     @Option(names = RepairSteps.ON_REQUEST,
-        description = "write the repair even if the metadata log has records or a level that kraft-audit does not know")
+        description = "write the repair even if the metadata log has record types or a feature level that kraft-audit does not "
+            + "know")
     private boolean untried;
 
     @Override

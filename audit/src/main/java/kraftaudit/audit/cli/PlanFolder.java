@@ -63,8 +63,8 @@ final class PlanFolder {
 
     static void mustBeTried(ClusterReport cluster) throws WrongUsage {
         if (RepairActions.isUntried(cluster.analysis())) {
-            throw new WrongUsage("the metadata log has records or a level that kraft-audit does not know, so the repair was "
-                + "never tried on this Kafka. To write it all the same, use plan " + RepairSteps.ON_REQUEST);
+            throw new WrongUsage("the metadata log has record types or a feature level that kraft-audit does not know, so the "
+                + "repair is untested on this Kafka release. To write it anyway, use plan " + RepairSteps.ON_REQUEST);
         }
     }
 

@@ -75,11 +75,12 @@ final class RecoverCommand extends CaptureCommand {
 
     @Option(names = ChoiceWords.OPTION, arity = "0..1", paramLabel = "PARTITIONS", preprocessor = AcceptedLoss.OnlyAttached.class,
         description = "write even if committed metadata is or may be lost. --accept-loss=orders-0 is a separate choice: it keeps "
-            + "in that partition what the default plan only saves, and gives up other messages")
+            + "the messages that the default plan only saves to a folder, and loses others from that partition instead")
     private List<String> acceptLoss = new ArrayList<>();
 
     @Option(names = "--gone", paramLabel = "IDS", split = ",", hideParamSyntax = true,
-        description = "plan without these brokers, which were not copied and never come back; what only they held is lost")
+        description = "plan without these brokers, which were not copied and will never return; messages that no other broker "
+            + "has are lost")
     private List<Integer> gone = new ArrayList<>();
 
     @Option(names = "--dynamic", description = "make a static quorum dynamic: its voters move from the settings into the log, so "

@@ -14,9 +14,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Lists the rules. */
-@Command(addMethodSubcommands = false, name = "rules", header = "the catalogue of rules, or the page of one",
+@Command(addMethodSubcommands = false, name = "rules", header = "lists the rules, or explains one",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit rules [options] [ID]",
-    description = {"", "Every rule with its severity; with an ID the page of that rule, in Markdown.", ""},
+    description = {"", "Lists every rule with its severity. With an ID, prints that rule's page in Markdown.", ""},
     footer = {"", "Examples:", "  kraft-audit rules", "  kraft-audit rules V04"})
 final class RulesCommand extends PrintingCommand implements Formats.Has {
     @Parameters(paramLabel = "ID", arity = "0..1", completionCandidates = Candidates.Words.class,
@@ -47,7 +47,7 @@ final class RulesCommand extends PrintingCommand implements Formats.Has {
     private String one(String wanted) throws WrongUsage {
         if (format.format() != FormatOption.Format.TEXT) {
             throw new WrongUsage("the page of a rule is Markdown text; --format " + format.format()
-                + " goes only with the list");
+                + " applies only to the list");
         }
         return ExplainCommand.explained(wanted, output().style());
     }

@@ -119,8 +119,8 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
             String verb = file.value().isEmpty() ? " could not be read: " : " has ";
             file.oddities().forEach(oddity -> remarks.add(file.file().name() + verb + oddity.found() + "."));
         }
-        UnusedSettings.lookalikes(files, settings).forEach(file -> remarks.add(file.name() + " looks like settings, but is not "
-            + "named like them and was not used. Give it as a PATH."));
+        UnusedSettings.lookalikes(files, settings).forEach(file -> remarks.add(file.name() + " looks like a settings file, but "
+            + "has an unusual name and was not used. Give it as a PATH."));
         for (CapturedFile file : files) {
             boolean mayBeSettings = FileNames.isSettings(file.ownName()) || file.ownName().matches("(?s).*\\.ya?ml");
             if (file.kind() == FileKind.SYMBOLIC_LINK && mayBeSettings) {

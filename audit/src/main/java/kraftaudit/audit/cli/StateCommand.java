@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     header = "the cluster's metadata at any moment, each value with the record that set it",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit state [options] PATH...",
     description = {"", "Topics, partitions, settings, ACLs, quotas, users, nodes and features at any moment, each with the",
-        "record that set it. The log does not record who wrote it. JSON is one document a line.", ""},
+        "record that set it. The log does not record who wrote it. JSON has one document per line.", ""},
     footer = {"", "Examples:", "  kraft-audit state --at 2026-03-01 --kind acl --name payments /captures/incident-42",
         "  kraft-audit state --format csv node1 > state.csv"})
 final class StateCommand extends CaptureCommand {

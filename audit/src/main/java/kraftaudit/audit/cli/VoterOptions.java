@@ -17,10 +17,12 @@ import picocli.CommandLine.Option;
 /** The options of {@code plan} that ask for other voters. */
 final class VoterOptions {
     @Option(names = "--voters", paramLabel = "IDS",
-        description = "give the steps to these voters, such as 1,2,4; write a new machine or a new address as 4=host:port")
+        description = "print the steps that change the quorum to these voters, such as 1,2,4; write a new machine or a new "
+            + "address as 4=host:port")
     private Optional<String> voters = Optional.empty();
 
-    @Option(names = "--dynamic", description = "give the steps from a static to a dynamic quorum (Kafka 4.1 and later)")
+    @Option(names = "--dynamic", description = "print the steps that convert a static quorum to a dynamic one (Kafka 4.1 and "
+        + "later)")
     private boolean dynamic;
 
     boolean areGiven() {

@@ -44,8 +44,7 @@ final class VotersCommand extends CaptureCommand {
     @Mixin
     private AtOption at = new AtOption();
 
-    @Option(names = "--table", description = "the central table of a case folder, in which each new metadata.version "
-        + "begins a row too")
+    @Option(names = "--table", description = "print the table of quorum.csv, which also has a row for each new metadata.version")
     private boolean table;
 
     @Option(names = "--changes", description = "list every change of the voters: committed, lost, aborted or undecided")

@@ -79,7 +79,7 @@ public final class CompareText {
     private static String histories(CaptureHistory cluster) {
         long parted = cluster.branches().stream().filter(branch -> !branch.apart()).count();
         return parted > 1 ? parted + " branches" : parted == cluster.branches().size() ? "one history"
-            : "one history as far as they share offsets";
+            : "one history wherever the copies overlap";
     }
 
     // ---- pairs ----
@@ -261,7 +261,7 @@ public final class CompareText {
             }
         }
         page.line(2, 6, "Brokers store data under the topic id that they were given. Data under the other id is orphaned once "
-            + "its branch is given up.");
+            + "its branch is discarded.");
     }
 
     // ---- one id, several histories ----

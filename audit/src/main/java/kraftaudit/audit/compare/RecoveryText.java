@@ -32,8 +32,8 @@ final class RecoveryText {
         proven(page, recovery, best);
         voters(page, recovery);
         if (comparison.cluster().conflict()) {
-            page.line(Page.Mark.BAD, "CONFLICT", 2, 4, ": Branches that exclude each other are both proven, so every choice "
-                + "gives up committed records. The quorum was split, or files were edited or formatted again.");
+            page.line(Page.Mark.BAD, "CONFLICT", 2, 4, ": Conflicting branches are both proven, so every choice loses committed "
+                + "records. The quorum was split, or files were edited or formatted again.");
         }
         recovery.rest().ifPresent(rest -> rest(page, rest));
         givenUp(page, comparison, best);
@@ -59,7 +59,8 @@ final class RecoveryText {
             text += " Its node is not a controller, but `kraft-audit recover` writes log directories for controllers from it.";
         }
         List<String> equals = recovery.equals();
-        return equals.isEmpty() ? text : text + " " + English.and(equals) + (equals.size() == 1 ? " is" : " are") + " as good.";
+        return equals.isEmpty() ? text : text + " " + English.and(equals) + (equals.size() == 1 ? " is"
+            : " are") + " equally good.";
     }
 
     private static void proven(Page page, Recovery recovery, Recovery.Ranked best) {
@@ -67,7 +68,7 @@ final class RecoveryText {
             page.line(2, 4, "No record is proven committed, so it is not known whether any copy holds all that was committed.");
         } else if (best.holdsProven()) {
             page.line(2, 4, "It holds every record that is proven committed, up to high watermark " + recovery.provenEnd() + "."
-                + (best.dead() > 0 ? " It leaves the main branch at offset " + best.deadFrom().orElse(0) + "." : ""));
+                + (best.dead() > 0 ? " It diverges from the main branch at offset " + best.deadFrom().orElse(0) + "." : ""));
         } else {
             page.line(Page.Mark.BAD, "INCOMPLETE", 2, 4, ": No copy holds every record that is proven committed. This one lacks "
                 + lacks(best) + ".");
@@ -77,14 +78,14 @@ final class RecoveryText {
     private static void voters(Page page, Recovery recovery) {
         Optional<VoterSet> set = recovery.lastProven().flatMap(VoterSpan::voters);
         if (set.isEmpty()) {
-            page.line(2, 4, "The voters are not proven, so it is not known whether a majority of them is here.");
+            page.line(2, 4, "The voters are not proven, so it is not known whether a majority of them was copied.");
             return;
         }
         String here = recovery.missing().isEmpty() ? "Each has a copy here."
             : "There are copies of " + recovery.present().size() + " of the " + set.get().voters().size() + " (missing: "
                 + ids(recovery.missing()) + "), and a majority is " + set.get().majority() + ".";
         page.line(2, 4, "Last proven voters: " + Words.ids(set.get()) + ". " + here
-            + (recovery.majorityHere() ? "" : " A voter that is not here may hold committed records that no copy has."));
+            + (recovery.majorityHere() ? "" : " A voter that was not copied may hold committed records that no copy has."));
     }
 
     private static String ids(List<Voter> voters) {
@@ -106,9 +107,9 @@ final class RecoveryText {
             if (!content.branch().copies().contains(best.copy()) && content.records() > 0) {
                 List<String> changes = content.notable().stream().filter(n -> n.type().equals("KRAFT_VOTERS"))
                     .map(n -> Long.toString(n.at().offset())).toList();
-                page.line(2, 4, "Recovering from it gives up " + English.count(content.records(), "record") + " of "
+                page.line(2, 4, "Recovering from it discards " + English.count(content.records(), "record") + " of "
                     + CompareText.names(content.branch().copies()) + ", from offset " + content.from() + " on"
-                    + (changes.isEmpty() ? "" : ", with the change of voters at " + English.and(changes)) + ". "
+                    + (changes.isEmpty() ? "" : ", including the voter change at " + English.and(changes)) + ". "
                     + status(content));
             }
         }
@@ -129,7 +130,7 @@ final class RecoveryText {
     private static void ranking(Page page, Recovery recovery, CaptureHistory cluster) {
         boolean all = cluster.conflict() || !cluster.series().isCurrent(recovery.recommended().orElseThrow());
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("copy", "node is", "last epoch", "log end", "recovering from it would lose"));
+        rows.add(List.of("copy", "role", "last epoch", "log end", "recovering from it would lose"));
         recovery.ranking().stream().filter(copy -> all || cluster.series().isCurrent(copy.copy())).forEach(copy -> rows.add(
             List.of(copy.copy(), role(copy.role()), copy.lastEpoch() < 0 ? "none" : Integer.toString(copy.lastEpoch()),
             Long.toString(copy.endOffset()), loss(copy, cluster.conflict()))));

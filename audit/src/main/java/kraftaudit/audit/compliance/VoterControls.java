@@ -24,7 +24,7 @@ import kraftaudit.replay.cluster.TextLogs;
 
 /** The controls about the quorum's history, as far as the rules do not decide them. */
 final class VoterControls {
-    static final String NO_RECORDS = "The copies hold no metadata record of this period.";
+    static final String NO_RECORDS = "The copies contain no metadata records from this period.";
     private static final String IN_PART = " Part of the period is not covered.";
 
     private final QuorumTable table;

@@ -138,7 +138,7 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
         String partitions = Names.count(alike.stream().map(Episode::partition).distinct().count(), "partition");
         return switch (type) {
             case UNCLEAN_ELECTION -> partitions + " had an unclean leader election";
-            case LAST_LEADER_RETURNED -> partitions + " got the last leader back after a crash";
+            case LAST_LEADER_RETURNED -> partitions + " re-elected the last leader after a crash";
             case REASSIGNMENT -> partitions + " being reassigned" + length;
             case BROKER_DOWN, DIRECTORY_FAILED -> PartitionEntry.words(type) + length;
             default -> partitions + " " + PartitionEntry.words(type) + length;

@@ -46,7 +46,7 @@ final class Change {
             case "empty" -> new Conditions.Empty(here);
             case "present" -> new Conditions.Present(here);
             case "starts" -> new Conditions.StartsAt(directory, name, Long.parseLong(rest.next()));
-            default -> throw new Refusal("fix.jar is not that of this plan: copy the folder again");
+            default -> throw new Refusal("fix.jar belongs to a different plan: copy the folder again");
         };
     }
 

@@ -57,7 +57,8 @@ final class Conditions {
             Path starts = directory.resolve("log-start-offset-checkpoint");
             String lines = Files.exists(starts) ? new String(Files.readAllBytes(starts), StandardCharsets.UTF_8) : "";
             if (lines.lines().map(line -> line.strip().split("\\s+")).anyMatch(this::cuts)) {
-                throw new Refusal("Kafka would cut " + partition + " at its log start: set that to 0 in " + starts.getFileName());
+                throw new Refusal("Kafka would truncate " + partition + " at its log start: set that to 0 in "
+                    + starts.getFileName());
             }
         }
 

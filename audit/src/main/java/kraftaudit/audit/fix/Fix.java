@@ -86,7 +86,7 @@ public final class Fix {
             case "release" -> release(metadata(rest));
             case "log" -> compare(rest, any -> true);
             case "segments" -> compare(rest, file -> file.isSegment() && file.length() > 0);
-            default -> throw new Refusal("fix.jar is not that of this plan: copy the folder again");
+            default -> throw new Refusal("fix.jar belongs to a different plan: copy the folder again");
         };
     }
 
@@ -129,7 +129,7 @@ public final class Fix {
 
     private void mustNotVerify() throws Refusal {
         if (verifies()) {
-            throw new Refusal("node " + arguments.get(4) + " has not got all of the repair: run its earlier steps again");
+            throw new Refusal("node " + arguments.get(4) + " is only partly repaired: run its earlier steps again");
         }
     }
 

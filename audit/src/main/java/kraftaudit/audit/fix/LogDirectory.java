@@ -82,7 +82,7 @@ final class LogDirectory implements AutoCloseable {
         }
         String type = Writes.store(folder).type();
         if (List.of("overlay", "tmpfs").contains(type) && !type.equals(Writes.store(path).type())) {
-            throw new Refusal("OLD is in memory or in the container, and would not last: put it on a volume");
+            throw new Refusal("OLD is in memory or in the container, and would be lost on a restart: put it on a volume");
         }
         return folder;
     }

@@ -53,7 +53,7 @@ public final class MetadataRepair {
         from = added.isEmpty() ? 0 : records.toFile().length() - added.get().length();
         if (added.isPresent()
             && (from < 0 || !Content.of(added.get().name(), records, from, Files.size(records)).equals(added.get()))) {
-            throw new Refusal(records + " is missing, or is not the file of this plan: copy the folder again");
+            throw new Refusal(records + " is missing, or belongs to a different plan: copy the folder again");
         }
     }
 
@@ -102,7 +102,7 @@ public final class MetadataRepair {
         Path state = log.path().resolve("quorum-state");
         Matcher epoch = EPOCH.matcher(Files.exists(state) ? Files.readString(state, StandardCharsets.ISO_8859_1) : "");
         if (epoch.find() && Long.parseLong(epoch.group(1)) > highestEpoch) {
-            throw new Refusal("Kafka has run since this plan was made, so the plan is spent: " + Refusal.START_OVER);
+            throw new Refusal("Kafka has run since this plan was made, so the plan no longer applies: " + Refusal.START_OVER);
         }
     }
 
@@ -115,7 +115,7 @@ public final class MetadataRepair {
         Path epochs = log.path().resolve(EpochHistory.FILE);
         if (!found.equals(finished()) || !Files.exists(epochs)
             || !Files.readString(epochs, StandardCharsets.ISO_8859_1).equals(EpochHistory.of(log))) {
-            throw new Refusal("this controller has not got all of the repair: run the earlier steps again");
+            throw new Refusal("this controller is only partly repaired: run the earlier steps again");
         }
     }
 
@@ -150,7 +150,7 @@ public final class MetadataRepair {
             writes.copy(records, from, Files.size(records), log.path().resolve(added.get().name()));
         }
         writes.text(log.path().resolve(EpochHistory.FILE), EpochHistory.of(log));
-        return "the metadata log is ready, and this controller cannot start until it is released";
+        return "the metadata log is ready, and this controller cannot start until it is unblocked";
     }
 
     private static long bytes(Collection<Content> files) {
@@ -176,7 +176,8 @@ public final class MetadataRepair {
         if (!Files.exists(block())) {
             return "done before: this controller can start";
         } else if (!isBlocked()) {
-            throw new Refusal("another plan has blocked this controller since: go on with that one, or " + Refusal.START_OVER);
+            throw new Refusal("a different plan has since blocked this controller: continue with that plan, or "
+                + Refusal.START_OVER);
         } else if (dryRun) {
             return "would let this controller start";
         }

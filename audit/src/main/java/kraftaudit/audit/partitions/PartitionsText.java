@@ -58,7 +58,7 @@ public final class PartitionsText {
     private void write(ChosenPartitions chosen, Triage triage, boolean details) {
         NextStart start = NextStart.of(analysis).under(triage.plan(), analysis.cluster());
         boolean held = start.nodes().stream().anyMatch(node -> node.result() == NextStart.Result.DO_NOT_START);
-        String calm = held ? "no trouble was found, but not every node may start." : "no trouble was found.";
+        String calm = held ? "no problem was found, but not every node may start." : "no problem was found.";
         Set<Entity> shutDown = analysis.incidents().stream().filter(Incident::planned)
             .flatMap(routine -> routine.of(Episode.Type.OFFLINE).stream()).filter(Episode::lasts)
             .flatMap(episode -> episode.partition().stream()).collect(Collectors.toSet());
@@ -70,13 +70,13 @@ public final class PartitionsText {
             .sorted(Comparator.comparing((Outlook one) -> one.replicas().stream().allMatch(row -> row.discard().isEmpty()))
                 .thenComparing(one -> !one.isOffline())).toList();
         page.line(0, 2, Words.cluster(analysis.cluster()) + ": " + Names.count(chosen.partitions().size(), "partition") + ", "
-            + (troubled.isEmpty() ? calm : Names.number(troubled.size()) + " in trouble."));
+            + (troubled.isEmpty() ? calm : Names.number(troubled.size()) + " with problems."));
         chosen.limits().forEach(sentence -> page.line(0, 2, sentence));
         page.heading("At the next start");
         start.nodes().forEach(node -> page.line(2, 4, node(node)));
         (details ? chosen.partitions().stream() : troubled.stream().limit(SHOWN)).forEach(this::partition);
         if (!details && troubled.size() > SHOWN) {
-            page.blank().line(0, 2, Names.number(troubled.size() - SHOWN) + " more are in trouble. --details lists all.");
+            page.blank().line(0, 2, Names.number(troubled.size() - SHOWN) + " more have problems. --details lists all.");
         }
         List<Problem.Step> lastResort = LeaderAdvice.lastResort(analysis, troubled.stream()
             .filter(one -> one.partition().filter(shutDown::contains).isEmpty()).toList());
@@ -186,7 +186,7 @@ public final class PartitionsText {
             case UNKNOWN_TOPIC -> "no topic has its id";
             case UNKNOWN_PARTITION -> "the topic has no such partition";
             case NOT_ASSIGNED -> "the broker is not among the replicas";
-            case EXPIRES -> "a time index makes retention take its segment for old";
+            case EXPIRES -> "a time index makes retention treat its segment as expired";
             case FOLLOWS_WITHOUT_FOLDER -> "a new log is filled from the leader";
             case LEADS_WITHOUT_FOLDER -> "it will lead with a new, empty log";
             case NOT_IN_LOG_DIRS -> "its directory is not in log.dirs";
@@ -199,7 +199,7 @@ public final class PartitionsText {
             case NOT_COPIED -> "not copied";
             case UNREAD -> "its files could not be read";
             case CHANGING -> "the node was running, or has run since";
-            case NO_METADATA -> "the metadata here does not decide it";
+            case NO_METADATA -> "the copied metadata is not enough to decide";
             case NOT_COMPARED -> "these files do not show where it diverges from the leader";
         };
     }

@@ -35,8 +35,9 @@ public final class PeriodWords {
                 coverage(account, stretch) + (note(stretch).isEmpty() ? "" : ": " + note(stretch))));
         }
         return Optional.of(new PeriodSection(Words.cluster(account.analysis().cluster()) + ": the period", summary(account), rows,
-            account.isWhole() ? "" : "Faults, routine, the timeline and the tables of voters, changes and access are those of "
-                + "the period. Rules were applied to every file, and answers about the present come from the newest copies."));
+            account.isWhole() ? "" : "Faults, routine events, the timeline and the tables of voters, changes and access cover "
+                + "only the period. Rules were applied to every file, and answers about the present come from the newest "
+                + "copies."));
     }
 
     private static String coverage(PeriodAccount account, Stretch stretch) {
@@ -56,7 +57,7 @@ public final class PeriodWords {
         }
         boolean timed = missing.stream().allMatch(one -> TimeWords.isTime(one.from()) && TimeWords.isTime(one.until()));
         long ms = missing.stream().mapToLong(stretch -> Math.max(0, stretch.until() - stretch.from())).sum();
-        return "Of " + period + ", " + (missing.size() == 1 ? "1 stretch is" : missing.size() + " stretches are") + " NOT covered"
+        return "Of " + period + ", " + (missing.size() == 1 ? "1 part is" : missing.size() + " parts are") + " NOT covered"
             + (timed ? " (" + TimeWords.lasted(ms) + ")." : ".");
     }
 
@@ -78,7 +79,7 @@ public final class PeriodWords {
     private static String net(List<Change> changes) {
         Map<Kind, Long> counts = changes.stream()
             .collect(Collectors.groupingBy(change -> change.entity().kind(), TreeMap::new, Collectors.counting()));
-        return counts.isEmpty() ? "no known value differs between its two sides" : "net difference (gaps.csv): "
+        return counts.isEmpty() ? "no known value differs before and after the gap" : "net difference (gaps.csv): "
             + English.list(counts.entrySet().stream().map(count -> count.getKey() == Kind.CLUSTER ? "values of the cluster"
                 : Names.count(count.getValue(), count.getKey() == Kind.ACL ? "ACL" : count.getKey().toString())).toList());
     }

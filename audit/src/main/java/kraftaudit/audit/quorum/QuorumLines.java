@@ -177,7 +177,7 @@ public final class QuorumLines {
         }
         if (news.isEmpty() && voters.below() == Status.UNPROVEN
             && before.filter(earlier -> earlier.voters().below() == Status.PROVEN).isPresent()) {
-            news.add("none; not proven from here");
+            news.add("no change");
         }
         return news;
     }

@@ -19,6 +19,7 @@ import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -53,7 +54,7 @@ public final class QuorumWords {
         }
         actedOn(facts.voters()).ifPresent(reasons::add);
         if (facts.voters().assumed()) {
-            reasons.add("no copy holds the election of that time, so this is only the setting at the last start");
+            reasons.add("no copy contains the election of that time, so these voters come from the setting at the last start");
         }
         if (!facts.nodesAreKnown()) {
             reasons.add(whyVotersAreOpen(facts.voters()));
@@ -99,37 +100,65 @@ public final class QuorumWords {
         return answer.actedOn().map(ids -> "the leader acted on voters " + English.and(ids));
     }
 
-    /** The voters and how far they are proven, such as {@code 1, 2, 3 (if it was reached)}. */
+    /** The voters and one word for their certainty, such as {@code 1, 2, 3 (undecided)}. */
     public static String answer(VoterAnswer answer) {
-        return voters(answer.span()) + " (" + terms(answer) + ")";
+        return voters(answer.span()) + " (" + terms(answer, certainty(answer)) + ")";
     }
 
     /** The same for a time. If the voters were committed by then, it does not matter how far the high watermark had got. */
     public static String answer(AnswerThen then) {
-        VoterAnswer latest = then.latest();
-        String proof = proof(latest);
-        if (then.isOpen()) {
-            proof = "if their record was committed by then";
-        } else if (!then.onTrack() && !latest.assumed() && !latest.disputed()) {
-            proof = "if no later change is missing from the copies";
-        } else if (latest.span().source() != VoterSource.STATIC) {
-            proof = then.earliest().map(QuorumWords::proof).orElse(proof);
-        }
-        return voters(latest.span()) + " (" + terms(latest, proof) + ")";
+        String certainty = condition(then).isPresent() ? Standing.UNDECIDED.word() : certainty(deciding(then));
+        return voters(then.latest().span()) + " (" + terms(then.latest(), certainty) + ")";
     }
 
-    /** How far the high watermark had got at a time, as a sentence. */
+    /** The voters at a time, with the condition under which an undecided answer is right. */
+    public static String withConditions(AnswerThen then) {
+        return voters(then.latest().span()) + " (" + terms(then.latest(), condition(then).orElse(proof(deciding(then)))) + ")";
+    }
+
+    private static String certainty(VoterAnswer answer) {
+        if (answer.reached() != Status.UNPROVEN || answer.assumed()) {
+            return proof(answer);
+        }
+        return (isFinalButNotReached(answer) ? Standing.COMMITTED : Standing.UNDECIDED).word();
+    }
+
+    private static boolean isFinalButNotReached(VoterAnswer answer) {
+        return answer.isOnlyDurable() && answer.standing() == Standing.COMMITTED;
+    }
+
+    private static Optional<String> condition(AnswerThen then) {
+        if (then.isOpen()) {
+            return Optional.of("if their record was committed by then");
+        }
+        boolean mayMissChange = !then.onTrack() && !then.latest().assumed() && !then.latest().disputed();
+        return mayMissChange ? Optional.of("if no later change is missing from the copies") : Optional.empty();
+    }
+
+    /** The answer whose proof counts for a time. */
+    private static VoterAnswer deciding(AnswerThen then) {
+        return then.latest().span().source() == VoterSource.STATIC ? then.latest() : then.earliest().orElse(then.latest());
+    }
+
+    /** How far the high watermark had got at a time, and why the voters are undecided if they are. */
     public static String bounds(AnswerThen then) {
-        String atMost = "The high watermark was at most " + Names.number(then.atMost()) + ", where the copied log ended then. ";
-        return atMost + then.earliest().map(earliest -> "The records until then prove " + Names.number(then.atLeast())
-            + (then.isOpen() ? ", where the voters were " + voters(earliest.span()) : "") + ".")
-            .orElse("The records until then prove none.");
+        String least = Names.number(then.atLeast());
+        String range = Names.number(then.atMost());
+        if (then.earliest().isEmpty()) {
+            range = "at most " + range;
+        } else if (then.atLeast() != then.atMost()) {
+            range = "between " + least + " and " + range;
+        }
+        String earlier = then.earliest().filter(any -> then.isOpen())
+            .map(earliest -> " At " + least + ", the voters were " + voters(earliest.span()) + ".").orElse("");
+        return "At that time the high watermark was " + range + "." + earlier
+            + (then.onTrack() ? "" : " This assumes that no later records are missing from the copies.");
     }
 
     /** How far the voters of an answer are proven, or why they are unknown. */
     public static String terms(VoterAnswer answer) {
-        boolean durable = answer.isOnlyDurable() && answer.standing() == Standing.COMMITTED;
-        return terms(answer, durable ? "proven final, though no file shows this high watermark" : proof(answer));
+        return terms(answer,
+            isFinalButNotReached(answer) ? "final, but no file shows that this high watermark was reached" : proof(answer));
     }
 
     /** The record or file that names the voters of an answer, and the kind of its proof. */
@@ -142,7 +171,8 @@ public final class QuorumWords {
         String where = record.kind() == Cause.Kind.RECORD
             ? "the record at " + Locator.offset(record.copy(), record.offset()).text()
             : "the checkpoint " + record.place().file();
-        return where + (answer.votersAreKnown() && !span.proofs().isEmpty() ? "; proven by " + span.proofs().get(0) : "");
+        return where
+            + (answer.votersAreKnown() && !span.proofs().isEmpty() ? "; proven by " + ProofNames.of(span.proofs().get(0)) : "");
     }
 
     private static String terms(VoterAnswer answer, String proof) {
@@ -260,8 +290,8 @@ public final class QuorumWords {
         Set<Optional<VoterSet>> lastSets = main.spans().stream().filter(span -> span.to() >= main.provenEnd())
             .map(VoterSpan::voters).collect(Collectors.toSet());
         if (whole && open > 0 && lastSets.size() == 1 && !lastSets.contains(Optional.<VoterSet>empty())) {
-            return open == 1 ? "Only the last record is not proven, and it changes no voter."
-                : "The last " + Names.count(open, "record") + " are not proven, and they change no voter.";
+            return open == 1 ? "Only the last record is not proven, and it does not change the voters."
+                : "The last " + Names.count(open, "record") + " are not proven, and they do not change the voters.";
         }
         return "The log is proven up to " + (open == 0 ? "its end" : "high watermark " + Names.number(main.provenEnd()))
             + (open > 0 ? " of " + Names.number(main.held().endOffset()) : "")
@@ -271,7 +301,7 @@ public final class QuorumWords {
     /** A sentence that counts them. */
     public static String outcomes(List<Reconfiguration> changes) {
         if (changes.isEmpty()) {
-            return "These files show no change of the voters.";
+            return "These files show no voter change.";
         }
         Map<Reconfiguration.Outcome, Long> counts = new EnumMap<>(Reconfiguration.Outcome.class);
         changes.forEach(change -> counts.merge(change.outcome(), 1L, Long::sum));

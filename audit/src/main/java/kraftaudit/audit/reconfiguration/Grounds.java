@@ -10,6 +10,7 @@ import java.util.Set;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.reconfiguration.Attempt.Fate;
+import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Evidence;
@@ -38,9 +39,10 @@ final class Grounds {
         Optional<Proof> best = best(proofs);
         Set<Assumption> assumed = EnumSet.of(Assumption.FSYNC, Assumption.NO_WIPED_VOTER);
         best.ifPresent(proof -> assumed.addAll(proof.assumptions()));
-        String next = successor.isPresent() ? "controller " + successor.getAsInt() + " took over" : "the quorum went on";
+        String next = successor.isPresent() ? "controller " + successor.getAsInt() + " took over" : "the quorum continued";
         return new Fate(Outcome.LOST, next + " without it", record
-            + best.map(proof -> "; other records were committed in its place, by " + name(proof)).orElse("") + assumes(assumed));
+            + best.map(proof -> "; other records were committed in its place, as shown by " + name(proof)).orElse("")
+            + assumes(assumed));
     }
 
     /** @param emptied the voters that may have acknowledged it before they lost their logs */
@@ -64,9 +66,10 @@ final class Grounds {
 
     private static String name(Proof proof) {
         if (!proof.kind().exposed()) {
-            return proof.kind() + " of " + English.and(proof.evidence().stream().map(Evidence::copy).sorted().toList());
+            return ProofNames.of(proof.kind()) + " on "
+                + English.and(proof.evidence().stream().map(Evidence::copy).sorted().toList());
         }
-        return proof.kind() + " at offset " + proof.shownAt();
+        return ProofNames.of(proof.kind()) + " at offset " + proof.shownAt();
     }
 
     private static String assumes(Collection<Assumption> assumptions) {

@@ -234,7 +234,8 @@ final class LoggedChanges {
         long offset = one.record().offset();
         Optional<RaftLine> inEpoch = Optional.ofNullable(commits.get(one.epoch())).map(ends -> ends.higherEntry(offset))
             .map(Map.Entry::getValue);
-        Optional<String> logged = one.committed().or(() -> inEpoch).map(line -> line.line() + " shows a commit beyond it");
+        Optional<String> logged = one.committed().or(() -> inEpoch).map(line -> line.line() + " shows that a later offset was "
+            + "committed");
         long endOfEpoch = one.epoch() < 0 ? 0 : main.held().endOfEpoch(one.epoch(), main.provenHeldEnd() - 1);
         if (logged.isEmpty() && endOfEpoch > offset && main.isProven(endOfEpoch - 1)) {
             return Optional.of("the metadata log has later committed records of epoch " + one.epoch());

@@ -110,7 +110,7 @@ final class RecordedChanges {
         if (record.kind() == Cause.Kind.CHECKPOINT) {
             return new Attempt(record.offset(), record.timestamp(), OptionalLong.empty(), OptionalInt.empty(), effect,
                 Source.CHECKPOINT, Optional.empty(), Grounds.proven("the checkpoint " + record.place().file()
-                    + " has other voters than the log before it; no copy holds the records between them", List.of()));
+                    + " lists different voters from the log before it; no copy holds the records between them", List.of()));
         }
         return ofRecord(new RecordAt(record.place(), record.offset(), record.epoch(), record.timestamp()), effect,
             "the record at " + Locator.offset(record.copy(), record.offset()).text(), transition.proofs());

@@ -75,7 +75,7 @@ final class GuideBuilder {
         }
         // Nobody knows which of the two sets counts.
         boolean undecided = recovery.sure().size() > 1 && !recovery.sure().equals(recovery.former());
-        return List.of(words("You need no recovery if " + (undecided ? majority(recovery.sure()) + ", or " : "")
+        return List.of(words("You do not need a recovery if " + (undecided ? majority(recovery.sure()) + ", or " : "")
             + majority(recovery.former()) + " still have their own, undamaged directories"
             + (recovery.dynamic() ? " and their addresses. They can then elect a leader by themselves."
                 : ". They can then elect a leader, once all nodes have their present addresses in `controller.quorum.voters`.")
@@ -94,7 +94,7 @@ final class GuideBuilder {
             String was = Stream.of(node.controller() ? "controller" : "", node.broker() ? "broker" : "")
                 .filter(role -> !role.isEmpty()).collect(Collectors.joining(", "));
             nodes.add(new Guide.NodeRole(node.id(), was,
-                now(node) + (node.ahead() ? "; its metadata goes further than the kept log" : "")));
+                now(node) + (node.ahead() ? "; its metadata log is ahead of the recovered one" : "")));
         }
         return nodes;
     }
@@ -163,9 +163,9 @@ final class GuideBuilder {
     private List<Part> back() {
         return List.of(words("Going back is safe only until a client writes, and only if a majority of the old controllers can "
             + "start from their old logs. After that, copy all nodes and run `recover` again with `--from` an old controller. "
-            + "The first command stops a node and checks that it has taken no messages; go on only if it has passed on every "
-            + "node (ACCEPT_LOSS=yes skips the check). Before the last command, restore each node's settings from OLD. Run that "
-            + "command on the controllers first."),
+            + "The first command stops a node and checks that it has accepted no messages; continue only if it has passed on "
+            + "every node (ACCEPT_LOSS=yes skips the check). Before the last command, restore each node's settings from OLD. Run "
+            + "that command on the controllers first."),
             part(Kind.COMMANDS, actions.back().keySet().stream().map(Script::ofRecovery).toList()));
     }
 

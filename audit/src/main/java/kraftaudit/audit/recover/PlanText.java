@@ -38,7 +38,7 @@ public final class PlanText {
     private String writeSteps(RecoveryPlan plan, Guide guide) {
         title(plan);
         say("First read " + DETAILS + " up to its steps. It says what is lost, and which variables the commands need. It also "
-            + "has the way back.");
+            + "explains how to undo the recovery.");
         guide.steps().stream().map(PlanText::withoutSettings).forEach(this::step);
         return text.toString();
     }

@@ -129,8 +129,8 @@ public final class Planner {
             throw RecoveryRefused.usage("--from: " + chosen.copy() + " holds no record and no checkpoint");
         }
         if (chosen.missingStart().isPresent()) {
-            throw RecoveryRefused.input(chosen.copy() + ": its log begins above offset 0, and no sound checkpoint of it holds "
-                + "what was before; add the checkpoints of this node, or copies of other nodes");
+            throw RecoveryRefused.input(chosen.copy() + ": its log begins above offset 0, and it has no intact checkpoint for "
+                + "the earlier records; add the checkpoints of this node, or copies of other nodes");
         }
         return chosen;
     }
@@ -238,7 +238,7 @@ public final class Planner {
     private Addition addition(boolean dynamic, boolean withVersion, long end, SeenLimits seen) throws RecoveryRefused {
         if (seen.epoch() > Integer.MAX_VALUE - 2 * SeenLimits.EPOCH_MARGIN) {
             throw RecoveryRefused.input("a copy has epoch " + seen.epoch()
-                + ", and the new quorum needs a higher one than Kafka can count; leave out the copy with that epoch if it is "
+                + ", and the new quorum would need an epoch above Kafka's maximum; leave out the copy with that epoch if it is "
                 + "damaged");
         }
         long most = Math.min(MOST_NO_OPS, Long.MAX_VALUE - end - 2);

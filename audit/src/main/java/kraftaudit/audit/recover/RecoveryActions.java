@@ -68,8 +68,9 @@ final class RecoveryActions {
         recovery.voters().forEach(this::setUpVoter);
         actions.add(new Action(Type.VERIFY, List.of(), "", List.of(), voters.stream().map(tasks::isPlaced).toList()));
         if (tasks.blocksVoters()) {
-            actions.add(new Action(Type.RELEASE_CONTROLLERS, voters, "Lift the block. The command needs the joined verified.txt, "
-                + "and refuses unless every voter has the new log.", List.of(), voters.stream().map(tasks::release).toList()));
+            actions.add(new Action(Type.RELEASE_CONTROLLERS, voters, "Unblock the controllers. The command needs the joined "
+                + "verified.txt, and refuses unless every voter has the new log.", List.of(),
+                voters.stream().map(tasks::release).toList()));
         }
         actions.add(Action.start(starting).with(tasks.startVoters(starting)));
         actions.add(Action.of(Type.WAIT, starting.subList(0, 1), "Wait until the quorum has a leader.")
@@ -112,10 +113,10 @@ final class RecoveryActions {
         boolean all = !recovery.circumstances().abandoned().isEmpty() || recovery.circumstances().strays();
         List<Integer> ids = Stream.of(voters.stream(), others(node -> all || node.controller()).stream(), keptDown)
             .flatMap(some -> some).filter(id -> !gone.contains(id)).distinct().sorted().toList();
-        String text = "Make sure that none comes back by itself: former controllers would elect a leader of their own.";
+        String text = "Make sure that none restarts automatically: former controllers would elect a leader of their own.";
         if (!others(node -> !ids.contains(node.id()) && !held.contains(node.id())).isEmpty()) {
-            text += " The other brokers may go on running." + (recovery.loss().none() || isCutOff() ? ""
-                : " Those that know lost changes stop by themselves as soon as they find the new quorum.");
+            text += " The other brokers can keep running." + (recovery.loss().none() || isCutOff() ? ""
+                : " Brokers that have seen the lost changes stop by themselves as soon as they find the new quorum.");
         }
         if (!Collections.disjoint(ids, brokers)) {
             text += " Without a leader, a broker needs five minutes to stop. You can use `kill -9` instead, which only "
@@ -139,7 +140,7 @@ final class RecoveryActions {
         actions.add(new Action(Type.CHANGE_SETTING, List.of(id), text, settings(voter), List.of()));
         Step install = new Step.Install(id, recovery.preparation().repair());
         actions.add(Action.of(Type.PLACE_RECOVERED_LOG, List.of(id), "Put the new metadata log in place. The old one is moved "
-            + "to OLD." + (tasks.blocksVoters() ? " This blocks the controller." : ""))
+            + "to OLD." + (tasks.blocksVoters() ? " The controller cannot start until a later step unblocks it." : ""))
             .with(tasks.place(voter).causing(tasks.blocksVoters() ? List.of(install) : List.of(install, new Step.Release(id)))));
     }
 
@@ -190,15 +191,16 @@ final class RecoveryActions {
         }
         String roles = recovery.dynamic() || wereBoth.isEmpty() ? "" : " On " + nodes.name(wereBoth) + " also set "
             + "`process.roles=broker`, and take the controller's listener out of `listeners`.";
-        actions.add(new Action(Type.CHANGE_SETTING, joining, "Name the new quorum in server.properties." + quorumAdvice() + roles,
+        actions.add(new Action(Type.CHANGE_SETTING, joining, "Configure the new quorum in server.properties." + quorumAdvice()
+            + roles,
             List.of(quorumSetting()), List.of()));
-        String text = "The script stops a node that runs, moves its metadata log to OLD and starts it; its partitions stay. "
-            + "It formats a disk that is empty." + (wereBoth.isEmpty() ? "" : EMPTY_BROKER);
+        String text = "The script stops the node if it is running, moves its metadata log to OLD and starts it again. It keeps "
+            + "the partitions, and formats any empty disk." + (wereBoth.isEmpty() ? "" : EMPTY_BROKER);
         if (recovery.circumstances().strays()) {
-            text += " It also gives *-stray folders their names back. Do not do that by hand: with its old indexes, a folder "
-                + "loses its messages at the first retention check.";
+            text += " It also restores the original names of *-stray folders. Do not do that by hand: with its old indexes, a "
+                + "folder loses its messages at the first retention check.";
         } else if (!isCutOff() && !Collections.disjoint(joining, brokers)) {
-            text += " Take brokers that are running one after the other, and let each get back into sync.";
+            text += " Do this on one running broker at a time, and wait until it is back in sync.";
         }
         actions.add(Action.of(Type.START_LAST, joining, text).with(tasks.rejoin(joining)));
     }
@@ -223,7 +225,7 @@ final class RecoveryActions {
         String addresses = former.stream().map(id -> "," + Quote.property(formerAddress(id))).collect(Collectors.joining());
         List<Integer> running = nodes.all().stream().filter(id -> !held.contains(id)).toList();
         // A broker without a leader asks only the addresses in its settings, not the voters that it knows.
-        actions.add(new Action(Type.RESTART_WITH_SETTING, running, "Name all controllers, with the addresses that they have now, "
-            + "and restart one node after the other.", List.of(quorumSetting() + addresses), List.of(tasks.restart(running))));
+        actions.add(new Action(Type.RESTART_WITH_SETTING, running, "List all controllers with their current addresses, and "
+            + "restart the nodes one at a time.", List.of(quorumSetting() + addresses), List.of(tasks.restart(running))));
     }
 }

@@ -95,7 +95,7 @@ public final class Sentences {
             .formatted(copy, offset)));
         source.wrongState().ifPresent(wrong -> lines.add("""
             WRONG STATE: the newest checkpoint of %s %s. The new quorum starts with that. Recover from another copy if you can;
-            otherwise set it right with Kafka's tools (`kafka-configs` for users and settings) as soon as there is a leader.
+            otherwise correct it with Kafka's tools (`kafka-configs` for users and settings) as soon as there is a leader.
             `kraft-audit state` shows what the log holds.""".formatted(copy, quote.apply(wrong))));
         if (loss.none()) {
             lines.add("No metadata that was committed before the copies were taken is lost.");
@@ -116,7 +116,7 @@ public final class Sentences {
                 Whatever you start from, the other history is lost; `kraft-audit compare` shows both.""" + harmless);
         }
         loss.minority().ifPresent(leader -> lines.add("""
-            MAY BE LOST: %s, whose log this is. The other voters can have elected another leader and gone on without what it
+            MAY BE LOST: %s, whose log this is. The other voters may have elected another leader and continued without what it
             wrote. Copy them all and run `recover` again before you decide.""".formatted(leader)));
         if (loss.proven() > 0) {
             lines.add("LOST: %s does not have %s that had been committed.%s".formatted(copy,
@@ -133,7 +133,7 @@ public final class Sentences {
         if (!loss.unseen().isEmpty()) {
             boolean one = loss.unseen().size() == 1;
             lines.add("""
-                MAY BE LOST: what was changed after %s. There is no sound copy of %s %s, and without %s nobody can say
+                MAY BE LOST: what was changed after %s. There is no intact copy of %s %s, and without %s nobody can say
                 whether more was committed. If a disk of %s can still be read, copy it and run `recover` again.""".formatted(
                 Times.local(source.timestamp()).orElse("offset " + source.endOffset()), one ? "controller" : "controllers",
                 ids(loss.unseen().stream().map(Voter::id).toList()), one ? "it" : "them", one ? "it" : "theirs"));
@@ -162,22 +162,22 @@ public final class Sentences {
             : " It also raises the leader epochs of " + English.count(corrections.raises().size(), "partition")
                 + " above those on the disks.";
         String skipped = corrections.nextProducerId().isEmpty() ? ""
-            : " The new log skips all producer ids that the old quorum can have handed out." + raised;
-        return Stream.concat(Stream.of("Settings go back too: if a lost change raised a retention limit, brokers delete by the "
-            + "old one. A broker "
-            + "renames the folders of lost topics to `*-stray`; up to Kafka " + Behaviour.DELETES_STRAY_FOLDERS.last()
-            + " it deletes them." + skipped), repair.stream()).toList();
+            : " The new log skips all producer ids that the old quorum may have assigned." + raised;
+        return Stream.concat(Stream.of("Settings are rolled back too: if a lost change raised a retention limit, brokers apply "
+            + "the old limit again. A broker renames the folders of lost topics to `*-stray`; up to Kafka "
+            + Behaviour.DELETES_STRAY_FOLDERS.last() + " it deletes them." + skipped), repair.stream()).toList();
     }
 
     /** What stands before all else, a paragraph each: that no recovery is needed, and what a start would destroy. */
     public static List<String> warnings(RecoveryPlan plan) {
         List<String> warnings = new ArrayList<>();
         if (!plan.preparation().isNeeded()) {
-            warnings.add("THE QUORUM NEEDS NO RECOVERY, as far as the copies show: a majority of its voters have sound logs. "
+            warnings.add("THE QUORUM NEEDS NO RECOVERY, as far as the copies show: a majority of its voters have intact logs. "
                 + "Follow the plan of `kraft-audit audit` instead, unless those disks or their addresses are gone.");
         }
         if (plan.preparation().isUntried()) {
-            warnings.add("NEVER TRIED ON THIS KAFKA: the metadata log has records or a level that kraft-audit does not know.");
+            warnings.add("UNTESTED ON THIS KAFKA RELEASE: the metadata log has record types or a feature level that kraft-audit "
+                + "does not know.");
         }
         plan.preparation().obstacles().diagnoses().stream().filter(one -> one.urgency().compareTo(Urgency.LOST) <= 0)
             .forEach(one -> warnings.add(one.urgency().label() + ": " + one.summary()));

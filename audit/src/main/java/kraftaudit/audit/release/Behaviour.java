@@ -6,7 +6,7 @@ import kraftaudit.audit.upgrades.Release;
 public enum Behaviour {
     DELETES_STRAY_FOLDERS("3.3", "3.6", "A partition folder that the metadata does not assign to the broker is deleted within a "
         + "minute of the start. Later releases rename it to `*-stray`."),
-    CAPS_MIN_ISR("3.7", "", "`min.insync.replicas` counts at most as many replicas as the partition has. Before, a higher value "
+    CAPS_MIN_ISR("3.7", "", "`min.insync.replicas` is capped at the partition's number of replicas. Before, a higher value "
         + "refuses every write with `acks=all`."),
     HAS_DIRECTORY_IDS("3.7", "", "Each log directory has an id in `meta.properties`, and controllers register in the metadata "
         + "log."),
@@ -21,14 +21,14 @@ public enum Behaviour {
     HAS_DYNAMIC_QUORUM("3.9", "", "`controller.quorum.bootstrap.servers` can replace `controller.quorum.voters`, and a "
         + "controller's listener may be advertised."),
     IGNORES_STORED_VOTERS("3.8", "", "A node starts although its `quorum-state` has other voters than its settings."),
-    UPDATES_VOTER_ADDRESSES("4.1", "", "The voters record follows when a voter comes back at another address. On 3.9 it does "
+    UPDATES_VOTER_ADDRESSES("4.1", "", "The voters record is updated when a voter returns at a different address. On 3.9 it is "
         + "not, and 4.0 is treated like 3.9."),
     MAKES_QUORUM_DYNAMIC("4.1", "", "`kraft.version` can be raised on a static quorum. 3.9 reports success, and stays static."),
     JOINS_BY_ITSELF("4.2", "", "With `controller.quorum.auto.join.enable`, a controller adds itself to the voters."),
     HAS_ZOOKEEPER_MODE("3.3", "3.9", "A node without `process.roles` uses ZooKeeper, and a migration is possible."),
     DROPS_OLD_LEVELS("4.0", "", "A `metadata.version` below 3.3-IV3 cannot be read."),
     RESERVES_CONTROLLER_LISTENERS("4.0", "", "`inter.broker.listener.name` must not name a controller's listener, even on a node "
-        + "that is no broker."),
+        + "that is not a broker."),
     MATCHES_WHOLE_ADDRESSES("4.0", "", "The address of a controller must be nothing but a host and a port. Before, other text "
         + "in front of the host is skipped."),
     CHECKS_GROUP_HEARTBEATS("4.0", "", "The heartbeat interval of a group must be less than its session timeout."),

@@ -56,7 +56,7 @@ public final class OffsetWords {
     public static List<String> meaning(Collection<String> partitions) {
         List<String> sentences = new ArrayList<>();
         if (partitions.stream().anyMatch(name -> name.matches("__consumer_offsets-[0-9]+"))) {
-            sentences.add("A loss in __consumer_offsets sets consumer groups back, so that they read some messages again.");
+            sentences.add("A loss in __consumer_offsets rewinds consumer groups, so that they read some messages again.");
         }
         if (partitions.stream().anyMatch(name -> name.matches("__transaction_state-[0-9]+"))) {
             sentences.add("A loss in __transaction_state can abort a committed transaction, or leave one hanging.");

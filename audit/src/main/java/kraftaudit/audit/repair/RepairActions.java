@@ -97,8 +97,8 @@ public final class RepairActions {
         List<String> calls = topics.entrySet().stream().map(topic -> Task.call("change_when_in_sync", topic.getKey().name(),
             topic.getKey().id().orElseThrow(), topic.getValue() ? "--add-config" : "--delete-config",
             RepairRecords.UNCLEAN_ELECTION + (topic.getValue() ? "=true" : ""))).toList();
-        return Optional.of(Action.of(Type.FOLLOW_UP, "Once all replicas are in sync, put the setting back that can allow unclean "
-            + "leader election again for " + (topics.size() == 1 ? "topic " : "topics ")
+        return Optional.of(Action.of(Type.FOLLOW_UP, "Once all replicas are in sync, restore the original unclean leader "
+            + "election setting of " + (topics.size() == 1 ? "topic " : "topics ")
             + Names.some(topics.keySet().stream().map(Entity::name)) + ", if you still want it. The command needs two "
             + "environment variables: KAFKA (where Kafka is installed) and BROKER (a broker's host:port).")
                 .with(new Task(calls)));
@@ -143,10 +143,10 @@ public final class RepairActions {
     private void offerToGiveUp(List<Integer> unknown) {
         List<Integer> uncopied = unknown.stream().filter(id -> analysis.replicas().node(id).isEmpty()).toList();
         if (!uncopied.isEmpty() && !cluster.withTraces().isEmpty()) {
-            actions.add(Action.of(Type.CHECK, "To give up " + names.apply(uncopied) + " instead, add a folder for each node to "
-                + "the copies, with its server.properties and an empty folder named like each of its log directories. The next "
-                + "plan then lifts the block; skip its steps for that node. Messages that only that node had are lost, and it "
-                + "must never start from its old disks."));
+            actions.add(Action.of(Type.CHECK, "To continue without " + names.apply(uncopied) + " instead, add a folder for each "
+                + "node to the copies, with its server.properties and an empty folder named like each of its log directories. "
+                + "The next plan then unblocks the controllers; skip its steps for that node. Messages that only that node had "
+                + "are lost, and it must never start from its old disks."));
         }
     }
 
@@ -158,7 +158,8 @@ public final class RepairActions {
         if (onlyElects && !anyRestored && RepairPlanner.isNeedlessAfterKill(cluster)) {
             actions.add(Action.of(Type.CHECK, "Find out whether any broker's machine or storage lost power, crashed or was "
                 + "reset; the files do not show it. If only the Kafka processes died, as by `kill -9` or for lack of memory, no "
-                + "acknowledged message is at risk: skip the repair and start the nodes. If you are not sure, go on."));
+                + "acknowledged message is at risk: skip the repair and start the nodes. If you are not sure, continue with the "
+                + "repair."));
         }
     }
 
@@ -218,7 +219,7 @@ public final class RepairActions {
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
             actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then use `kraft-audit collect` "
-                + "on that broker, with its server.properties, because a copy by hand does not show that a disk is empty. The "
+                + "on that broker, with its server.properties, because a manual copy does not show that a disk is empty. The "
                 + "audit will then plan a restart without the lost disk's data."));
             if (analysis.recovery().isPresent()) {
                 actions.add(Action.of(Type.CHECK, "If a broker is gone for good and gets no replacement, run `recover` again "

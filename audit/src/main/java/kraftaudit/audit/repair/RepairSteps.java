@@ -21,11 +21,11 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
     /** The option without which no repair is written for an unknown Kafka. */
     public static final String ON_REQUEST = "--untried-release";
     /** Every plan that writes to a metadata log says this. */
-    public static final String TRIED = "kraft-audit is not a tool of the Kafka project; the repair was drilled on Kafka "
+    public static final String TRIED = "kraft-audit is not a tool of the Kafka project; the repair was tested on Kafka "
         + "3.6, 3.9, 4.0, 4.1 and 4.4.";
 
-    private static final String CUT = "Cut each replica that has a gap in its offsets, so that it fetches the rest from its "
-        + "leader again. The command moves the segments behind the gap to OLD.";
+    private static final String CUT = "Truncate each replica that has a gap in its offsets, so that it fetches the rest from its "
+        + "leader again. The command moves the segments after the gap to OLD.";
 
     /** The calls of the repair program. Each has its arguments, its node and its effect for the gate. */
     public interface Calls {
@@ -71,9 +71,9 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
         List<Action> actions = new ArrayList<>();
         actions.add(Action.keepDown(cluster.down().stream().filter(id -> installs || nodes.contains(id)).toList()));
         actions.add(new Action(Type.REPAIR_METADATA, nodes, words(untried), List.of(), all));
-        actions.addAll(rescue(ofCutFolders(), "Wait until the step before this one is done on all its nodes. " + cut()));
-        actions.add(new Action(Type.RELEASE_CONTROLLERS, repair.blocked(), "Lift the block. The command needs the joined "
-            + "verified.txt, and refuses unless the repair is complete on all nodes.", List.of(), releases));
+        actions.addAll(rescue(ofCutFolders(), "Wait until the previous step is done on all its nodes. " + cut()));
+        actions.add(new Action(Type.RELEASE_CONTROLLERS, repair.blocked(), "Unblock the controllers. The command needs the "
+            + "joined verified.txt, and refuses unless the repair is complete on all nodes.", List.of(), releases));
         if (installs) {
             actions.add(Action.of(Type.START, cluster.down(), "The incomplete replicas will fetch their missing messages."));
         }
@@ -146,16 +146,16 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
     private String words(boolean untried) {
         String saves = onlySaved().isEmpty() ? "" : " The command also saves" + saved();
         if (repair.controllers().isEmpty()) {
-            return "Clear what the earlier repair has left. Records that the quorum went on without are moved aside." + saves;
+            return "Clean up after the earlier repair. Records that the quorum did not keep are moved aside." + saves;
         }
         String leader = repair.choices().isEmpty() ? "the most complete replica" : "the chosen replica";
         String what = repair.batch().isEmpty() ? "Give each controller the last records of the best metadata log."
             : "Make Kafka elect " + leader + " as leader in "
                 + Names.count(repair.batch().elections().size(), "partition") + ", with unclean leader election turned off.";
-        String tried = " This edits Kafka's metadata log, and blocks the controllers. " + TRIED;
+        String tried = " This edits Kafka's metadata log, and blocks the controllers from starting. " + TRIED;
         if (untried) {
-            tried += " This log has records or a level that kraft-audit does not know, so its Kafka may elect leaders by other "
-                + "rules. To write the repair all the same, add " + ON_REQUEST + " to `kraft-audit plan`.";
+            tried += " This log has record types or a feature level that kraft-audit does not know, so its Kafka may elect "
+                + "leaders by other rules. To write the repair anyway, add " + ON_REQUEST + " to `kraft-audit plan`.";
         }
         return what + tried + saves;
     }

@@ -207,7 +207,7 @@ public final class AuditText {
 
     private static void files(Page page, AuditReport report) {
         Map<String, List<String>> byReason = Words.filesNotUsedByReason(report.capture());
-        page.heading("Files seen and not used");
+        page.heading("Files that were not used");
         if (byReason.isEmpty()) {
             page.line(2, 2, "none");
         }

@@ -179,7 +179,7 @@ final class ClusterText {
         int from = Math.max(0, changes.size() - SHOWN);
         return (from > 0 ? from + " before, then " : "") + changes.stream().skip(from)
             .map(leader -> leader.id() + (leader.offset().isPresent() ? " from offset " + leader.offset().getAsLong()
-                : " by quorum-state of " + leader.copy()) + " (epoch " + leader.epoch() + ")")
+                : " according to the quorum-state of " + leader.copy()) + " (epoch " + leader.epoch() + ")")
             .collect(Collectors.joining(", "));
     }
 }

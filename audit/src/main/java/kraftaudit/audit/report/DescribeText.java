@@ -106,7 +106,7 @@ public final class DescribeText {
     private static void lead(Page page, Described described, Description answer) {
         Optional<String> voters = votersInWords(described, answer);
         if (voters.isEmpty() || answer.committed() instanceof Description.Empty) {
-            CommittedVoters last = CommittedVoters.of(described.cluster());
+            CommittedVoters last = CommittedVoters.brief(described.cluster());
             if (described.ofTime()) {
                 voters.ifPresent(before -> page.line(0, 2, "At that time, the last known committed voters were " + before + ".")
                     .blank());
@@ -118,7 +118,7 @@ public final class DescribeText {
         String when = described.ofTime() ? "At that time" : "At high watermark " + Names.number(answer.highWatermark());
         Description.Bounds bounds = answer.bounds();
         String later = bounds.durableVoters().filter(span -> answer.asked().isEmpty() && span.from() > answer.highWatermark())
-            .map(span -> " The later change to " + QuorumWords.voters(span) + source(span) + ", can no longer be lost, but the "
+            .map(span -> " The later change to " + QuorumWords.voters(span) + source(span) + ", is also final, but the "
                 + "files do not show when it took effect.").orElse("");
         page.line(0, 2, when + ", the committed voters were " + voters.get() + "." + later + inProgress(answer)).blank();
     }
@@ -156,7 +156,7 @@ public final class DescribeText {
         boolean open = answer.asked().isPresent() && answer.highWatermark() > 0 && !answer.exposed();
         String condition = described.ofTime() ? " (at most)" : " (if it was reached)";
         field(page, "HighWatermark", text(answer.answered()) + (open ? condition : "")
-            + (inferred ? " (at least; Kafka stores none, so the live one can be higher)" : ""));
+            + (inferred ? " (at least; Kafka does not store the exact value)" : ""));
         boolean idsOnly = part == Part.BOTH;
         if (!idsOnly) {
             field(page, "MaxFollowerLag", text(answer.maxFollowerLag()));
@@ -267,7 +267,7 @@ public final class DescribeText {
     // ---- what it rests on ----
 
     private static void basis(Page page, Description answer, Described described, Part part) {
-        page.heading("What this rests on");
+        page.heading("Evidence");
         Optional<AnswerThen> then = then(described, answer);
         then.ifPresentOrElse(known -> bounds(page, known), () -> highWatermark(page, answer));
         boolean isInLead = part == Part.BOTH && answer.committed() instanceof Description.Recorded;

@@ -40,7 +40,7 @@ final class IncidentsHtml {
             Incident incident = incidents.get(i);
             page.open("article", incident.lasts() ? "lasts" : "");
             page.element("h4", (i + 1) + ". " + IncidentWords.sentence(IncidentWords.summary(incident))
-                + (incident.lasts() ? " Not over." : ""));
+                + (incident.lasts() ? " It is ongoing." : ""));
             if (TimeWords.isTime(incident.from().timestamp()) && TimeWords.isTime(incident.until().timestamp())) {
                 page.open("figure").raw(new IncidentChart(incident, analysis.last()).svg()).close("figure");
             }

@@ -49,7 +49,7 @@ final class ItemWords {
         }
         return switch (item.kind()) {
             case LEVEL, ONLINE, FENCED, STARTING_OR_STOPPING -> capital(lane.row()) + " is " + item.label();
-            case DEAD_BRANCH -> "From here on, " + lane.copy() + " has other records than the main branch";
+            case DEAD_BRANCH -> "From here on, " + lane.copy() + " diverges from the main branch";
             case SILENCE -> capital(item.label());
             default -> capital(lane.subject().is(Subject.Type.CLUSTER) ? item.label()
                 : (lane.copy().isEmpty() ? lane.row() : lane.copy()) + ": " + item.label());

@@ -24,8 +24,8 @@ public final class ProofText {
 
     /** What the kind proves, a clause without a full stop. */
     static String proves(ProofKind kind) {
-        return kind == ProofKind.OPERATOR ? "you say that a leader had exposed it"
-            : kind.exposed() ? "a leader had exposed it" : "it can no longer be lost";
+        return kind == ProofKind.OPERATOR ? "a leader had reported it as committed, according to the value that you gave"
+            : kind.exposed() ? "a leader had reported it as committed" : "it can no longer be lost";
     }
 
     /** What a proof shows, with its copies and places. */
@@ -39,12 +39,12 @@ public final class ProofText {
             case CHECKPOINT -> "the name of checkpoint " + named(proof) + " on " + copies(proof.evidence())
                 + places(proof.evidence());
             case LOG_START -> "the log start of " + copies(proof.evidence()) + places(proof.evidence());
-            case EPOCH_DATA -> "data that a leader wrote" + records(proof);
+            case EPOCH_DATA -> "a leader's later write" + records(proof);
             case LATER_CHANGE -> "a later voters record" + records(proof);
             case BROKER_EVENT -> "a broker or controller that had seen it committed" + records(proof);
             case MAJORITY -> "logs of a majority of the voters, " + ends(proof) + ", with no later epoch in "
                 + files(proof.evidence());
-            case WHOLE_QUORUM -> "the stopped logs of all voters, " + ends(proof) + " (" + files(proof.evidence()) + ")";
+            case WHOLE_QUORUM -> "the logs of all stopped voters, " + ends(proof) + " (" + files(proof.evidence()) + ")";
             case OPERATOR -> "--high-watermark " + proof.endOffset();
         };
     }

@@ -116,7 +116,7 @@ final class RulesHtml {
             return;
         }
         page.element("h3", "What could not be decided");
-        List<List<String>> rows = new ArrayList<>(List.of(List.of("what should hold", "what is open")));
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("what should hold", "what is undecided")));
         for (String why : reasons) {
             List<String> rules = outcomes.stream().filter(outcome -> why.equals(outcome.undecided()))
                 .map(outcome -> outcome.rule().id() + " " + outcome.rule().title() + ".").toList();

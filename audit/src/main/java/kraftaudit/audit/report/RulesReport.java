@@ -18,8 +18,8 @@ public final class RulesReport {
     /** The list as text, by family. */
     public static String text(Style style) {
         Page page = new Page(style);
-        page.line(0, 2, Rules.ALL.size() + " rules. `rules ID` prints the page of one: what it means, why Kafka keeps it, what "
-            + "to do.");
+        page.line(0, 2, Rules.ALL.size() + " rules. `rules ID` explains a rule, why it should hold, and what to do if it is "
+            + "broken.");
         for (Family family : Family.values()) {
             page.heading(family + "  " + family.title());
             List<List<String>> rows = new ArrayList<>();

@@ -73,7 +73,7 @@ public final class TimelineText {
         page.line(0, 2, Words.cluster(timeline.clusterId()) + ": "
             + (shown == Axis.OFFSET ? "log offsets " + timeline.offsetFrom() + " to " + (timeline.offsetTo() - 1)
                 : Times.shown(timeline.timeFrom()) + " to " + Times.shown(timeline.timeTo())
-                + ", by the clocks of the writing leaders"));
+                + ", according to the leaders' clocks"));
         page.blank();
         Set<Look> used = EnumSet.noneOf(Look.class);
         page.raw(" ".repeat(NAMES) + " " + Strip.ruler(viewport));

@@ -156,7 +156,7 @@ public final class TriageText {
         for (PlanStep step : answers.triage().plan()) {
             boolean wroteThis = step.action().equals(Action.Type.WRITE_SCRIPT.name());
             paragraph(text, "**" + step.number() + ".** ",
-                step.text() + (wroteThis ? " This is that folder, so it only remains to be copied." : ""));
+                step.text() + (wroteThis ? " You are reading that folder now, so you only need to copy it." : ""));
             for (String command : step.commands()) {
                 text.append("    ").append(Quote.visible(NextCommand.filled(command, paths))).append("\n\n");
             }
@@ -171,7 +171,7 @@ public final class TriageText {
                 and run the step once for each. `COPIES` stands for the copies that were audited.
 
                 `--dry-run` before the number of a step previews it, and any step can be run again with the same
-                `OLD`. If the script prints STOPPED, do not go on. Once Kafka has run again, this plan is spent.
+                `OLD`. If the script prints STOPPED, do not go on. Once Kafka has run again, you need a new plan.
 
                 """);
         }

@@ -76,9 +76,11 @@ public final class VoterChangesText {
     public static String proven(Transition change) {
         String held = " (held by " + String.join(", ", change.holders()) + ")";
         if (change.status() == Status.LOST) {
-            String by = change.proofs().stream().findFirst().map(proof -> " by " + proof.kind() + ": " + ProofText.shownBy(proof))
+            String by = change.proofs().stream().findFirst()
+                .map(proof -> ", as shown by " + ProofText.shownBy(proof) + " [" + proof.kind() + "]")
                 .orElse("");
-            return "records of another branch exclude it" + by + "; it is still on " + String.join(", ", change.holders())
+            return "another branch has committed different records in its place" + by + "; it is still on " + String.join(", ",
+                change.holders())
                 + ", until a restart truncates it";
         }
         if (change.firstProof().isEmpty()) {
@@ -93,8 +95,8 @@ public final class VoterChangesText {
             .collect(Collectors.joining(", "));
         return "in transition up to offset " + change.pendingTo().orElse(change.offset())
             + (ms.isPresent() ? " (" + ProofText.seconds(ms.getAsLong()) + ")" : "")
-            + ", where " + first.kind() + " proves that " + ProofText.proves(first.kind()) + ": " + ProofText.shownBy(first)
-            + (others.isEmpty() ? "" : "; also " + others);
+            + "; by then " + ProofText.proves(first.kind()) + ", as shown by " + ProofText.shownBy(first) + " [" + first.kind()
+            + "]" + (others.isEmpty() ? "" : "; also " + others);
     }
 
     /** Whether a voter was updated in place, which UpdateRaftVoter does. */
@@ -141,7 +143,7 @@ public final class VoterChangesText {
     /** The same as lines; the first line sums up the others. */
     static List<String> stopped(StoppedAnswer answer) {
         List<String> lines = new ArrayList<>();
-        lines.add("--stopped would decide more: if every node was stopped when it was copied, say so, and "
+        lines.add("If every node was stopped when it was copied, add --stopped. Then "
             + (answer.provenEndThen() > answer.provenEnd()
             ? "everything below offset " + answer.provenEndThen() + " is proven, not just below "
                 + answer.provenEnd() : "the status of records changes"));

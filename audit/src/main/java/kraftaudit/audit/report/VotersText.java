@@ -113,7 +113,8 @@ public final class VotersText {
     /** The offset below which everything on a branch is proven. */
     static String bound(Branch branch) {
         String exposed = branch.exposedEnd() < branch.provenEnd()
-            ? " (below " + branch.exposedEnd() + " a leader is proven to have exposed it, above that it can no longer be lost)"
+            ? " (below " + branch.exposedEnd() + " a leader had reported the records as committed; the later ones can no longer "
+                + "be lost)"
             : "";
         return "everything below offset " + branch.provenEnd()
             + (branch.provenEnd() <= branch.held().endOffset() ? " of " + branch.held().endOffset() : ", beyond every log here,")
@@ -131,7 +132,7 @@ public final class VotersText {
 
     /** One of these proofs. */
     static String bound(Proof proof) {
-        return "below " + proof.endOffset() + " by " + proof.kind() + ": " + ProofText.shownBy(proof);
+        return "below " + proof.endOffset() + ", shown by " + ProofText.shownBy(proof) + " [" + proof.kind() + "]";
     }
 
     /** A header, then a row for each span. */

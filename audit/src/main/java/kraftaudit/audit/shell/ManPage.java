@@ -29,11 +29,11 @@ public final class ManPage {
         section("COMMANDS");
         root.getSubcommands().forEach(this::command);
         section("FILES OF ARGUMENTS");
-        line(text("An argument @FILE stands for the arguments in that file: words between blanks and line ends, quoted where "
+        line(text("An argument @FILE stands for the arguments in that file: words separated by whitespace, and quoted if "
             + "they contain spaces; # begins a comment. Write a PATH that begins with @ as ./@x."));
         section("ENVIRONMENT");
         term("NO_COLOR", "no colours, whatever its value, unless \\fB\\-\\-color=always\\fR");
-        term("COLUMNS", "width of the terminal, where nothing else tells");
+        term("COLUMNS", "width of the terminal, if it cannot be detected");
         term("SOURCE_DATE_EPOCH", "the date of a case folder or a recovery, in seconds since 1970");
         term("JAVA_HOME", "the Java that runs it, 17 or later");
         section("EXIT STATUS AND NOTES");

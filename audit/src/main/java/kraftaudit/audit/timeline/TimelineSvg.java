@@ -141,9 +141,9 @@ public final class TimelineSvg {
         Viewport viewport = picture.viewport();
         return viewport.axis() == Axis.OFFSET
             ? "log offsets " + (long) Math.floor(viewport.from()) + " to " + (long) (Math.ceil(viewport.to()) - 1)
-                + "; high watermark h stands over the record at offset h - 1"
+                + "; high watermark h is drawn above the record at offset h - 1"
             : Ticks.text(Axis.TIME, viewport.from()) + " to " + Ticks.text(Axis.TIME, viewport.to())
-            + ", by the clocks of the writing leaders";
+            + ", according to the leaders' clocks";
     }
 
     /** The findings and the voters in words, for people who cannot see the picture. */

@@ -152,21 +152,21 @@ public final class DiskText {
                 + "or a time index ends in zeros";
             case CLEANER_DISABLED -> "BLOCKED: compacted, but log.cleaner.enable is false";
             case OPEN_TRANSACTION -> "compaction stops at an open transaction: " + waiting(row);
-            case TIERED -> "tiered storage: segments go once they are uploaded, which the files do not show";
+            case TIERED -> "tiered storage: segments are deleted once they are uploaded, which the files do not show";
             case SETTINGS_UNKNOWN -> "its settings are unknown: add the metadata log, and server.properties or server.log";
             case TIMESTAMPS_UNKNOWN -> "the capture lacks the timestamps of some segments";
-            case HIGH_WATERMARK -> "expired segments go once the high watermark passes them";
+            case HIGH_WATERMARK -> "expired segments are deleted once the high watermark passes them";
             case EXPIRED -> "partly or wholly expired; " + (row.retentionMs().orElse(-1) < 0 && row.limitBytes().isEmpty()
                 ? "the log start has moved" : "Kafka applies " + retention);
             case COMPACTION_DUE -> "up to " + compactable + " are due for compaction";
             case COMPACTION_LAG -> "compacted; newer segments wait for min.compaction.lag.ms";
-            case COMPACTION_NOT_DUE -> "compacted; too little is new in closed segments to compact it again";
-            case KEPT_FOREVER -> "kept forever: neither time nor size limits it";
+            case COMPACTION_NOT_DUE -> "compacted; its closed segments have too little new data for another compaction";
+            case KEPT_FOREVER -> "kept forever: it has no time or size limit";
             case WITHIN_RETENTION -> "within " + retention;
             case REMOVED_AT_START -> "Kafka removes these after a start";
             case NOT_ASSIGNED -> "the broker does not use these folders";
             case MOVING -> "being moved here from another log directory";
-            case WITH_SEGMENTS -> "they go with their segments";
+            case WITH_SEGMENTS -> "deleted together with their segments";
             case NO_RETENTION -> "";
         };
     }

@@ -68,7 +68,7 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
         Optional<AnswerThen> then = voters.flatMap(answer -> at.thenOn(answer.branch()));
         Optional<Integer> level = facts.flatMap(Facts::level);
         String note = at.standing(row) == row.standing() || then.isEmpty() ? QuorumWords.note(row)
-            : "at that time, the committed voters were " + QuorumWords.answer(then.get());
+            : "at that time, the committed voters were " + QuorumWords.withConditions(then.get());
         return new Row(table.cluster().clusterId(), Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(),
             voters.flatMap(VoterAnswer::ids), voters.flatMap(VoterAnswer::status),
             voters.map(answer -> answer.proofs(row.last().orElseThrow())).orElse(List.of()), level,

@@ -101,9 +101,9 @@ public final class QuorumText {
         // Neither a set that was only written, nor the end of the copies, must be read as the last word.
         boolean endsEarly = BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent();
         if (at.isEmpty()) {
-            AnswersText.answer(page, CommittedVoters.of(cluster));
+            AnswersText.answer(page, CommittedVoters.brief(cluster));
         } else if (table.committedAt(at.getAsLong()).isEmpty() || endsEarly) {
-            CommittedVoters latest = CommittedVoters.of(cluster);
+            CommittedVoters latest = CommittedVoters.brief(cluster);
             page.line(0, 2, "Latest committed voters: " + latest.answer() + " (" + latest.reason() + ")");
         }
         page.line(0, 2, "Cluster id check" + (at.isEmpty() ? ": " : " of the whole log: ") + ClusterIdWords.summary(table));
@@ -185,7 +185,7 @@ public final class QuorumText {
         boolean onYourWord = cluster.branches().stream().flatMap(branch -> branch.proofs().stream())
             .anyMatch(proof -> proof.kind() == ProofKind.OPERATOR);
         if (onYourWord) {
-            page.line(0, 2, "The proofs include your word, which you gave with --high-watermark.");
+            page.line(0, 2, "The proofs rely on the value that you gave with --high-watermark.");
         }
         List<String> straining = table.cluster().findings().stream().filter(finding -> finding.severity() == Severity.VIOLATION)
             .map(Finding::ruleId).filter(Strain::mayCome).distinct().toList();
@@ -196,6 +196,7 @@ public final class QuorumText {
         StoppedAnswer.of(cluster).filter(stopped -> at.isEmpty() || at.getAsLong() > stopped.provenEnd())
             .ifPresent(stopped -> page.line(0, 2, "If every node was stopped when it was copied, add --stopped: that "
                 + (stopped.provenEndThen() > stopped.provenEnd()
-                ? "proves the log up to " + Names.number(stopped.provenEndThen()) + "." : "decides more.")));
+                ? "proves the log up to " + Names.number(stopped.provenEndThen()) + "."
+                    : "can decide whether more records were committed.")));
     }
 }

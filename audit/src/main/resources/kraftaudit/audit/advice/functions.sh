@@ -114,7 +114,7 @@ begin() {
   old_must_be_outside .
   keep=$OLD/$1
   [ ! -e "$keep.done" ] || no 'done before'
-  [ ! -e "$keep" ] || no "this was begun before and did not finish; what it moved is in $keep"
+  [ ! -e "$keep" ] || no "an earlier run of this step did not finish; what it moved is in $keep"
 }
 
 open_keep() {
@@ -135,7 +135,7 @@ must_be_empty() {
 must_start_at() {
   [ -e log-start-offset-checkpoint ] || return 0
   NAME=$1 awk -v start="$2" '$1 "-" $2 == ENVIRON["NAME"] && $3 > start + 0 { exit 1 }' log-start-offset-checkpoint ||
-    no "Kafka would cut $1 at its log start: set that to 0 in log-start-offset-checkpoint"
+    no "Kafka would truncate $1 at its log start: set that to 0 in log-start-offset-checkpoint"
 }
 
 # Kafka builds the indexes again.
@@ -164,7 +164,7 @@ program() {
   [ -z "${VERIFY:-}" ] || mode=verify
   LC_ALL=C.UTF-8 "$java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$FIX/fix.jar" kraftaudit.audit.fix.Fix \
     "$mode" "$PWD" "${OLD:-}" "$@" && return
-  [ $? = 4 ] || no 'fix.jar did not run to its end: copy the folder of the plan again, check for Java 17, and repeat this step'
+  [ $? = 4 ] || no 'fix.jar did not finish: copy the folder of the plan again, check for Java 17, and repeat this step'
   exit 1
 }
 
@@ -186,7 +186,7 @@ all_verified() {
   done | sed 's/node//' | sort -nu)
   [ -z "$missing" ] || no "do not start yet. The repair was not verified on these nodes: $(id_ranges $missing)"
   echo 'The repair is complete according to these receipts. They show the disks as they were then; this step has read no disk.'
-  echo 'If Kafka has run on a node since, the plan is spent: repeat the audit. Otherwise go on with the remaining steps, in order.'
+  echo 'If Kafka has run on a node since, the plan no longer applies: repeat the audit. Otherwise continue with the remaining steps, in order.'
 }
 
 # id_ranges 1 2 3 7 prints "1 to 3, 7".
@@ -219,7 +219,7 @@ kafka() {
 # describe TOPIC TOPIC_ID sets $now. The tool takes the name for a regular expression.
 describe() {
   now=$(kafka topics --command-config --describe --topic="$(printf %s "$1" | sed 's/[.]/[.]/g')")
-  case $now in *"TopicId: $2"*) ;; *) no "$1 is another topic here" ;; esac
+  case $now in *"TopicId: $2"*) ;; *) no "$1 belongs to a different topic here" ;; esac
 }
 
 # change_when_in_sync TOPIC TOPIC_ID OPTION SETTING changes a setting of a topic whose replicas are all in sync.

@@ -88,12 +88,12 @@ done'
 # data_claims POD MOUNTS DIRECTORIES prints the paths of the claims that hold log directories. Any other volume goes with the pod.
 data_claims() {
   directories=$(printf '%s\n' "$3" "${DATA:-}" | tr , '\n' | grep .) ||
-    no "no log directory was seen in $1, perhaps because its container does not run. Set DATA to log.dirs and metadata.log.dir"
+    no "no log directory was seen in $1, perhaps because its container is not running. Set DATA to log.dirs and metadata.log.dir"
   echo "$directories" | while IFS= read -r directory; do
     claim=$(echo "$2" | DIRECTORY=${directory%/}/ awk -F '\t' '{ path = $3; sub("/*$", "/", path) }
       index(ENVIRON["DIRECTORY"], path) == 1 && length(path) > longest { longest = length(path); found = $2 == "" ? "" : $3 }
       END { print found }')
-    [ -n "$claim" ] || no "$1 keeps $directory in no volume claim, so stopping the pod would destroy it. Copy it out first"
+    [ -n "$claim" ] || no "$1 does not keep $directory in a volume claim, so stopping the pod would destroy it. Copy it out first"
     echo "$claim"
   done
 }
@@ -300,14 +300,14 @@ stop() {
   done
   # With OrderedReady, a StatefulSet deletes no pod while several are not ready.
   k delete --ignore-not-found --timeout=10m pod $pods
-  for pod in $pods; do ! exists "pod/$pod" || no "$pod is there again, so something still manages it. Suspend that, or set OPERATOR"; done
+  for pod in $pods; do ! exists "pod/$pod" || no "$pod has been recreated, so something still manages it. Suspend that, or set OPERATOR"; done
   echo 'The pods are stopped, and stay so until "sh pods.sh start".'
 }
 
 # A combined node takes Kafka's lock only once it has a quorum, so the lock alone would not show that it runs.
 open() {
   [ -e "pods/$1.json" ] || no "first run: sh pods.sh stop $1"
-  ! exists "pod/$1" || no "$1 is there again: run sh pods.sh stop, and collect the nodes again"
+  ! exists "pod/$1" || no "$1 has been recreated: run sh pods.sh stop, and collect the nodes again"
   exists "pod/$1-repair" || k create -f "pods/$1.json" >&2
   k wait --for=condition=Ready --timeout=10m "pod/$1-repair" >&2
 }

@@ -144,7 +144,7 @@ must_have_segments() {
 
 must_not_have_run() {
   [ -n "$DRY_RUN" ] || [ "$(known_epoch)" -le "$new_epoch" ] ||
-    no 'Kafka has run on this node since the recovery, so the plan is spent: copy the nodes again and repeat the audit'
+    no 'Kafka has run on this node since the recovery, so the plan no longer applies: copy the nodes again and repeat the audit'
 }
 
 # must_have_whole_log CONTENT... passes if the node has the new log, and has not started from it yet.
@@ -253,7 +253,7 @@ skip_if_running() {
 
 start_node() {
   [ -n "$DRY_RUN" ] || must_be_own_directory
-  [ -n "$DRY_RUN" ] || ! awaits_release || no 'this voter is still blocked: verify the recovery, and lift the block first'
+  [ -n "$DRY_RUN" ] || ! awaits_release || no 'this voter is still blocked: verify the recovery, and unblock the controllers first'
   [ ! -d "$keep" ] || [ -e "$keep.segments" ] || run note_segments
   if [ -n "${START:-}" ]; then run sh -c "$START"; else run "$(kafka_script server-start)" -daemon "$CONFIG_AS_GIVEN"; fi
 }
@@ -309,7 +309,7 @@ rename_strays() {
   [ ! -e "$keep" ] || [ -r "$FIX/topic-ids" ] || no "$FIX/topic-ids is missing"
   configured_directories | grep -q . || no "$CONFIG has no log.dirs"
   configured_directories | grep . | while IFS= read -r dir; do
-    [ ! -e "$dir/meta.properties" ] || is_directory "$dir" "$node" "$cluster" '' || no "$dir is not of this node and cluster"
+    [ ! -e "$dir/meta.properties" ] || is_directory "$dir" "$node" "$cluster" '' || no "$dir does not belong to this node and cluster"
   done
   folders_named '*-stray' | while IFS= read -r stray; do
     if is_wanted "$stray"; then rename_stray "$stray"; fi
@@ -345,8 +345,8 @@ must_have_no_new_messages() {
   fi
   grown=$(segment_lengths | awk 'FILENAME != "-" { if ($1 > was[$2]) was[$2] = $1; next } $1 > was[$2] + 0 { print $2; exit }' \
     "$keep.segments" -)
-  [ -z "$grown" ] || no "going back is not safe any more: ${grown%/*} has taken messages since the recovery"
-  echo "node $node has taken no messages since the recovery"
+  [ -z "$grown" ] || no "going back is not safe any more: ${grown%/*} has accepted messages since the recovery"
+  echo "node $node has accepted no messages since the recovery"
 }
 
 # Swaps the old metadata log back. $keep goes last, so that a node cannot be started halfway.

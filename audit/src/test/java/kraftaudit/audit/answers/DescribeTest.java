@@ -125,7 +125,7 @@ class DescribeTest {
     void aLostChangeIsNoAnswerOfTheMainBranch() {
         CaptureHistory history = Read.sample(ReplayOptions.NONE, "lost-voter-change");
         assertEquals(List.of(1, 2, 3), List.copyOf(now(history).current().voters().get().ids()));
-        assertEquals("its copy leaves this branch at 52 and goes on to 58", node(now(history), 1).note());
+        assertEquals("its log diverges at offset 52 and ends at 58", node(now(history), 1).note());
         assertEquals(OptionalLong.of(52), node(now(history), 1).logEndOffset());
 
         assertEquals(List.of(true), Describe.at(history, 55).stream().map(a -> a.branch().main()).toList());
@@ -351,7 +351,7 @@ class DescribeTest {
         NodeDirectory damaged = log.node("id", 2, 1).segment(0, segment);
         Description answer = now(copies("node1", log.node("id", 1, 1), "node2", damaged));
         assertEquals(OptionalLong.of(8), node(answer, 2).logEndOffset());
-        assertEquals("its copy is broken at 8", node(answer, 2).note());
+        assertEquals("its log is damaged at offset 8", node(answer, 2).note());
         assertEquals(OptionalLong.of(2), answer.maxFollowerLag());
     }
 

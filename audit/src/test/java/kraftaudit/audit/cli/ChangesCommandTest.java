@@ -176,7 +176,7 @@ class ChangesCommandTest {
     void aSplitQuorumIsNamed() {
         String sample = Samples.folder("split-quorum").toString();
         String split = "Two quorums committed different records: ";
-        assertTrue(Ran.run("changes", sample).flat().contains(split + "changes of both are here"));
+        assertTrue(Ran.run("changes", sample).flat().contains(split + "the changes of both are listed"));
         assertTrue(Ran.run("changes", sample).out().contains("688       only on node1 and node2: controller 1 leads the quorum"));
         assertTrue(Ran.run("state", sample).flat().contains(split + "this is the state of node3, node4, node5; "));
         assertFalse(changes().toString().contains("Two quorums"));

@@ -51,7 +51,8 @@ class CommandLineToolTest {
         assertUsage("invalid value for option '--format': expected one of [TEXT, CSV, JSON] (case-insensitive) but was 'xml'",
             "voters", "--format", "xml", STATIC);
         assertUsage("missing required parameter for option '--profile' (NAME|FILE)", "audit", STATIC, "--profile");
-        assertUsage("--profile: no profile or file nothere; built in are kip-1262, kip-1262-draft", "audit", "--profile",
+        assertUsage("--profile: no profile or file nothere; the built-in profiles are kip-1262, kip-1262-draft", "audit",
+            "--profile",
             "nothere", STATIC);
         for (String option : List.of("--schemas", "--output", "--profile")) {
             assertUsage(option + ": an empty name: is a variable not set?", "audit", option, "", STATIC);
@@ -65,7 +66,7 @@ class CommandLineToolTest {
         assertUsage("--at: 62 is beyond every copy; the highest high watermark here is 61", "voters", "--at", "62", STATIC);
         assertUsage("'V5' is not a known term; did you mean V05 or V15? (`kraft-audit explain` lists them)", "rules", "V5");
         assertUsage("'X99' is not a known term (`kraft-audit explain` lists them)", "rules", "X99");
-        assertUsage("the page of a rule is Markdown text; --format csv goes only with the list", "rules", "--format", "csv",
+        assertUsage("the page of a rule is Markdown text; --format csv applies only to the list", "rules", "--format", "csv",
             "V04");
     }
 
@@ -301,8 +302,8 @@ class CommandLineToolTest {
     @Test
     void whatTheOperatorAddsIsUsed() {
         String dynamic = Samples.folder("static-to-dynamic").toString();
-        assertTrue(run("voters", "--at", "40", dynamic).out().contains("at high watermark 40: 1, 2, 3 (if it was reached)"));
-        assertTrue(run("voters", "--high-watermark", "35@1", dynamic).out().contains("The proofs include your word"));
+        assertTrue(run("voters", "--at", "40", dynamic).out().contains("at high watermark 40: 1, 2, 3 (undecided)"));
+        assertTrue(run("voters", "--high-watermark", "35@1", dynamic).out().contains("The proofs rely on the value"));
         Ran told = run("voters", "--details", "--at", "40", "--high-watermark", "35@1", dynamic);
         assertTrue(told.out().contains("OPERATOR") && told.out().contains("supplied by the person who ran the audit"),
             told.out());

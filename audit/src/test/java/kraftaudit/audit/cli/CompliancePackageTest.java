@@ -255,7 +255,7 @@ class CompliancePackageTest {
         Files.writeString(out.resolve("mine"), "kept");
         Files.writeString(out.resolve("report.txt"), "old");
         assertRefused(2, out + ": is not empty; use --overwrite to write into it anyway", out.toString(), SAMPLE.toString());
-        assertEquals(new Ran(2, "", "kraft-audit: --overwrite goes with --output\n"),
+        assertEquals(new Ran(2, "", "kraft-audit: --overwrite requires --output\n"),
             Ran.run("audit", "--overwrite", SAMPLE.toString()));
     }
 
@@ -296,7 +296,8 @@ class CompliancePackageTest {
         Path empty = Files.createDirectories(folder.resolve("nothing"));
         assertRefused(3, empty + ": empty folder", out.toString(), empty.toString());
         assertFalse(Files.exists(out));
-        assertRefused(2, "--output writes every format; --format csv goes with stdout", out.toString(), "--format", "csv",
+        assertRefused(2, "--output writes every format; --format csv applies only to standard output", out.toString(),
+            "--format", "csv",
             SAMPLE.toString());
     }
 

@@ -55,7 +55,8 @@ class CrashTest {
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
         assertInOrder(said, "Keep nodes 1, 2 and 3 stopped",
-            "Make Kafka elect the most complete replica as leader in 14 partitions", "Verify the repair", "Lift the block",
+            "Make Kafka elect the most complete replica as leader in 14 partitions", "Verify the repair",
+                "Unblock the controllers",
             "Start nodes 1, 2 and 3, in any order");
     }
 

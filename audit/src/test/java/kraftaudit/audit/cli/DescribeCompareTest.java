@@ -143,7 +143,7 @@ class DescribeCompareTest {
         Ran ran = run("describe", folder);
         assertTrue(ran.flat().contains("no quorum-state was lost (node3: its quorum-state is missing)"),
             ran.out());
-        assertFalse(run("describe", "--stopped", folder).flat().contains("nothing says that the nodes were stopped"));
+        assertFalse(run("describe", "--stopped", folder).flat().contains("the nodes may have been running"));
     }
 
     @Test
@@ -225,7 +225,7 @@ class DescribeCompareTest {
         assertTrue(text.flat().matches(".*DIVERGED at offset 100: node0 continues .* node1 and node2 continue .*"), text.out());
         assertTrue(text.flat().contains("id AAAAAAAAAAEAAAAAAAAACw at offset 163, epoch 3 on node1"), text.out());
         assertTrue(text.flat().contains("id AAAAAAAAAAEAAAAAAAAACg at offset 163, epoch 2 on node0"), text.out());
-        assertTrue(text.flat().contains("CONFLICT: Branches that exclude each other are both proven"), text.out());
+        assertTrue(text.flat().contains("CONFLICT: Conflicting branches are both proven"), text.out());
         List<CSVRecord> clash = run("compare", "--format", "csv", folder).csv().stream()
             .filter(r -> r.get("kind").equals("CLASH")).toList();
         assertEquals(2, clash.size());

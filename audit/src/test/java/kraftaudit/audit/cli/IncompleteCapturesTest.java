@@ -134,10 +134,10 @@ class IncompleteCapturesTest {
         String text = flat("audit", "--details", folder);
         assertTrue(text.contains("whether voters 1, 2, 3, 4, 5, 6 of offset 8 were committed: a copy of another voter or a high "
             + "watermark recorded at the time (--high-watermark) may decide it"), text);
-        assertFalse(text.contains("--stopped would decide"), "it would not");
+        assertFalse(text.contains("add --stopped. Then"), "it would not");
         String compared = flat("compare", folder);
         assertTrue(compared.contains("copies of 1 of the 5")
-            && compared.contains("A voter that is not here may hold committed records that no copy has"), compared);
+            && compared.contains("A voter that was not copied may hold committed records that no copy has"), compared);
     }
 
     // ---- quorum-state missing or from the future ----
@@ -212,7 +212,7 @@ class IncompleteCapturesTest {
         assertTrue(compared.contains("node1 voter 1 40 28 proven records from 40 on"), compared);
         assertFalse(compared.contains("DIVERGED") || compared.contains("0 records"), compared);
         String voters = flat("voters", "--details", folder);
-        assertTrue(voters.contains("everything below offset 68, beyond every log here, is proven below 68 by CHECKPOINT: the "
+        assertTrue(voters.contains("everything below offset 68, beyond every log here, is proven below 68, shown by the "
             + "name of checkpoint 68 on node2"), voters);
     }
 
@@ -235,12 +235,12 @@ class IncompleteCapturesTest {
         write("node1", three.node("id", 1, 1));
         write("node2", three.node("id", 2, 1));
         String text = flat("audit", "--details", folder);
-        assertTrue(text.contains("everything below offset 10 of 10 is proven (below 3 a leader is proven to have exposed it, "
-            + "above that it can no longer be lost)"), text);
-        assertTrue(text.contains("below 10 by MAJORITY: logs of a majority of the voters, node1 to 10, node2 to 10, with no "
+        assertTrue(text.contains("everything below offset 10 of 10 is proven (below 3 a leader had reported the records as "
+            + "committed; the later ones can no longer be lost)"), text);
+        assertTrue(text.contains("below 10, shown by logs of a majority of the voters, node1 to 10, node2 to 10, with no "
             + "later epoch in node1/"), text);
-        String section = text.substring(text.indexOf("below 10 by MAJORITY"),
-            text.indexOf("copy directory id", text.indexOf("below 10 by MAJORITY")));
+        String section = text.substring(text.indexOf("below 10, shown by logs"),
+            text.indexOf("copy directory id", text.indexOf("below 10, shown by logs")));
         for (String assumption : List.of("what a voter acknowledged had reached its disk",
             "neighbouring voter sets have overlapping majorities", "no quorum-state was lost",
             "no second voter change was queued behind the first")) {

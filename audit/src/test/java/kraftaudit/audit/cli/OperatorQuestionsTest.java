@@ -22,7 +22,7 @@ class OperatorQuestionsTest {
     void votersThatWereOnlyWrittenComeWithTheProvenOnes() {
         String answer = Ran.run("voters", "--at", "end", LOST + "/node1").flat();
         assertTrue(answer.contains("Latest committed voters: 1, 2, 3 (proven"), answer);
-        assertTrue(answer.startsWith("Committed voters at high watermark 58: 1, 2, 3, 4 (if it was reached)"), answer);
+        assertTrue(answer.startsWith("Committed voters at high watermark 58: 1, 2, 3, 4 (undecided)"), answer);
     }
 
     @Test

@@ -63,7 +63,7 @@ class OutdatedFixesTest {
         Files.move(disk.resolve("orders-0"), disk.resolve("orders-0.abc-stray"));
         String commands = fix(capture, "mv ./orders-0");
         Path starts = Files.writeString(disk.resolve("log-start-offset-checkpoint"), "0\n1\norders 0 500\n");
-        assertTrue(paste(commands, "old").startsWith("STOPPED: Kafka would cut orders-0"));
+        assertTrue(paste(commands, "old").startsWith("STOPPED: Kafka would truncate orders-0"));
         Files.writeString(starts, "0\n2\norders 0 0\norders 1 500\n");
         assertEquals("", paste(commands, "old"));
     }

@@ -112,7 +112,7 @@ class PodsScriptTest {
         Files.writeString(process.resolve("cmdline"), "java\0kafka.Kafka\0server.properties\0");
         Files.writeString(process.resolve("cwd/server.properties"),
             setting.replace("CLAIM", folder.toRealPath() + "/claim/data"));
-        refuses("", "k-0", "keeps /elsewhere in no volume claim");
+        refuses("", "k-0", "does not keep /elsewhere in a volume claim");
     }
 
     @Test

@@ -71,7 +71,7 @@ class QuarterTest {
         assertEquals(Agenda.START + 35 * Agenda.DAY, time(gap, "until"), 1.0 * Agenda.HOUR, "the fifth roll of node 1");
         assertNotEquals("0", rows.get(0).get("unproven_records"), "the leader changed in the gap");
         String text = Files.readString(folder.resolve("quarter/report.txt")).replaceAll("\\s+", " ");
-        assertTrue(text.substring(0, text.indexOf("Committed voters")).contains("1 stretch is NOT covered (6 d 10 h)"));
+        assertTrue(text.substring(0, text.indexOf("Committed voters")).contains("1 part is NOT covered (6 d 10 h)"));
         assertTrue(column(table("quarter/gaps.csv"), "attribute").contains("User:newcomer"));
     }
 

@@ -104,7 +104,7 @@ class QuorumTableTest {
         assertTrue(Ran.run("audit", folder).flat().contains("1. On controllers 1 and 2: Stop Kafka now."));
         Ran plan = Ran.run("recover", folder, "--from=node1", "--voters", "1,2,3,4,5", "--plan");
         assertEquals(0, plan.code(), plan.err());
-        assertFalse(plan.flat().contains("You need no recovery"), plan.out());
+        assertFalse(plan.flat().contains("You do not need a recovery"), plan.out());
     }
 
     @ParameterizedTest

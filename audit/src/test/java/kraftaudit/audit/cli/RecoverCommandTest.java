@@ -59,7 +59,7 @@ final class RecoverCommandTest {
         String output = folder.resolve("recovered").toString();
         Ran refused = Ran.run("recover", "--voters", "1", "--output", output, SURVIVOR);
         assertEquals(1, refused.code());
-        assertTrue(refused.flat().contains("There is no sound copy of controllers 2 and 3"), refused.out());
+        assertTrue(refused.flat().contains("There is no intact copy of controllers 2 and 3"), refused.out());
         assertTrue(refused.flat().contains("Nothing was written."), refused.out());
         assertEquals(List.of(), entries());
         assertEquals(0, Ran.run("recover", "--voters", "1", "--output", output, "--accept-loss", SURVIVOR).code());
@@ -103,7 +103,7 @@ final class RecoverCommandTest {
     /** Kafka ends a broker that is asked to forget what it has applied; one that knows nothing lost goes on. */
     @Test
     void thePlanSaysWhetherBrokersEndByThemselves() {
-        String warning = "Those that know lost changes stop by themselves";
+        String warning = "Brokers that have seen the lost changes stop by themselves";
         assertTrue(Ran.run("recover", "--voters", "1", "--plan", SURVIVOR).flat().contains(warning));
         assertFalse(Ran.run("recover", "--voters", "1", "--plan", SAMPLE).flat().contains(warning));
         assertFalse(Ran.run("recover", "--voters", "1=other:9093", "--plan", SURVIVOR).flat().contains(warning));

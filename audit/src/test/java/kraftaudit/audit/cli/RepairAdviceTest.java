@@ -129,7 +129,7 @@ class RepairAdviceTest {
     void aHoldHasNoCommandsForTheTimeAfterIt() throws Exception {
         String said = plan(Planned.unpack("no-way-back-from-block", folder));
         has(said, "Leave Kafka stopped until you have repeated the audit");
-        assertFalse(said.contains("fix.sh") || said.contains("put the setting back"), said);
+        assertFalse(said.contains("fix.sh") || said.contains("restore the original unclean"), said);
     }
 
     @Test

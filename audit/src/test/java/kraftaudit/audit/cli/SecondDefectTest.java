@@ -269,7 +269,7 @@ class SecondDefectTest {
         log[position] ^= 1;
         Files.write(folder.resolve(node).resolve(METADATA), log);
         has(plan(folder, "--stopped"), "move __cluster_metadata-0 out of the log directory",
-            "Make Kafka elect the most complete replica", "On nodes " + others + ": Lift the block",
+            "Make Kafka elect the most complete replica", "On nodes " + others + ": Unblock the controllers",
             "Start nodes " + others);
     }
 

@@ -132,7 +132,9 @@ class VoterChangesTest {
         Path node = WrittenLog.of("lead 1 + kraft 1 + voters 1; noop 3; voters 1; noop 3").node("an-id", 1, 1).write(folder);
         assertEquals(List.of(), changes(node));
         String text = Ran.run("voters", "--high-watermark=10", node.toString()).flat();
-        assertTrue(text.contains("since high watermark 3,") && text.contains("3 to 10 1 first voter committed"), text);
+        String details = Ran.run("audit", "--details", "--high-watermark=10", node.toString()).flat();
+        assertTrue(details.contains("since high watermark 3,"), details);
+        assertTrue(text.contains("3 to 10 1 first voter committed"), text);
     }
 
     @Test
@@ -153,7 +155,7 @@ class VoterChangesTest {
     @Test
     void theTableSkipsNoHighWatermarkBeforeAnUndecidedChange() throws Exception {
         String text = Ran.run("voters", unpacked("queued-change-real").resolve("input/node1").toString()).flat();
-        assertTrue(text.matches(".* 39 1, 2, 3 .* 40 to 47 1, 2, 3 none; not proven from here undecided \\S+ 48 to 50 .*"), text);
+        assertTrue(text.matches(".* 39 1, 2, 3 .* 40 to 47 1, 2, 3 no change undecided \\S+ 48 to 50 .*"), text);
     }
 
     /** Controller 1 was removed at offset 152, and then came back with a new disk. Controller 4 observed all the time. */

@@ -73,7 +73,7 @@ class WatermarkCasesTest {
             .toList());
         assertEquals("", Ran.run("voters", "--stopped", "--at=296", "--format=csv", stalled).csv().get(0).get("proven_to"));
         String first = Ran.run("voters", "--stopped", stalled).lines().get(0);
-        assertTrue(first.contains("can no longer be lost") && !first.contains("(proven"), first);
+        assertTrue(first.contains("(committed)") && !first.contains("(proven"), first);
     }
 
     @ParameterizedTest
@@ -84,7 +84,7 @@ class WatermarkCasesTest {
         assertTrue(answer.get("exposedEnd").asLong() <= live && live <= answer.get("highWatermark").asLong(), answer::toString);
         assertFalse(answer.get("exposed").asBoolean());
         for (String command : List.of("voters", "describe")) {
-            assertEquals(open, Ran.run(command, "--at", time, later).out().contains("1, 3 (if their record"), command);
+            assertEquals(open, Ran.run(command, "--at", time, later).out().contains("1, 3 (undecided)"), command);
         }
         assertEquals(open, Ran.run("voters", "--format=csv", "--at", time, later).err().contains("1, 2, 3"));
     }

@@ -58,7 +58,7 @@ final class FollowedPlan {
     }
 
     void tellEveryone(List<Integer> nodes) throws Exception {
-        follow(plan.step("Name all controllers"), nodes);
+        follow(plan.step("List all controllers"), nodes);
     }
 
     /**

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PlanStepsTest {
     private static final String LOG = "__cluster_metadata-0";
     private static final String PLACE = "Put the new";
-    private static final String RELEASE = "Lift the block";
+    private static final String RELEASE = "Unblock the controllers";
     private static final String START = "Start ";
     private static final String TAKE_BACK = "Restore the original folder";
     private static final String REJOIN = "Only then start";
@@ -179,8 +179,8 @@ final class PlanStepsTest {
         changesNothing(node, PrintedPlan.back("stop"), "");
         Files.writeString(folder.resolve("the nodes/node12/data1/solo-1/00000000000000000000.log"), "more",
             StandardOpenOption.APPEND);
-        refuses(node, PrintedPlan.back("stop"), "solo-1 has taken messages");
-        refuses(node, PrintedPlan.back("restore"), "solo-1 has taken messages");
+        refuses(node, PrintedPlan.back("stop"), "solo-1 has accepted messages");
+        refuses(node, PrintedPlan.back("restore"), "solo-1 has accepted messages");
         works(node, "ACCEPT_LOSS=yes " + PrintedPlan.back("restore"));
     }
 
@@ -231,7 +231,7 @@ final class PlanStepsTest {
         Path lock = Files.writeString(folder.resolve("the nodes/node1/.lock"), "");
 
         works(node(1, "node1"), "sh -c 'sleep 20; :' kafka.Kafka \"$CONFIG\" >/dev/null 2>&1 &\nsleep 3 7<'" + lock + "' &\n"
-            + command("Make sure that none comes back by itself"));
+            + command("Make sure that none restarts automatically"));
     }
 
     @Test

@@ -146,7 +146,7 @@ class EarlierRepairTest {
     void aPlanIsSpentOnceKafkaHasRunOnIt() throws Exception {
         Planned.unpack("old-plan-says-complete", folder);
         String said = follow(folder.resolve("crash"), folder.resolve("crash-2"), List.of(1, 2, 3));
-        assertTrue(said.contains("the plan is spent") && !said.contains("The repair is complete"), said);
+        assertTrue(said.contains("the plan no longer applies") && !said.contains("The repair is complete"), said);
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The table of rules is sorted, and every rule has its page. */
 class CatalogueTest {
     private static final List<String> SECTIONS =
-        List.of("## What it means", "## Why Kafka keeps it", "## What breaks it", "## What to do", "## Example");
+        List.of("## What it means", "## What Kafka does", "## What breaks it", "## What to do", "## Example");
 
     @Test
     void rowsAreSortedAndUnique() {

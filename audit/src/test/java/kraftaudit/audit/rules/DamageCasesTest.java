@@ -68,7 +68,7 @@ class DamageCasesTest {
         assertEquals(List.of("E09", "H01", "H02", "H03", "H04", "H05", "H06", "H07", "H08", "H09", "M03", "M10", "R08", "V20",
             "V21"),
             List.copyOf(undecided(report).keySet()));
-        assertTrue(undecided(report).get("V21").contains("the log is not all here"));
+        assertTrue(undecided(report).get("V21").contains("part of the log is missing"));
         for (String rule : List.of("O02", "E01", "E02", "E03", "E06", "E07", "E08", "E11", "T01", "T02", "T03")) {
             assertEquals("held", word(report, rule), rule);
         }
