@@ -192,7 +192,7 @@ class DescribeCompareTest {
         write("node3", shared.then("lead 2; noop 3").node("id", 3, 2));
         String out = run("compare", folder).flat();
         assertTrue(out.contains("WRONG CHOICE: node1 has a longer log (28), but its epoch 1 is older than epoch 2"), out);
-        assertTrue(out.contains("gives up 20 records of node1, from offset 8 on. That branch is lost"), out);
+        assertTrue(out.contains("discards 20 records of node1, from offset 8 on. That branch is lost"), out);
         assertTrue(out.contains("4 proven records from 8 on")
             && out.contains("would bring back 20 records of another branch"), out);
         assertTrue(out.contains("Last proven voters: 1, 2, 3. Each has a copy here"), out);
