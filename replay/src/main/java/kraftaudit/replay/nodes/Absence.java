@@ -5,6 +5,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.LogEvent;
@@ -107,6 +108,13 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     public boolean includes(Ending end) {
         return ending.equals(Optional.of(end)) || failedStarts.contains(end)
             || cutStarts.filter(cut -> cut.include(end)).isPresent();
+    }
+
+    /** All that it {@link #includes}. */
+    public Stream<Ending> endings() {
+        Stream<Ending> cut = cutStarts.stream().flatMap(starts -> starts.ended().stream())
+            .flatMap(start -> start.ending().stream());
+        return Stream.concat(ending.stream(), Stream.concat(failedStarts.stream(), cut));
     }
 
     /** Whether both can have begun at the same moment. */

@@ -33,10 +33,11 @@ public record CutStarts(List<KafkaProcess> ended) implements Missing {
 
     /** The last of some processes that have all ended. */
     static Optional<CutStarts> among(List<KafkaProcess> all) {
-        List<KafkaProcess> ended = new ArrayList<>();
-        for (int i = all.size() - 1; i >= 0 && isCutLike(all.get(i), all.get(all.size() - 1)); i--) {
-            ended.add(0, all.get(i));
+        int first = all.size();
+        while (first > 0 && isCutLike(all.get(first - 1), all.get(all.size() - 1))) {
+            first--;
         }
+        List<KafkaProcess> ended = all.subList(first, all.size());
         return ended.size() < 2 ? Optional.empty() : Optional.of(new CutStarts(ended));
     }
 
@@ -55,8 +56,10 @@ public record CutStarts(List<KafkaProcess> ended) implements Missing {
         return ended.stream().mapToLong(CutStarts::lived).max().orElseThrow();
     }
 
+    /** @param ending that of a process of the same node */
     public boolean include(Ending ending) {
-        return ended.stream().anyMatch(process -> process.ending().equals(Optional.of(ending)));
+        return !ending.isFailure() && ending.at().compareTo(ended.get(0).ending().orElseThrow().at()) >= 0
+            && ending.at().compareTo(latest().ending().orElseThrow().at()) <= 0;
     }
 
     public KafkaProcess latest() {

@@ -1,11 +1,14 @@
 package kraftaudit.replay.nodes;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -21,6 +24,7 @@ import kraftaudit.replay.cluster.TextLogs;
  */
 public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> corrected, FailedCalls calls) implements Missing {
     private static final String ADVERTISED = "advertised.listeners";
+    private static final String UNREACHABLE = "NODE_UNREACHABLE";
     private static final Pattern VOTER = Pattern.compile("([0-9]+)@([^:\\[]+)(:[0-9]+)");
 
     /** Those of one text log, which is one of {@code all}. */
@@ -88,27 +92,42 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
     }
 
     /**
-     * The failed calls of a start that never finished, if they went to another address of a controller than the one with which
-     * the node started afterwards.
+     * The failed calls of the starts that never finished, if they went to another address of a controller than the one with
+     * which the node started afterwards. They are in the order of the starts, by how each ended.
      */
-    public static Optional<LogEvent> calledBy(KafkaProcess process, NodeLog log) {
-        return callsElsewhere(process, log, () -> log.processes().stream()
-            .filter(later -> later.first().compareTo(process.first()) > 0 && later.ready().isPresent()).findFirst());
+    public static Map<Ending, LogEvent> calledByStarts(NodeLog log) {
+        TimeIndex<LogEvent> calls = new TimeIndex<>();
+        log.events().stream().filter(event -> event.is(UNREACHABLE))
+            .forEach(event -> calls.add(event, event.first().millis(), event.first().millis()));
+        Map<Ending, LogEvent> found = new LinkedHashMap<>();
+        List<KafkaProcess> unfinished = new ArrayList<>();
+        for (KafkaProcess process : log.processes()) {
+            if (process.ready().isEmpty()) {
+                unfinished.add(process);
+                continue;
+            }
+            for (KafkaProcess start : unfinished) {
+                callsElsewhere(start, calls.near(start.first().millis(), start.last().millis()), Optional.of(process))
+                    .ifPresent(call -> start.ending().ifPresent(ending -> found.put(ending, call)));
+            }
+            unfinished.clear();
+        }
+        return found;
     }
 
     /** The same, compared with the last process that finished starting. */
     static Optional<LogEvent> changedBy(KafkaProcess process, NodeLog log) {
-        return callsElsewhere(process, log, () -> Ends.lastServing(log, process.first().millis()));
+        return callsElsewhere(process, log.events().stream(), Ends.lastServing(log, process.first().millis()));
     }
 
-    private static Optional<LogEvent> callsElsewhere(KafkaProcess process, NodeLog log,
-        Supplier<Optional<KafkaProcess>> working) {
+    private static Optional<LogEvent> callsElsewhere(KafkaProcess process, Stream<LogEvent> events,
+        Optional<KafkaProcess> working) {
         if (!process.startSeen() || process.ready().isPresent()) {
             return Optional.empty();
         }
-        List<String> voters = working.get().flatMap(KafkaProcess::settings)
+        List<String> voters = working.flatMap(KafkaProcess::settings)
             .map(settings -> settings.list("controller.quorum.voters")).orElse(List.of());
-        return log.events().stream().filter(event -> event.is("NODE_UNREACHABLE"))
+        return events.filter(event -> event.is(UNREACHABLE))
             .filter(event -> event.first().compareTo(process.first()) >= 0 && event.last().compareTo(process.last()) <= 0)
             .filter(event -> voters.stream().anyMatch(voter -> missed(event, voter))).findFirst();
     }

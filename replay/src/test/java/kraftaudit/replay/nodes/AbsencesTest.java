@@ -266,7 +266,7 @@ class AbsencesTest {
         """)
     void aStartThatHungHadAWrongAddressIfTheNextOneHasAnother(boolean expected, String lines) {
         NodeLog log = logs("11 10 start; " + lines + "; 11 15 signal; 11 20 start; 11 21 voters; 11 22 ready").ofNode(11).get(0);
-        assertEquals(expected, log.processes().stream().anyMatch(process -> WrongAddress.calledBy(process, log).isPresent()));
+        assertEquals(expected, !WrongAddress.calledByStarts(log).isEmpty());
     }
 
     /** Controller 1 leads until second 90, and controller 2 from second 94 to the end. */

@@ -9,6 +9,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import kraftaudit.audit.Severity;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
@@ -32,7 +33,7 @@ import kraftaudit.replay.nodes.Standstill;
  * Something in a node's text logs that an operator has to know. The headline of {@code logs} and the rules of the audit both
  * come from here.
  *
- * @param endings of consecutive processes, if it is about how they ended
+ * @param endings of consecutive processes in the order of time, if it is about how they ended
  * @param events  if it is about what a running process reported; of one kind, unless they are not recognised
  * @param blame   its cause, as far as the text logs show it
  * @param ended   what has ended an error that kept a process from working
@@ -129,8 +130,14 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         if (!node.nodeId().equals(OptionalInt.of(fault.node()))) {
             return false;
         }
-        return endings.stream().anyMatch(fault::includes) || fault.reported().filter(events::contains).isPresent()
+        return fault.endings().anyMatch(this::has) || fault.reported().filter(events::contains).isPresent()
             || fault.cause() == CauseKind.FROZEN && standstills().stream().anyMatch(still -> still.explains(fault.from()));
+    }
+
+    private boolean has(Ending ending) {
+        int from = Sorted.first(endings.size(), i -> endings.get(i).at().compareTo(ending.at()) >= 0);
+        int until = Sorted.first(endings.size(), i -> endings.get(i).at().compareTo(ending.at()) > 0);
+        return endings.subList(from, until).contains(ending);
     }
 
     /** Whether a node came back with an older copy of its disk. */
@@ -222,6 +229,18 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return failed.isKnown() && Stream.concat(Stream.of(node), node.continuedIn().stream())
             .flatMap(part -> part.processes().stream())
             .anyMatch(process -> process.first().compareTo(failed) > 0 && process.ready().isPresent());
+    }
+
+    /** Whether processes failed, and a later one has started successfully. */
+    public boolean isOvercome() {
+        return kind == Kind.FAILED_EARLIER && isRestarted();
+    }
+
+    /** Whether a start found no formatted directory, and the node has since run with its data below /tmp. */
+    public boolean lostTemporaryDirectory() {
+        return isOvercome() && cause().filter(event -> event.is("NOT_FORMATTED")).isPresent()
+            && node.continuedIn().orElse(node).settings().stream().flatMap(settings -> settings.directories().stream())
+                .anyMatch(directory -> directory.startsWith("/tmp/"));
     }
 
     /** The times for which the process stood still; empty unless that is what it reports, and each has a line of its own. */

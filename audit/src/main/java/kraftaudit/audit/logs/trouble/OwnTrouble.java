@@ -25,6 +25,7 @@ import kraftaudit.replay.nodes.CutStarts;
 import kraftaudit.replay.nodes.Meaning.Trait;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Remedy;
+import kraftaudit.replay.nodes.TimeIndex;
 import kraftaudit.replay.nodes.WrongAddress;
 
 /** Finds the trouble that the lines of one node state. */
@@ -35,8 +36,9 @@ final class OwnTrouble {
     }
 
     static List<LogTrouble> of(NodeLog node, Remedies remedies, List<Absence> faults) {
-        List<LogTrouble> found = new ArrayList<>(failures(node));
-        found.addAll(misdirectedStarts(node));
+        Map<Ending, LogEvent> misdirected = WrongAddress.calledByStarts(node);
+        List<LogTrouble> found = new ArrayList<>(failures(node, misdirected.keySet()));
+        found.addAll(misdirectedStarts(node, misdirected));
         found.addAll(restoredDisks(node));
         List<LogEvent> blockers = node.current().filter(process -> process.ending().isEmpty())
             .map(process -> Blockers.of(node, process, remedies)).orElse(List.of());
@@ -52,10 +54,12 @@ final class OwnTrouble {
             found.add(new LogTrouble(Kind.TAILS_CUT, node, List.of(), tails));
         }
         List<LogTrouble> recent = blockers.isEmpty() ? recent(node, remedies) : List.of();
+        TimeIndex<KafkaProcess> processes = new TimeIndex<>();
+        node.processes().forEach(process -> processes.add(process, process.first().millis(), process.last().millis()));
         List<LogEvent> survived = node.events().stream()
             .filter(event -> isSerious(event) || event.role().isFatal() && node.processes().isEmpty())
             .filter(event -> recent.stream().noneMatch(trouble -> trouble.events().contains(event)))
-            .filter(event -> !blockers.contains(event) && !belongsToFailure(node, event))
+            .filter(event -> !blockers.contains(event) && !belongsToFailure(processes, event))
             .sorted(Comparator.comparingInt(Trait.SERIOUS::rank)).toList();
         byKind(survived).forEach(same -> found.add(new LogTrouble(Kind.SURVIVED, node, List.of(), same)
             .endedBy(remedies.of(node, same.get(same.size() - 1)))));
@@ -65,7 +69,8 @@ final class OwnTrouble {
         List<Absence> lasting = faults.stream().filter(Absence::lasts).toList();
         List<Ending> vanished = node.processes().stream().filter(process -> process.startSeen() || process.first().isKnown())
             .flatMap(process -> process.ending().stream())
-            .filter(ending -> ending.kind() == Ending.Kind.VANISHED && !isPartOfLasting(ending, cutStarts, lasting)).toList();
+            .filter(ending -> ending.kind() == Ending.Kind.VANISHED && !isPartOfLasting(ending, cutStarts, lasting))
+            .sorted(Comparator.comparing(Ending::at)).toList();
         if (!vanished.isEmpty()) {
             found.add(new LogTrouble(Kind.VANISHED, node, vanished, List.of()));
         }
@@ -116,7 +121,7 @@ final class OwnTrouble {
     }
 
     /** Each series of processes that failed one after the other. */
-    private static List<LogTrouble> failures(NodeLog node) {
+    private static List<LogTrouble> failures(NodeLog node, Set<Ending> misdirected) {
         List<LogTrouble> found = new ArrayList<>();
         List<Ending> series = new ArrayList<>();
         for (KafkaProcess process : node.processes()) {
@@ -136,20 +141,17 @@ final class OwnTrouble {
             boolean down = node.current().flatMap(KafkaProcess::ending).filter(Ending::isFailure).isPresent();
             found.add(new LogTrouble(down ? Kind.DOWN : Kind.FAILED_EARLIER, node, series, List.of()));
         }
-        return found.stream().map(trouble -> wasMisdirected(trouble) ? trouble.blaming(CauseKind.SETTING) : trouble).toList();
+        return found.stream().map(trouble -> wasMisdirected(trouble, misdirected) ? trouble.blaming(CauseKind.SETTING) : trouble)
+            .toList();
     }
 
-    private static boolean wasMisdirected(LogTrouble trouble) {
-        NodeLog node = trouble.node();
-        return !trouble.blame().kind().isShown() && node.processes().stream()
-            .filter(process -> process.ending().filter(trouble.endings()::contains).isPresent())
-            .anyMatch(process -> WrongAddress.calledBy(process, node).isPresent());
+    private static boolean wasMisdirected(LogTrouble trouble, Set<Ending> misdirected) {
+        return !trouble.blame().kind().isShown() && trouble.endings().stream().anyMatch(misdirected::contains);
     }
 
     /** Starts that waited for the controllers at a wrong address until somebody ended them. */
-    private static List<LogTrouble> misdirectedStarts(NodeLog node) {
-        List<LogEvent> calls = node.processes().stream().filter(process -> process.ending().filter(Ending::isFailure).isEmpty())
-            .flatMap(process -> WrongAddress.calledBy(process, node).stream()).toList();
+    private static List<LogTrouble> misdirectedStarts(NodeLog node, Map<Ending, LogEvent> misdirected) {
+        List<LogEvent> calls = misdirected.keySet().stream().filter(ending -> !ending.isFailure()).map(misdirected::get).toList();
         return calls.isEmpty() ? List.of()
             : List.of(new LogTrouble(Kind.SURVIVED, node, List.of(), calls).blaming(CauseKind.SETTING)
                 .endedBy(Optional.of(Remedy.ADDRESS_CORRECTED)));
@@ -171,8 +173,9 @@ final class OwnTrouble {
     }
 
     /** Whether an event is, or is of the same kind as, the cause with which its process ended. */
-    private static boolean belongsToFailure(NodeLog node, LogEvent event) {
-        return node.processes().stream().filter(process -> process.last().compareTo(event.first()) >= 0)
+    private static boolean belongsToFailure(TimeIndex<KafkaProcess> processes, LogEvent event) {
+        return processes.near(event.first().millis(), event.last().millis())
+            .filter(process -> process.last().compareTo(event.first()) >= 0)
             .filter(process -> process.first().compareTo(event.last()) <= 0).flatMap(process -> process.ending().stream())
             .flatMap(ending -> ending.cause().stream()).anyMatch(cause -> cause.kind().equals(event.kind()));
     }
