@@ -20,11 +20,13 @@ final class SettingsByContent {
     private static final Phrases IN_STRUCTURE = new Phrases(Map.of("kafka-server-start", "", "process.roles", " *+=",
         "KAFKA_", "(CFG_)?(PROCESS_ROLES|NODE_ID|(ADVERTISED_)?LISTENERS)\\b",
         "services:", "(?ms)(?<=^services:).{0,4000}?KAFKA_", "data:", "(?ms)(?<=^data:).{0,4000}?KAFKA_",
-        "image", "\"?: *+\\S{0,200}kafka", "kind:", " *+[\"']?Kafka(NodePool)?\\b"));
+        "image", "\"?: *+\\S{0,200}kafka", "kind:", " *+[\"']?(Kafka(NodePool)?|KRaftController)\\b"));
     private static final Pattern IN_TEXT =
         Pattern.compile("(?m)^[ \\t]*+process\\.roles[ \\t]*+[=:]|KAFKA_(CFG_)?PROCESS_ROLES *+[=:]");
     private static final Pattern OF_PROJECT = Pattern.compile("(?s).*compose.*\\.ya?ml|kustomization\\.ya?ml");
     private static final Pattern COMPRESSED = Pattern.compile("(?is).*\\.(ya?ml|properties|env)\\.(gz|zst|xz|bz2)");
+    private static final Pattern DESCRIBED_QUORUM =
+        Pattern.compile("MaxFollowerLagTimeMs:|LogEndOffset\\s++Lag\\s++LastFetchTimestamp");
     private static final Pattern OF_CHART = Pattern.compile("(?i)kafka|kraft");
 
     private SettingsByContent() {
@@ -71,6 +73,11 @@ final class SettingsByContent {
         }
         if (!isStructured && IN_TEXT.matcher(text).find()) {
             return file.as(FileKind.SERVER_SETTINGS, isGiven ? STRUCTURED : LOOKALIKE);
+        }
+        if (!isStructured && DESCRIBED_QUORUM.matcher(text).find()) {
+            return file.as(FileKind.FOREIGN, "it is the output of kafka-metadata-quorum.sh describe, which shows the last "
+                + "written voters rather than the committed ones; copy meta.properties and __cluster_metadata-0 from each "
+                + "controller, for example with `kraft-audit collect`");
         }
         return file;
     }

@@ -19,7 +19,8 @@ public final class Deployments {
         Pattern.compile("(?m)^(data|services|items|kind|apiVersion):|\\A\\s*+(\\[\\s*+)?\\{\\s*+\"");
     private static final Pattern MENTIONS_NODE = Pattern.compile("KAFKA_(CFG_)?(PROCESS_ROLES|NODE_ID|(ADVERTISED_)?LISTENERS)\\b"
         + "|(process\\.roles|node\\.id)[ \\t]*+=");
-    private static final Pattern STRIMZI = Pattern.compile("(?m)^[ -]{0,2}kind: *+[\"']?Kafka(NodePool)?[\"']?\\s*?$");
+    private static final Pattern OF_OPERATOR =
+        Pattern.compile("(?m)^[ -]{0,2}kind: *+[\"']?(Kafka(NodePool)?|KRaftController)[\"']?\\s*?$");
     private static final Pattern TEMPLATE =
         Pattern.compile("\\{\\{-? ?(\\.|\\$|if |range |include |template |define |with )|\\{%");
 
@@ -105,6 +106,16 @@ public final class Deployments {
         }
     }
 
+    /** Both operators have a resource of the kind Kafka. */
+    private static NotReadable ofOperator(String text) {
+        if (text.contains("platform.confluent.io/")) {
+            return new NotReadable("resources of Confluent for Kubernetes; give the settings that the operator renders from "
+                + "them: the file kafka.properties of each pod");
+        }
+        return new NotReadable("Strimzi's own resources; give the settings that the operator renders from them: the "
+            + "output of `kubectl get configmap -l strimzi.io/kind=Kafka -o yaml`, or the archive of report.sh");
+    }
+
     private static NotReadable template() {
         return new NotReadable("a template; give what it renders, such as the output of `helm template`");
     }
@@ -149,10 +160,9 @@ public final class Deployments {
     }
 
     private void requireNoSettings(String name, String text) throws NotReadable {
-        if (STRIMZI.matcher(text).find()) {
+        if (OF_OPERATOR.matcher(text).find()) {
             if (all().allMatch(node -> node.properties().isEmpty())) {
-                throw new NotReadable("Strimzi's own resources; give the settings that the operator renders from them: the "
-                    + "output of `kubectl get configmap -l strimzi.io/kind=Kafka -o yaml`, or the archive of report.sh");
+                throw ofOperator(text);
             }
         } else if (name.matches("(?s)(.*/)?[^/]*values[^/]*") && !STRUCTURED.matcher(text).find()) {
             throw new NotReadable("Helm values; give the output of `helm template` or `helm get manifest`");

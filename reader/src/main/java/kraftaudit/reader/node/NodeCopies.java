@@ -17,6 +17,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Launch;
+import kraftaudit.reader.settings.Site;
 
 /**
  * The nodes of a capture. No file says which log directories and settings belong together, so their ids decide, and then how
@@ -41,7 +42,8 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
         List<CapturedFile> seen = Stream.concat(others.stream(),
             scans.stream().flatMap(scan -> scan.directory().files().stream())).toList();
         List<FileReading<ServerSettings>> files = SettingsFiles.read(seen).stream().filter(NodeCopies::isAboutKafka).toList();
-        List<String> examples = files.stream().filter(file -> isExample(file, disks)).map(file -> file.file().name()).toList();
+        List<String> examples = files.stream().filter(file -> isExample(file, disks) || isOfOtherSetup(file, disks))
+            .map(file -> file.file().name()).toList();
         List<FileReading<ServerSettings>> settings = SettingsFiles.joinedByPlace(
             files.stream().filter(file -> !examples.contains(file.file().name())).toList(), disks);
         others.stream().filter(CapturedFile::isEmptyFolder).map(folder -> new Disk(folder.name(), Optional.empty(), List.of()))
@@ -99,6 +101,14 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
         return place(file).matches("(.*/)?(config|kafka)(/kraft)?")
             || disks.stream().anyMatch(disk -> disk.notes().isPresent() || disk.nodeId().isPresent() && !disk.nodeId()
             .equals(id));
+    }
+
+    /** A container that runs with ZooKeeper and mounts nothing has neither written a KRaft directory, nor will it use one. */
+    private static boolean isOfOtherSetup(FileReading<ServerSettings> file, List<Disk> disks) {
+        boolean mountsNothing = file.value().filter(ServerSettings::isInZooKeeperMode).flatMap(ServerSettings::launch)
+            .filter(launch -> launch.site() != Site.UNKNOWN && launch.site().volumes().isEmpty()).isPresent();
+        return mountsNothing && disks.stream().anyMatch(disk -> disk.nodeId().equals(SettingsFiles.nodeId(file))
+            && disk.meta().filter(meta -> meta.version() > 0).isPresent());
     }
 
     /** Whether an empty folder is one of the log directories that the settings beside it name. */

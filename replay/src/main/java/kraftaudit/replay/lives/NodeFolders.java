@@ -45,6 +45,10 @@ public final class NodeFolders {
         }
     }
 
+    Set<Node> all() {
+        return below.getOrDefault("", Set.of());
+    }
+
     /** Empty unless the nearest log directories are all of one node. */
     public Optional<Node> nodeOf(String file) {
         String folder = parent(file);

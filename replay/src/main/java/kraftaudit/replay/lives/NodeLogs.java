@@ -56,7 +56,8 @@ public final class NodeLogs {
      *
      * @param registrations when the metadata log recorded each incarnation id of a broker, in milliseconds since 1970
      */
-    public static TextLogs of(List<ScannedFile> files, LogZones zones, Map<String, Long> registrations, NodeFolders folders) {
+    public static TextLogs of(List<ScannedFile> scanned, LogZones zones, Map<String, Long> registrations, NodeFolders folders) {
+        List<ScannedFile> files = Quotations.setAside(scanned, folders);
         List<Run> runs = files.stream().flatMap(file -> file.runs.stream()).toList();
         Owners.assign(runs, folders);
         Continuations continuations = new Continuations(runs);
