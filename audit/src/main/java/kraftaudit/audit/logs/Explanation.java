@@ -66,7 +66,9 @@ public final class Explanation {
 
     static void meanings(Page page, List<KnownMessage> found) {
         for (KnownMessage known : found.stream().limit(MOST).toList()) {
-            page.line(0, 0, known.means()).line(2, 4, "Next: " + known.advice());
+            String background = Catalogue.builtIn().listings().stream().filter(listing -> listing.known().equals(known))
+                .map(Listing::background).findFirst().orElse("");
+            page.line(0, 0, (known.means() + " " + background).strip()).line(2, 4, "Next: " + known.advice());
             known.command().ifPresent(command -> page.line(2, 4, "Check it: kraft-audit " + command)
                 .line(2, 4, "Rule " + known.rule().orElseThrow() + " looks for the cause: kraft-audit explain "
                     + known.rule().orElseThrow()));

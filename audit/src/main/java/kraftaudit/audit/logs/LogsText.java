@@ -152,14 +152,18 @@ public final class LogsText {
         if (trouble.kind() == LogTrouble.Kind.VANISHED) {
             return Optional.of(AbsenceWords.advice(trouble.blame().kind()));
         }
-        if (trouble.mayBeForged()) {
+        if (trouble.lostTemporaryDirectory()) {
+            return Optional.of("The node last ran with its data below /tmp, which the system can empty. Set log.dirs to a "
+                + "permanent directory, and move the data there while Kafka is stopped.");
+        }
+        if (trouble.mayBeForged() && !trouble.isOvercome()) {
             return Optional.of(LogWords.MAY_BE_FORGED);
         }
         if (trouble.cause().filter(LogsText::lacksTrace).isPresent()) {
             return Optional.of("That entry has no stack trace. Give the whole server.log or the console output, "
                 + "which have the cause.");
         }
-        if (trouble.kind() == LogTrouble.Kind.FAILED_EARLIER && trouble.isRestarted()) {
+        if (trouble.isOvercome()) {
             return trouble.cause().flatMap(LogEvent::known).map(known -> "If it happens again: " + known.advice());
         }
         return trouble.cause().map(cause -> cause.known().filter(entry -> !entry.means().isEmpty()).map(KnownMessage::advice)
@@ -209,7 +213,8 @@ public final class LogsText {
             log.continuedIn().ifPresent(later -> page.line(2, 4, "the log continues under another cluster id"));
         }
         if (shown.size() < rows.size()) {
-            page.line(2, 4, English.count(rows.size() - shown.size(), "older or lesser row") + " left out; --details shows all");
+            page.line(2, 4, English.count(rows.size() - shown.size(), "older or less important row")
+                + " left out; --details shows all");
         }
         long unknown = node.rows().stream().filter(row -> row.detail() && row.kind().equals(LogEvent.UNRECOGNIZED))
             .mapToLong(LogRow::count).sum();

@@ -276,7 +276,7 @@ final class IncidentAssessments {
     private Optional<String> changeBefore() {
         return incident.before().stream().findFirst().filter(this::isRelated).map(change -> "Someone changed "
             + Names.some(change.differences().stream().map(Difference::attribute)) + " on " + resource(change) + " at "
-            + TimeWords.second(change.at().timestamp()) + ", shortly before the trouble began. That may be a coincidence.");
+            + TimeWords.second(change.at().timestamp()) + ", shortly before the incident began. That may be a coincidence.");
     }
 
     private static String resource(Change change) {
@@ -338,8 +338,7 @@ final class IncidentAssessments {
                 .about(Purpose.Simple.FAILED_DIRECTORY));
         }
         List<Integer> behind = laggards().filter(node -> !needed.contains(node) && !withoutDirectory.contains(node)).toList();
-        add(actions, Type.FOLLOW_UP, behind, "Find out why replication is behind. Look for ReplicaFetcher errors at the end "
-            + "of server.log, for an advertised address that does not work, and for a replication throttle.");
+        add(actions, Type.FOLLOW_UP, behind, "Find out why replication is behind.");
         if (lasting(Episode.Type.BELOW_MIN_ISR).stream().anyMatch(episode -> episode.state().replicaCount() > 0
             && episode.state().isrCount() == episode.state().replicaCount())) {
             actions.add(Action.of(Type.ADMINISTER, "Lower min.insync.replicas to the number of replicas with kafka-configs.sh, "
@@ -347,7 +346,7 @@ final class IncidentAssessments {
                 + "of replicas."));
         }
         if (incident.type() == Incident.Type.STUCK_REASSIGNMENT && needed.isEmpty()) {
-            actions.add(Action.of(Type.ADMINISTER, "See what is still moving, and raise the replication throttle if one is set.")
+            actions.add(Action.of(Type.ADMINISTER, "List the partitions that are still being reassigned.")
                 .run(new KafkaTools(analysis).viaBroker("kafka-reassign-partitions.sh").then("--list")));
         }
         List<Integer> early = nodes(incident.of(Episode.Type.VOTER_ENDS_EARLY));
@@ -394,8 +393,7 @@ final class IncidentAssessments {
         add(actions, Type.CHECK, failed.stream().filter(mayHaveLoggedWhy).toList(),
             "Read the end of server.log to learn why Kafka stopped, and fix that first.");
         add(actions, Type.CHECK, failed.stream().filter(mayHaveLoggedWhy.or(stated::contains).negate()).toList(),
-            "Find out why Kafka stopped responding. If the process still exists, look for a long pause or a network problem. "
-                + "Otherwise look for a kill or a reboot in the logs of the machine or container.");
+            AbsenceWords.advice(CauseKind.NOT_SHOWN));
     }
 
     /** The brokers that are down, and that its partitions are waiting for. */

@@ -265,14 +265,28 @@ final class LoggedTrouble {
     /** A restart is a step of its own, so that the planner and the gate see it. */
     private List<Action> advice(LogEvent cause, Urgency urgency, List<Integer> ids) {
         Optional<Listing> listing = Catalogue.builtIn().listings().stream()
-            .filter(entry -> cause.known().equals(Optional.of(entry.known())) && !entry.fix().isEmpty()).findFirst();
-        String fix = listing.map(Listing::fix)
+            .filter(entry -> cause.known().equals(Optional.of(entry.known())) && !entry.known().advice().isEmpty()).findFirst();
+        String fix = listing.map(this::fix)
             .orElse("Read the log entry that is cited above, with its stack trace and the lines before it.");
         return switch (listing.map(Listing::restart).orElse(Listing.Restart.NONE)) {
             case NONE -> List.of(Action.of(urgency == Urgency.DOWN ? Action.Type.CHECK : Action.Type.FOLLOW_UP, ids, fix));
             case NODE -> List.of(Action.of(Action.Type.CHECK, ids, fix), Action.restart(ids));
             case ALL -> List.of(Action.of(Action.Type.CHECK, ids, fix), Action.restart(nodes.all()));
         };
+    }
+
+    private String fix(Listing listing) {
+        if (!listing.needsControllers()) {
+            return listing.fix();
+        }
+        List<Integer> voters = nodes.quorum().voters();
+        boolean hasControllers = !voters.isEmpty() && input.analysis().settings().keySet().containsAll(voters)
+            && voters.stream().allMatch(id -> input.analysis().replicas().node(id).isPresent());
+        if (!hasControllers) {
+            return listing.known().advice();
+        }
+        return listing.fix().isEmpty() ? "Compare this node's settings with those of the controllers before you change any."
+            : listing.fix();
     }
 
     /** A sentence with the record that had removed a credential when logins began to fail. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -125,9 +126,12 @@ final class RepeatedTrouble {
 
     /** Reports some of the faults that are in no incident. */
     static void report(Analysis analysis, Predicate<Absence> wanted, Verdict verdict) {
-        Map<Assessment, List<Absence>> alike = unrecorded(analysis).stream().filter(wanted).collect(Collectors.groupingBy(
-            fault -> of(analysis, new RootCause.OfFault(fault)).orElseThrow(), LinkedHashMap::new, Collectors.toList()));
-        alike.forEach((assessment, faults) -> {
+        Function<Absence, Assessment> series = fault -> of(analysis, new RootCause.OfFault(fault)).orElseThrow();
+        // The first root cause stands for a series, because hashing all of a crash loop's for each fault takes quadratic time.
+        Map<RootCause, List<Absence>> alike = unrecorded(analysis).stream().filter(wanted).collect(Collectors.groupingBy(
+            fault -> series.apply(fault).rootCauses().get(0), LinkedHashMap::new, Collectors.toList()));
+        alike.values().forEach(faults -> {
+            Assessment assessment = series.apply(faults.get(0));
             Where first = new Where("", OptionalLong.empty(), OptionalInt.empty(), OptionalLong.of(faults.get(0).from()),
                 Optional.empty(), false);
             verdict.brokenDuring(Histories.of(analysis).interval(faults.get(0)), Severity.NOTE, first,
@@ -153,7 +157,7 @@ final class RepeatedTrouble {
         int times = pattern.nodes().size() > 1 && !inTurn ? occasions.size() : absences.size();
         String who = pattern.nodes().isEmpty() ? "the active controller" : nodes.name(pattern.nodes());
         String summary = times == 1 ? once(nodes, pattern, absences.get(0))
-            : who + " " + verb(pattern) + " " + LogWords.times(times) + (inTurn ? " in all" : "") + length(absences) + ".";
+            : who + " " + verb(pattern) + " " + LogWords.times(times) + (inTurn ? " in total" : "") + length(absences) + ".";
         Urgency urgency = switch (pattern.reach()) {
             case BROKEN -> Urgency.AT_RISK;
             case NOT_SHOWN -> Urgency.UNCERTAIN;
@@ -168,10 +172,6 @@ final class RepeatedTrouble {
             .because(times == 1 ? List.of() : List.of("It happened " + list(nodes, pattern, absences) + "."))
             .needs(times == 1 && urgency == Urgency.OVER ? List.of()
                 : absences.stream().map(AbsenceSteps::afterwards).distinct().toList());
-        if (inTurn) {
-            assessment = assessment.because("Kafka logged no error. A probe, or a memory limit too close to the heap size, kills "
-                + "nodes like this.");
-        }
         if (pattern.nodes().isEmpty()) {
             assessment = assessment.because((times == 1 ? "The" : "Each time, the") + " other voters stopped hearing from the "
                 + "leader, and elected another one.");
@@ -185,8 +185,7 @@ final class RepeatedTrouble {
             return assessment.saying(assessment.summary() + " The files end too soon to show that this has stopped.");
         }
         return assessment.saying(assessment.summary() + " The files do not show whether the other nodes can reach "
-                + (times == 1 ? "it" : nodes.name(blame.nodes())) + " again.")
-            .because("The node can look healthy even while a firewall blocks connections to it.");
+                + (times == 1 ? "it" : nodes.name(blame.nodes())) + " again.");
     }
 
     /** Whether the files end before a series has shown that it is over. */

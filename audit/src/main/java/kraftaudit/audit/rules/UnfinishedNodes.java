@@ -83,9 +83,7 @@ final class UnfinishedNodes {
             IncidentWords.sentence(found)).joining(incidents).as(Assessment.Role.CAUSE).about(ids).at(node.since())
             .needs(Action.start(ids));
         if (startup.recovers()) {
-            assessment = assessment.because("Its last stop was not clean, so Kafka has to check the end of every log.")
-                .needs(Action.of(Action.Type.FOLLOW_UP, ids, "Make the next start shorter. Give Kafka enough time to shut down, "
-                    + "and raise num.recovery.threads.per.data.dir."));
+            assessment = assessment.because("Its last stop was not clean, so Kafka has to check the end of every log.");
         }
         verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(assessment));
     }
@@ -128,8 +126,7 @@ final class UnfinishedNodes {
                     + "bandwidth and the latency of that link."));
         } else {
             assessment = assessment.because("The files do not show why.").needs(Action.of(Action.Type.CHECK, ids,
-                "Find out why it does not fetch from the leader. Check that the process is not frozen, and look for errors of "
-                    + "the RaftManager at the end of server.log."));
+                "Find out why it does not fetch from the leader."));
         }
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(assessment));
     }

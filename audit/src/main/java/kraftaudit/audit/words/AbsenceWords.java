@@ -83,8 +83,8 @@ public final class AbsenceWords {
                 + "). So the link is not cut, but too slow for larger messages.");
         }
         if (absence.isKilledInShutdown()) {
-            return reported.map(line -> log + " breaks off during the shutdown, and the next start had to recover the "
-                + "partitions (" + line + "). Often the stop timeout of systemd or Kubernetes is too short.");
+            return reported.map(line -> log + " ends during the shutdown, and the next start had to recover the "
+                + "partitions (" + line + ").");
         }
         return switch (absence.cause()) {
             case DISK_REPLACED -> Optional.of("When " + node + " registered again, all its directory ids were new. That means "
@@ -153,15 +153,14 @@ public final class AbsenceWords {
 
     public static String advice(CauseKind cause) {
         return switch (cause) {
-            case KILLED -> "Find out why Kafka was killed. Look for the kernel's OOM killer, a failed liveness probe, a "
-                + "shutdown timeout, a reboot or a power loss.";
+            case KILLED -> "Find out why Kafka was killed, in the logs of the machine or container.";
             case POWER_LOSS -> "Find out why there was a power loss.";
-            case FROZEN -> "Check the host, the garbage collector and the disk for long pauses, because Kafka froze.";
+            case FROZEN -> "Find out why Kafka froze, in the GC log and the logs of the machine or container.";
             case CUT_OFF -> "Check the network in both directions, because Kafka was cut off from the other nodes.";
             case DISK_FULL -> "Check the free disk space, because the disk filled up.";
             case SLOW_NETWORK -> "Check the network latency, because requests to the controllers timed out.";
-            case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out why it ran out of memory.";
-            default -> "Check the host, the garbage collector, the disk and the network, because Kafka stopped responding.";
+            case OUT_OF_MEMORY -> "Find out why Kafka ran out of memory.";
+            default -> "Find out why Kafka stopped responding, in the logs of the machine or container.";
         };
     }
 

@@ -126,7 +126,7 @@ record IncidentCauses(Incident incident, Naming naming) {
             return what;
         }
         boolean brokeOff = incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
-        return what + (brokeOff ? " without first resigning as quorum leader, so it may have been killed"
+        return what + (brokeOff ? " without a prompt handover of the quorum's leadership, so it may have been killed"
             : ", and the log does not show whether that was planned");
     }
 

@@ -150,7 +150,7 @@ final class IncidentStory {
         if (!down.isEmpty() && hasTwoKnownCauses() && causes.silence().isEmpty()) {
             sayCauses(clauses);
             sayWhoIsDown();
-            say("the trouble began " + at);
+            say("the incident began " + at);
             return;
         }
         sayWhoIsDown();

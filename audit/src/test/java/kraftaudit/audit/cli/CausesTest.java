@@ -64,7 +64,7 @@ class CausesTest {
         assertEquals(List.of("UNCERTAIN FROZEN [1,2,3]"), typedDiagnoses(audit));
         assertHas(first(audit, "summary"), "active controller froze 3 times, for 16 s");
         assertHas(audit.at("/diagnoses/0/cause").asText(), "18:40:22", "18:40:46", "18:41:07");
-        assertHas(audit.get("plan").toString(), "garbage collector");
+        assertHas(audit.get("plan").toString(), "why Kafka froze");
     }
 
     @Test

@@ -41,7 +41,7 @@ class FirstScreenTest {
         lost-voter-change | audit | LOST > voter | NOTES ONLY
         brokers-removed | audit | 3 partitions are offline > Start broker 2 | unregister
         disk-replaced | audit | Node 2 has a new disk > add-controller | no vote in that set
-        stalled-vm | audit | froze for 14 s (3 times) > offline for up to 14 s | went down
+        stalled-vm | audit | froze for 14 s (3 times) > offline for up to 15 s | went down
         pauses | audit | UNCERTAIN > may have lost messages > OVER > for at least | went down
         pauses | audit --details | for at least > the processes kept running | went down
         power-loss-after | audit --details | 19 partitions were offline for up to 53 s | for up to 4 s

@@ -196,7 +196,7 @@ class LoggedTroubleTest {
             && !ran.out().contains("What to do"),
             ran.out());
         assertEquals(0, ran.code());
-        assertTrue(Ran.run("logs", folder.toString()).flat().contains("Do Check the other nodes' logs before you act"));
+        assertTrue(Ran.run("logs", folder.toString()).flat().contains("Do Confirm this on the node before you act"));
     }
 
     @ParameterizedTest

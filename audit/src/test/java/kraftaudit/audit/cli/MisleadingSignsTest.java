@@ -78,7 +78,7 @@ class MisleadingSignsTest {
         probe-kills-recovery | logs | Something keeps ending node 1 | older copy
         crash-after-orderly-stop | audit | .kafka_cleanshutdown is missing | the crash
         container-made-anew | audit | has never had a topic | complete log directories
-        killed-in-turn | audit | Nodes 1, 2 and 3 were killed 4 times in all | OVER
+        killed-in-turn | audit | Nodes 1, 2 and 3 were killed 4 times in total | OVER
         defaults-on-brokers | audit | Topic by-admin has only one replica | by-producer
         old-timestamps | audit | retention deleted new messages of events-0 | No problem
         own-host-name | logs | its own host name does not resolve | other node

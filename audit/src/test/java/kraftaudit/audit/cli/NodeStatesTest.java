@@ -155,7 +155,7 @@ class NodeStatesTest {
         Startup startup = lastStart(folder.resolve(SLOW + "/node1/logs/server.log"));
 
         assertEquals(List.of("0 UP LEADS", "1 STARTING NONE"), states(audit));
-        assertEquals(List.of("CHECK []", "WAIT [1]", "FOLLOW_UP [1]"), plan(audit));
+        assertEquals(List.of("CHECK []", "WAIT [1]"), plan(audit));
         assertEquals(List.of(24, 42), List.of(startup.loaded(), startup.logs()));
         // Each of the other 18 logs took five seconds.
         assertEquals(90_000, startup.millisToGo().orElseThrow(), 3_000);

@@ -22,13 +22,13 @@ class SeveralTroublesTest {
         JsonNode audit = audit("src/test/causes/full-disk-then-all-killed.tar.xz");
         assertEquals(List.of("UNCERTAIN NOT_SHOWN [2]", "OVER KILLED [1,2,3]", "OVER DISK_FULL [1]"),
             typedDiagnoses(audit).subList(0, 3));
-        assertHas(audit.get("plan").toString(), "On nodes 1, 2 and 3: Separately, find out why Kafka was killed.");
+        assertHas(audit.get("plan").toString(), "On nodes 1, 2 and 3: Separately, find out why Kafka was killed");
     }
 
     @Test
     void aStepForAnotherIncidentSaysSo() throws Exception {
         assertHas(audit("src/test/causes/two-of-three-killed.tar.xz").get("plan").toString(),
-            "On node 1: Separately, check the host");
+            "On node 1: Separately, find out why Kafka froze");
     }
 
     @Test

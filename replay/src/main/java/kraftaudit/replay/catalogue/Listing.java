@@ -19,10 +19,14 @@ import kraftaudit.replay.cluster.Role;
  * @param unless ids of the entries that replace this one if a pasted text has them too
  * @param aboutRequest whether its exception is about what somebody asked for, and says nothing about the node
  * @param fix    the advice without the restart
+ * @param background common causes and further advice, which no line of a log shows to apply
+ * @param needsControllers whether a safe step depends on the files of all controllers
  */
 public record Listing(KnownMessage known, List<Template> logged, List<Template> thrown, List<String> types, List<String> hints,
     List<String> unless, boolean aboutRequest, String fix, Restart restart, Optional<String> shows,
-    List<String> traits, List<String> endedBy) {
+    List<String> traits, List<String> endedBy, String background, boolean needsControllers) {
+    private static final String ASK_FOR_CONTROLLERS = "A safe step depends on the other controllers, so audit the log directory "
+        + "and server.properties of each one together.";
     private static final Pattern RELEASES = Pattern.compile("(.*\\S) +@(other|[0-9.]*-[0-9.]*)");
 
     /** Which nodes have to restart after the fix. */
@@ -42,13 +46,16 @@ public record Listing(KnownMessage known, List<Template> logged, List<Template> 
         Optional<String[]> check = values(lines, "check").stream().findFirst().map(value -> value.split(" ", 2));
         Restart restart = values(lines, "restart").stream().map(which -> Restart.valueOf(which.toUpperCase(Locale.ROOT)))
             .findFirst().orElse(Restart.NONE);
+        boolean needsControllers = text(lines, "needs").equals("controllers");
+        String advice = (text(lines, "do") + (needsControllers ? " " + ASK_FOR_CONTROLLERS : "")).strip();
         KnownMessage known = new KnownMessage(head[0], Role.valueOf(head[1]), text(lines, "says"), text(lines, "means"),
-            text(lines, "do") + restart.words, check.map(words -> words[0]), check.map(words -> words[1]),
+            advice + restart.words, check.map(words -> words[0]), check.map(words -> words[1]),
             parts(lines, "after", " +"));
         return new Listing(known, templates(lines, "log"), templates(lines, "thrown"), parts(lines, "type", " +"),
             parts(lines, "also", " \\| "), parts(lines, "unless", " +"), text(lines, "about").equals("request"),
             text(lines, "do"), restart,
-            values(lines, "shows").stream().findFirst(), parts(lines, "is", " +"), parts(lines, "ends", " +"));
+            values(lines, "shows").stream().findFirst(), parts(lines, "is", " +"), parts(lines, "ends", " +"),
+            text(lines, "more"), needsControllers);
     }
 
     private static List<String> values(List<String> lines, String key) {

@@ -78,10 +78,7 @@ final class Intent {
 
     /** Finds the stops in a group that were not planned. Each comes with the episodes that it caused. */
     List<EpisodeGroup> abruptIn(EpisodeGroup group) {
-        // A handover can be slow. If other controllers restart in turn, only a text log can show that it was none.
-        boolean controllersRoll = isOneAfterAnother(Episode.only(Episode.Type.CONTROLLER_RESTART, group.episodes()));
-        List<Absence> abrupt = notices.absences(group.episodes()).stream()
-            .filter(absence -> absence.isAbrupt() && (absence.ending().isPresent() || !controllersRoll)).toList();
+        List<Absence> abrupt = notices.absences(group.episodes()).stream().filter(Absence::isAbrupt).toList();
         boolean hasLoneController = hasLoneController(group);
         List<Episode> stops = group.episodes().stream()
             .filter(episode -> notices.absence(episode).filter(abrupt::contains).isPresent()

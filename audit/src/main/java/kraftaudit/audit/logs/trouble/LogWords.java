@@ -27,8 +27,8 @@ import kraftaudit.replay.cluster.TextLogs;
 public final class LogWords {
     private static final int MOST_FILES = 4;
     /** For trouble that {@link LogTrouble#mayBeForged}. */
-    public static final String MAY_BE_FORGED = "Check the other nodes' logs before you act. A malicious client can write fake "
-        + "lines into server.log, and the audit cannot rule that out here.";
+    public static final String MAY_BE_FORGED = "Confirm this on the node before you act. The line follows text that a client "
+        + "chose, so a client could have forged it.";
     /** The next step for an error that the catalogue does not know. */
     public static final String READ_THE_ENTRY = "Read that entry, with its stack trace and the lines before it.";
     private static final Pattern HOLE = Pattern.compile("\\{([a-z_]+)\\}");

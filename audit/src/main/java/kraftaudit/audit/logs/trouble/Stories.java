@@ -142,7 +142,7 @@ public final class Stories {
             return Tale.of(who + ": " + event(event));
         }
         if (event.reason().isPresent()) {
-            return Tale.of(who + ": " + cause(event), "Kafka's own words for it: " + LogWords.message(event));
+            return Tale.of(who + ": " + cause(event), "Kafka reported it as: " + LogWords.message(event));
         }
         return Tale.of(who + ": " + LogWords.message(event))
             .then(LogWords.reason(event).map(exception -> "the exception was " + exception));
@@ -243,7 +243,7 @@ public final class Stories {
 
     /** For a headline that has no urgency beside it. A failure that a later start has ended must not read like a present one. */
     public static Tale presentFirst(LogTrouble trouble) {
-        if (trouble.kind() != LogTrouble.Kind.FAILED_EARLIER || !trouble.isRestarted()) {
+        if (!trouble.isOvercome()) {
             return of(trouble);
         }
         String node = LogWords.node(trouble.node());
