@@ -52,6 +52,8 @@ module kraftaudit.audit {
     opens kraftaudit.audit.changes to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.check to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.compare to com.fasterxml.jackson.databind;
+    opens kraftaudit.audit.history to com.fasterxml.jackson.databind;
+    opens kraftaudit.audit.nodes to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.incidents to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.logs to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.partitions to com.fasterxml.jackson.databind;

@@ -23,6 +23,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
     List<Answer> rows() {
         List<Answer> rows = new ArrayList<>(List.of(voters(), answers.kip1262().brief(report)));
         otherFormat().ifPresent(words -> rows.add(new NodeAnswer(answers.kip1262().asCheck().question(), words, "")));
+        ClusterFacts.emptyClusterId(report.analysis()).ifPresent(rows::add);
         oldOrNew().ifPresent(which -> rows.add(new NodeAnswer("Metadata log", which, "")));
         answers.overview().nodes().stream().skip(1).forEach(rows::add);
         if (recommendsSource()) {
@@ -37,6 +38,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             ClusterFacts.open(report.analysis()).stream().map(NodeAnswer::doubt).forEach(rows::add);
         }
         doubts().stream().map(NodeAnswer::doubt).forEach(rows::add);
+        answers.overview().changesRow().ifPresent(rows::add);
         return rows;
     }
 

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.ChangeSummary;
+import kraftaudit.audit.history.EmptyClusterId;
 import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.Nodes;
@@ -25,8 +27,9 @@ final class ClusterFacts {
         if (analysis.end().isEmpty() || analysis.last().offset() < 0) {
             return List.of();
         }
-        return Stream.<Answer>concat(Stream.of(leader(analysis), size(analysis), history(analysis.whole()))
-            .flatMap(Optional::stream), open(analysis).stream().map(NodeAnswer::doubt)).toList();
+        return Stream.<Answer>concat(Stream.of(leader(analysis), size(analysis), history(analysis.whole()),
+            ChangesAnswer.of(ChangeSummary.of(analysis))).flatMap(Optional::stream),
+            open(analysis).stream().map(NodeAnswer::doubt)).toList();
     }
 
     private static Optional<NodeAnswer> size(Analysis analysis) {
@@ -67,8 +70,12 @@ final class ClusterFacts {
         if (!isEmpty || !isWhole || !analysis.acls().topics().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new NodeAnswer("Topics", "This log has never had a topic. Any earlier ones were in another directory; "
-            + "in a container, put log.dirs on a volume.", ""));
+        return Optional.of(new NodeAnswer("Topics", "This log has never had a topic.", ""));
+    }
+
+    static Optional<NodeAnswer> emptyClusterId(Analysis analysis) {
+        return Optional.of(new NodeAnswer("Cluster id", "It is empty in meta.properties. Kafka runs with an empty id.", ""))
+            .filter(any -> EmptyClusterId.isInUse(analysis.cluster()));
     }
 
     static List<String> open(Analysis analysis) {

@@ -8,12 +8,12 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.ChangeSummary;
 import kraftaudit.audit.members.MemberRows;
 import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.LossWords;
-import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.RoutineWords;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.CaptureHistory;
@@ -32,16 +32,24 @@ import kraftaudit.replay.state.Kind;
  * @param losses    what each incident with an unclean election cost
  * @param facts     what the cluster is at the end, for a screen without trouble
  * @param nodeStates how each node is at the end
+ * @param changes   what people and their tools changed
  */
 @SuppressWarnings("exports")
 public record Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine,
     List<Answer> brief, List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses, List<Answer> facts,
-    List<NodeTable.NodeAtEnd> nodeStates) {
+    List<NodeTable.NodeAtEnd> nodeStates, ChangeSummary changes) {
     public Overview {
         nodeStates = List.copyOf(nodeStates);
         incidents = List.copyOf(incidents);
         brief = List.copyOf(brief);
         facts = List.copyOf(facts);
+    }
+
+    /** Without changes. */
+    public Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine, List<Answer> brief,
+        List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses, List<Answer> facts,
+        List<NodeTable.NodeAtEnd> nodeStates) {
+        this(coverage, examined, incidents, routine, brief, nodes, start, losses, facts, nodeStates, ChangeSummary.NONE);
     }
 
     /** Without the states of the nodes. */
@@ -54,6 +62,11 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
     public Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine, List<Answer> brief,
                     List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses) {
         this(coverage, examined, incidents, routine, brief, nodes, start, losses, List.of());
+    }
+
+    /** The {@link #changes} in words; empty if there are none. */
+    public Optional<Answer> changesRow() {
+        return ChangesAnswer.of(changes);
     }
 
     /** Sentences for a first line. */
@@ -70,19 +83,18 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
         String copies = nodes.isEmpty() ? English.count(analysis.cluster().copies().size(), "copy") : "copies of "
             + String.join(", ", nodes);
         return new Overview(analysis.coverage(), period(analysis.coverage()).map(period -> period + ", ").orElse("") + copies,
-            analysis.unplanned(), RoutineWords.line(analysis.incidents(), analysis.journal().changes(),
-                ids -> Names.nodes("broker", ids)),
+            analysis.unplanned(), RoutineWords.line(analysis.incidents(), List.of()),
             List.of(), ofNodes, NextStart.of(analysis),
             analysis.unplanned().stream().filter(incident -> !incident.unclean().isEmpty()).collect(
                 Collectors.toUnmodifiableMap(incident -> incident, incident -> LossWords.of(incident, analysis.replicas()))),
-            ClusterFacts.of(analysis), MemberRows.table(analysis).entries());
+            ClusterFacts.of(analysis), MemberRows.table(analysis).entries(), ChangeSummary.of(analysis));
     }
 
     /** See {@link NextStart#under}. */
     Overview under(List<PlanStep> plan, Analysis analysis, List<Answer> rows) {
         NextStart planned = start.under(plan, analysis.cluster());
         return new Overview(coverage, examined, incidents, routine, rows, NodeAnswer.of(analysis, planned), planned, losses,
-            facts, nodeStates);
+            facts, nodeStates, changes);
     }
 
     /** The times of the first and the last record. */

@@ -8,6 +8,7 @@ import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.NodeAnswer;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Readiness;
+import kraftaudit.audit.history.ChangeSummary;
 import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.replay.Status;
@@ -20,7 +21,16 @@ public record AnswersDocument(String headline, List<ClusterAnswer> clusters) {
     public record ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
                                   LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided,
                                   CoverageAnswer coverage,
-        List<String> incidents, Optional<String> routine, List<NodeAnswer> nodes, List<NodeTable.NodeAtEnd> nodeStates) {
+        List<String> incidents, Optional<String> routine, List<NodeAnswer> nodes, List<NodeTable.NodeAtEnd> nodeStates,
+        ChangeSummary changes) {
+        /** Without changes. */
+        public ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
+            LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided, CoverageAnswer coverage,
+            List<String> incidents, Optional<String> routine, List<NodeAnswer> nodes, List<NodeTable.NodeAtEnd> nodeStates) {
+            this(clusterId, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided, coverage, incidents,
+                routine, nodes, nodeStates, ChangeSummary.NONE);
+        }
+
         /** Without the states of the nodes. */
         public ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
             LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided, CoverageAnswer coverage,
@@ -103,6 +113,6 @@ public record AnswersDocument(String headline, List<ClusterAnswer> clusters) {
             new UndecidedAnswer(cluster.undecided().things(), cluster.undecided().reason()),
             CoverageAnswer.of(cluster.overview().coverage()),
             cluster.overview().incidents().stream().map(cluster.overview()::headline).toList(), cluster.overview().routine(),
-            cluster.overview().nodes(), cluster.overview().nodeStates());
+            cluster.overview().nodes(), cluster.overview().nodeStates(), cluster.overview().changes());
     }
 }

@@ -48,6 +48,7 @@ final class IncidentsHtml {
                 StatedCause.facts(incident, NAMED).stream()).toList());
             page.close("article");
         }
+        overview.changesRow().ifPresent(row -> page.raw("<p>").coded(row.question() + ": " + row.answer()).close("p"));
         overview.routine().ifPresent(routine -> page.element("p", "Routine: " + routine + (routine.endsWith(".") ? "" : ".")));
     }
 }

@@ -22,6 +22,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.history.EmptyClusterId;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.Members;
@@ -103,7 +104,9 @@ final class IdentityRules {
                     String subject = (oddity.field().startsWith(name) ? "" : name + " ")
                         + (oddity.line().isPresent() ? "line " + oddity.line().getAsInt() + " " : "") + oddity.field();
                     String refused = oddity.kind() == FileReading.Kind.UNREADABLE ? "; Kafka refuses the file" : "";
-                    verdict.broken(oddity.kind() == FileReading.Kind.UNUSUAL ? NOTE : severity,
+                    boolean isHarmless = oddity.kind() == FileReading.Kind.UNUSUAL || oddity.field().equals("cluster.id")
+                        && reading.oddities().size() == 1 && EmptyClusterId.isInUse(input.cluster());
+                    verdict.broken(isHarmless ? NOTE : severity,
                         Where.file(node.id().name(), reading.file()), subject.strip(), oddity.expected(),
                         oddity.found() + refused);
                 }

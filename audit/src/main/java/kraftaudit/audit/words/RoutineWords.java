@@ -75,7 +75,7 @@ public final class RoutineWords {
     private static List<String> sentences(List<Incident> all, Function<List<Integer>, String> names) {
         Incident last = all.get(all.size() - 1);
         List<String> sentences = new ArrayList<>();
-        String work = "the " + noun(last.type());
+        String work = "the " + (keptQuorum(all) ? "shutdown" : noun(last.type()));
         outages(all).forEach(outage -> sentences.add(work + (all.size() > 1 ? "s" : "") + " left " + outage));
         List<Integer> down = stillDown(last);
         if (!down.isEmpty()) {
@@ -92,8 +92,15 @@ public final class RoutineWords {
             case BROKER_ADDED, BROKER_REMOVED -> Names.count(all.stream().flatMap(one -> one.brokers().stream()).distinct()
                 .count(), "broker")
                 + (type == Incident.Type.BROKER_ADDED ? " joined" : " removed");
-            default -> Names.count(all.size(), noun(type));
+            default -> keptQuorum(all) ? Names.count(all.size(), "shutdown") + " of all brokers"
+                : Names.count(all.size(), noun(type));
         };
+    }
+
+    /** Whether these are full shutdowns during which one controller went on leading. */
+    private static boolean keptQuorum(List<Incident> all) {
+        return all.stream().allMatch(one -> one.type() == Incident.Type.FULL_SHUTDOWN && !one.lasts()
+            && one.from().epoch() == one.until().epoch());
     }
 
     private static String noun(Incident.Type type) {
