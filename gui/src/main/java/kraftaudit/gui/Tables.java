@@ -133,7 +133,7 @@ final class Tables {
             return "with problems after offset " + Names.number(story.offset().getAsLong());
         }
         if (story.isNone()) {
-            return "with trouble " + range;
+            return "with problems " + range;
         }
         return "in the selected " + (story.diagnosis().isPresent() ? "diagnosis" : "incident")
             + (span.isAll() ? "" : ", " + range);

@@ -474,7 +474,7 @@ class CompliancePackageTest {
                 throw new UncheckedIOException(e);
             }
         }), true);
-        assertEquals(Set.of("node1/meta.properties: changed while it was read: at the end: no such file or folder",
+        assertEquals(Set.of("node1/meta.properties: changed while it was read: at the end of the audit: no such file or folder",
             "node2/__cluster_metadata-0/00000000000000000000.log: changed while it was read: its length went from " + length
             + " to 5"),
             changed(input).stream().map(f -> f.where().place().orElseThrow().file() + ": " + f.found())

@@ -115,7 +115,7 @@ class RepairAdviceTest {
 
     @Test
     void aNodeThatKeepsTheOthersBlockedCanBeGivenUp() throws Exception {
-        has(plan(Planned.unpack("no-way-back-from-block", folder)), "To give up node 3");
+        has(plan(Planned.unpack("no-way-back-from-block", folder)), "To continue without node 3");
         Files.createDirectories(folder.resolve("node3/data"));
         Files.writeString(folder.resolve("node3/server.properties"), Files.readString(folder.resolve("node2/server.properties"))
             .replace("node.id=2", "node.id=3").replace("node2", "node3").replace("2,PLAIN", "3,PLAIN").replace("21652", "21653"));

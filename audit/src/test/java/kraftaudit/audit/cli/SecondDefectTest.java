@@ -363,7 +363,7 @@ class SecondDefectTest {
     /** Kafka 3.9 logged that events-2 was truncated from 466 to 426. */
     @Test
     void aLossThatOnlyTextLogsShowIsTroubleForItsPartition() {
-        has(Ran.run("partitions", "--topic", "events-2", crash("restarted-before-the-copy").toString()).flat(), "1 in trouble",
+        has(Ran.run("partitions", "--topic", "events-2", crash("restarted-before-the-copy").toString()).flat(), "1 with problems",
             "offsets 426 to 465");
     }
 
