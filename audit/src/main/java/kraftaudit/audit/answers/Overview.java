@@ -83,7 +83,7 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
         String copies = nodes.isEmpty() ? English.count(analysis.cluster().copies().size(), "copy") : "copies of "
             + String.join(", ", nodes);
         return new Overview(analysis.coverage(), period(analysis.coverage()).map(period -> period + ", ").orElse("") + copies,
-            analysis.unplanned(), RoutineWords.line(analysis.incidents(), List.of()),
+            analysis.unplanned(), RoutineWords.besideNodeStates(analysis.incidents()),
             List.of(), ofNodes, NextStart.of(analysis),
             analysis.unplanned().stream().filter(incident -> !incident.unclean().isEmpty()).collect(
                 Collectors.toUnmodifiableMap(incident -> incident, incident -> LossWords.of(incident, analysis.replicas()))),

@@ -26,7 +26,7 @@ import kraftaudit.replay.state.Value;
  * What the metadata says about the replicas and the stored settings at the end. An all-clear needs all of it to be sound.
  *
  * @param orphans   the partitions with a replica on each broker that is not registered; empty if not all brokers are known
- * @param outOfSync how many partitions have a replica outside the ISR
+ * @param outOfSync how many partitions have replicas both inside and outside the ISR
  * @param unchecked the brokers that have stored settings, and no text log to show that their last start accepted them
  * @param throttled the reassignments that a throttle holds up
  */
@@ -57,7 +57,7 @@ public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int o
             PartitionState state = end.certain(partition);
             state.replicas().stream().filter(id -> !brokers.contains(id))
                 .forEach(id -> orphans.computeIfAbsent(id, key -> new ArrayList<>()).add(partition.name()));
-            outOfSync += state.isrCount() >= 0 && state.isrCount() < state.replicaCount() ? 1 : 0;
+            outOfSync += state.isrCount() > 0 && state.isrCount() < state.replicaCount() ? 1 : 0;
             if (state.isMoving()) {
                 rate(end, partition.topic(), state).ifPresent(rate -> rates.put(partition.name(), rate));
             }

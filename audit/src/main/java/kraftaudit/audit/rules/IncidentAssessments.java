@@ -23,6 +23,7 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.AbsenceWords;
+import kraftaudit.audit.words.CauseWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -239,10 +240,32 @@ final class IncidentAssessments {
         if (!evidence.isEmpty() || isStated || Histories.of(analysis).blame(incident).kind().isShown()) {
             return evidence;
         }
+        List<Integer> stopped = absent(absence -> absence.cause() == CauseKind.STOPPED);
+        if (!stopped.isEmpty()) {
+            return Stream.concat(Stream.of(IncidentWords.sentence(name(stopped) + Names.verb(stopped.size(), "was", "were")
+                + " shut down")), unexplained().stream()).toList();
+        }
         boolean stalled = !incident.absences().isEmpty() && incident.absences().stream().allMatch(Absence::isStall);
         String what = stalled ? "Kafka kept running, and the files do not show why its heartbeats stopped."
             : "The files do not show the cause.";
         return Stream.concat(Stream.of(what), changeBefore().stream()).toList();
+    }
+
+    private List<Integer> absent(Predicate<Absence> wanted) {
+        return incident.absences().stream().filter(wanted).map(Absence::node).distinct().sorted().toList();
+    }
+
+    /** The part of the incident that its shutdowns do not explain. */
+    private Optional<String> unexplained() {
+        List<Integer> unknown = absent(absence -> !absence.cause().isShown());
+        if (!unknown.isEmpty()) {
+            return Optional.of("The files do not show why " + name(unknown) + " became unavailable.");
+        }
+        Cause first = incident.episodes().get(0).trigger();
+        if (first.type() == Cause.Type.ISR_SHRANK) {
+            return Optional.of("The files do not show why " + CauseWords.of(first) + " before that.");
+        }
+        return Optional.empty();
     }
 
     /** How we know what struck its nodes. */

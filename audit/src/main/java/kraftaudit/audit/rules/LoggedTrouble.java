@@ -256,7 +256,9 @@ final class LoggedTrouble {
             return assessment;
         }
         if (!sameEvent.hasRepair(trouble)) {
-            assessment = assessment.needs(advice(cause(trouble), urgency, assessment.nodes()));
+            Optional<UnresolvedVoters> unresolved = UnresolvedVoters.of(trouble, input.analysis());
+            assessment = unresolved.isPresent() ? unresolved.get().explain(assessment, nodes)
+                : assessment.needs(advice(cause(trouble), urgency, assessment.nodes()));
         }
         boolean hasExited = urgency == Urgency.DOWN && trouble.kind() == Kind.DOWN;
         return hasExited ? assessment.needs(Action.start(assessment.nodes())) : assessment;

@@ -29,6 +29,7 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
@@ -169,6 +170,7 @@ final class RepeatedTrouble {
             .joining(absences.stream().flatMap(fault -> Histories.of(analysis).stormsOf(fault).stream()).map(RootCause::of)
                 .toList())
             .as(Assessment.Role.CAUSE).at(absences.get(0).from()).about(blame.nodes()).blaming(blame)
+            .shownBy(absences.stream().flatMap(fault -> fault.line().stream()).limit(LISTED).map(LogLine::toString).toList())
             .because(times == 1 ? List.of() : List.of("It happened " + list(nodes, pattern, absences) + "."))
             .needs(times == 1 && urgency == Urgency.OVER ? List.of()
                 : absences.stream().map(AbsenceSteps::afterwards).distinct().toList());

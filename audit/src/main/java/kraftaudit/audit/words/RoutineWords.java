@@ -56,6 +56,17 @@ public final class RoutineWords {
 
     /** @param names says what to call some brokers */
     public static Optional<String> line(List<Incident> incidents, List<Change> changes, Function<List<Integer>, String> names) {
+        return joined(incidents, changes, Optional.of(names));
+    }
+
+    /** For a screen that has rows of its own for the changes, and for the nodes that are down. */
+    public static Optional<String> besideNodeStates(List<Incident> incidents) {
+        return joined(incidents, List.of(), Optional.empty());
+    }
+
+    /** @param names empty if the brokers that are still down are left out */
+    private static Optional<String> joined(List<Incident> incidents, List<Change> changes,
+        Optional<Function<List<Integer>, String>> names) {
         Map<Incident.Type, List<Incident>> alike = new EnumMap<>(Incident.Type.class);
         incidents.stream().filter(Incident::planned).forEach(one -> alike.computeIfAbsent(one.type(), type -> new ArrayList<>())
             .add(one));
@@ -72,15 +83,15 @@ public final class RoutineWords {
     }
 
     /** What routine of one type did to partitions, and what it has left unfinished. */
-    private static List<String> sentences(List<Incident> all, Function<List<Integer>, String> names) {
+    private static List<String> sentences(List<Incident> all, Optional<Function<List<Integer>, String>> names) {
         Incident last = all.get(all.size() - 1);
         List<String> sentences = new ArrayList<>();
         String work = "the " + (keptQuorum(all) ? "shutdown" : noun(last.type()));
         outages(all).forEach(outage -> sentences.add(work + (all.size() > 1 ? "s" : "") + " left " + outage));
         List<Integer> down = stillDown(last);
         if (!down.isEmpty()) {
-            sentences.add(names.apply(down) + Names.verb(down.size(), "is", "are")
-                + " still down at the end of the metadata log");
+            names.ifPresent(name -> sentences.add(name.apply(down) + Names.verb(down.size(), "is", "are")
+                + " still down at the end of the metadata log"));
         } else if (last.lasts()) {
             sentences.add(work + " has not finished yet");
         }

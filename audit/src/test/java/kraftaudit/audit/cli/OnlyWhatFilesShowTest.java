@@ -82,6 +82,21 @@ class OnlyWhatFilesShowTest {
     }
 
     @Test
+    void aPartlyKnownCauseIsNamed() {
+        assertHas(Ran.run("audit", "../samples/night-of-trouble").flat(),
+            "Why Brokers 11 and 12 were shut down. The files do not show why broker 13 became unavailable.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"shutdown-without-record | The full shutdown left topic orders offline | H01",
+        "voters-do-not-resolve | cannot resolve kafka-1:25093 and kafka-2:25093 | the other node"})
+    void theScreenSaysWhatTheFilesShow(String capture, String fact, String wrong) throws IOException {
+        String said = Ran.run("audit", CausesTest.input(folder, capture)).flat();
+        assertHas(said, fact);
+        assertFalse(said.contains(wrong), said);
+    }
+
+    @Test
     void commonCausesAreOnlyInTheExplanation() throws IOException {
         Files.writeString(folder.resolve("server.log"), FAILED_START);
         assertFalse(Ran.run("logs", folder.toString()).flat().contains("earlier Kafka process"));

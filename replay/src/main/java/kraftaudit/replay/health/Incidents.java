@@ -108,7 +108,7 @@ public final class Incidents {
                 boolean stuck = episode.milliseconds(end) > Thresholds.GRACE || notices.isBlocked(episode);
                 put(stuck ? Incident.Type.REPLICAS_OUT_OF_SYNC : Incident.Type.CATCH_UP, episode);
             } else if (episode.type() != Episode.Type.BROKER_DOWN) {
-                byTrigger.computeIfAbsent(episode.trigger(), trigger -> newTrouble()).add(episode);
+                byTrigger.computeIfAbsent(triggerOf(episode), trigger -> newTrouble()).add(episode);
             }
         }
         Set<EpisodeGroup> inShutdown = new HashSet<>();
@@ -120,6 +120,16 @@ public final class Incidents {
         restarts(downs);
         troubles.forEach(group -> troublesByTime.add(group, group.from(), group.until()));
         groups(Incident.Type.RESTART).forEach(group -> restartsByTime.add(group, group.from(), group.until()));
+    }
+
+    /** Before metadata.version 3.3-IV3, a controlled shutdown has no record: the broker loses its partitions, and is fenced. */
+    private Cause triggerOf(Episode episode) {
+        if (episode.trigger().type() != Cause.Type.LEADER_LOST || episode.state().isrCount() != 1) {
+            return episode.trigger();
+        }
+        return notices.nextDown(episode.state().isr().get(0), episode.from().offset()).map(Episode::trigger)
+            .filter(stop -> stop.type() == Cause.Type.STOPPED && stop.time() - episode.began().time() <= Thresholds.AFTERMATH)
+            .orElse(episode.trigger());
     }
 
     private boolean isStuck(Episode move) {
@@ -147,9 +157,12 @@ public final class Incidents {
         Predicate<Episode> excused = Routine.excusedBy(members, end);
         EpisodeGroup shutdown = new EpisodeGroup(end);
         EpisodeGroup rest = new EpisodeGroup(end);
+        Predicate<EpisodeGroup> killed = member -> notices.absence(member.down()).filter(Absence::endedWithoutShutdown)
+            .isPresent();
+        boolean anyKilled = members.stream().anyMatch(killed);
         for (EpisodeGroup member : members) {
-            boolean failed = intent.isStillGone(member.down())
-                || notices.absence(member.down()).filter(Absence::endedWithoutShutdown).isPresent();
+            boolean failed = intent.isStillGone(member.down()) || killed.test(member)
+                || anyKilled && notices.wasMissedAfterSilence(member.down());
             member.episodes().forEach(episode -> (excused.test(episode) && !failed ? shutdown : rest).add(episode));
         }
         if (shutdown.down() != null) {

@@ -185,6 +185,18 @@ final class Notices {
         return meanwhile.orElse(down).equals(down) && time - back <= Thresholds.AFTERMATH;
     }
 
+    /** Whether a broker was fenced as its session ran out after a time without a leader, and nothing shows a shutdown. */
+    boolean wasMissedAfterSilence(Episode down) {
+        return absence(down).filter(absence -> !absence.cause().isShown()).isPresent() && silences.stream()
+            .flatMap(silence -> silence.ended().stream()).mapToLong(elected -> down.began().time() - elected.time())
+            .anyMatch(later -> later >= 0 && later <= Absences.FENCED_WITHIN_MS);
+    }
+
+    /** The first episode in which a broker goes down from an offset on. */
+    Optional<Episode> nextDown(int broker, long offset) {
+        return Optional.ofNullable(downs.get(broker)).map(own -> own.ceilingEntry(offset)).map(Map.Entry::getValue);
+    }
+
     /** The episode in which a broker is down at an offset. */
     Optional<Episode> downAt(int broker, long offset) {
         return Optional.ofNullable(downs.get(broker)).map(own -> own.floorEntry(offset)).map(Map.Entry::getValue)

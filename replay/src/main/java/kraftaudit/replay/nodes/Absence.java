@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.LogLine;
 
 /**
  * One time when a node was away, from the metadata log and its own text logs together.
@@ -108,6 +109,11 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     public boolean includes(Ending end) {
         return ending.equals(Optional.of(end)) || failedStarts.contains(end)
             || cutStarts.filter(cut -> cut.include(end)).isPresent();
+    }
+
+    /** The line of a text log that shows its cause. */
+    public Optional<LogLine> line() {
+        return reported.map(LogEvent::line).or(() -> ending.map(Ending::line)).or(() -> calls.map(FailedCalls::line));
     }
 
     /** All that it {@link #includes}. */
