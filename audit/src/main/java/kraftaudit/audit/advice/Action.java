@@ -29,6 +29,10 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
     public static final String OUTAGE = " The quorum has no leader meanwhile.";
     /** The step before the start of voters that have forgotten what they acknowledged. */
     public static final Action WAIT_FOR_LEADER = of(Type.WAIT, "Wait until the quorum has a leader.");
+    /** A missing copy does not show that a disk is lost, so the recovery is left to the page of the rule. */
+    public static final Action IF_DISKS_ARE_LOST = of(Type.CHECK, "Do not format a controller: a new quorum would have no "
+        + "record of any topic. If a majority of the metadata logs no longer exist, this page says what to do.")
+        .run(PROGRAM + " explain R08");
     /** The way out for a node that is held for its faulty metadata log. */
     public static final Action REFETCH = of(Type.REFETCH_METADATA, "Once the other voters have a leader, move "
         + "__cluster_metadata-0 out of the log directory. Then repeat the audit, which says how to bring the node back.");

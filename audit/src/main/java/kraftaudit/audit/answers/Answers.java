@@ -20,6 +20,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.Diagnoser;
 import kraftaudit.audit.diagnosis.Sources;
+import kraftaudit.audit.nodes.DownNodes;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Status;
@@ -83,12 +84,20 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         }
         List<Transition> told = clusters.stream().flatMap(cluster -> cluster.lastChange().change().stream())
             .filter(change -> change.status() != Status.PROVEN).toList();
-        Set<String> sentences = new LinkedHashSet<>(List.of(lead(triage)));
+        Set<String> sentences = new LinkedHashSet<>(List.of(lead(triage, clusters)));
         Unread.sentence(report.findings()).ifPresent(sentences::add);
         clusters.forEach(cluster -> CoverageWords.sentence(cluster.overview().coverage()).ifPresent(sentences::add));
         String headline = String.join(" ", sentences);
         return new Answers(headline, report.worst(), clusters, alone ? List.of() : FindingLine.of(report.sharedFindings()), told,
             triage);
+    }
+
+    private static String lead(Triage triage, List<ClusterAnswers> clusters) {
+        if (!triage.certain().isEmpty()) {
+            return lead(triage);
+        }
+        return lead(triage) + DownNodes.sentence(clusters.stream().flatMap(one -> one.overview().nodeStates().stream()).toList())
+            .map(" "::concat).orElse("");
     }
 
     private static String lead(Triage triage) {
@@ -133,7 +142,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
 
     /** The summary of the first diagnosis, or that no problem was found. */
     public String lead() {
-        return triage.examined().isEmpty() ? headline : lead(triage);
+        return triage.examined().isEmpty() ? headline : lead(triage, clusters);
     }
 
     /** The answers that the first screen shows for a cluster. */

@@ -8,15 +8,15 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
-import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
-import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
@@ -30,6 +30,7 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeEnd;
@@ -64,12 +65,18 @@ final class Doubts {
             doubts.add(Assessment.of(Urgency.UNCERTAIN, Doubts.class, history.main().isEmpty()
                 ? withoutRecords(report.analysis()) : "The files do not prove that any metadata record was committed."));
         }
-        if (recovery.lastProven().flatMap(VoterSpan::voters).isPresent() && !recovery.majorityHere()
+        Optional<Integer> unlisted = QuorumSigns.unlistedLeader(report.analysis());
+        if (unlisted.isPresent()) {
+            doubts.add(Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The voters are unknown: controller.quorum.voters was changed "
+                + "after the last election.").as(Assessment.Role.CAUSE)
+                .because("The last leader, controller " + unlisted.get() + ", is not in the list that quorum-state has now.")
+                .needs(Action.collect(List.of(unlisted.get()))));
+        } else if (recovery.lastProven().flatMap(VoterSpan::voters).isPresent() && !recovery.majorityHere()
             && !recovery.missing().isEmpty()) {
             doubts.add(missingVoters(report.analysis(), recovery));
         }
         if (!report.analysis().precedesTrouble()) {
-            MemberAdvice.ofAbsence(report.analysis().whole()).ifPresent(doubts::add);
+            seenRunning(report.analysis().whole()).ifPresent(doubts::add);
             endedWithoutShutdown(report.analysis().whole(), report.findings()).ifPresent(doubts::add);
         }
         outsideLog(report.analysis()).ifPresent(doubts::add);
@@ -92,6 +99,17 @@ final class Doubts {
         return Optional.of(Assessment.of(Urgency.UNCERTAIN, NodeEnd.class,
             IncidentWords.sentence(Nodes.of(analysis).name(ids) + " ended without a shutdown")).about(ids)
             .because("Kafka was killed, or was still running when the files were copied. In that case, leave out --stopped."));
+    }
+
+    private static Optional<Assessment> seenRunning(Analysis analysis) {
+        Nodes nodes = Nodes.of(analysis);
+        List<Integer> running = nodes.all().stream().filter(id -> nodes.liveness(id) == Liveness.RUNNING).toList();
+        if (!analysis.cluster().options().stopped() || running.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Assessment.of(Urgency.UNCERTAIN, Liveness.class, "You gave --stopped, but the files show that "
+            + nodes.brief(running) + " ran during or after the copy.").about(running)
+            .because("The copies may lack the newest records. Leave out --stopped, or copy the stopped nodes again."));
     }
 
     private static Optional<Assessment> outsideLog(Analysis period) {
@@ -131,29 +149,20 @@ final class Doubts {
             return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs a majority of the voters, but has no metadata log "
                 + "that it can match to " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing);
         }
-        List<Action> copyOrRecover = copyOrRecover(analysis, recovery, missing);
+        List<Action> copyRest = new ArrayList<>(List.of(Action.collect(Ids.minus(missing, Joint.inOtherHistories(analysis)))));
+        boolean mayBeLost = recovery.present().isEmpty() || QuorumEnd.of(analysis) != QuorumEnd.NO_TROUBLE;
+        if (mayBeLost && Members.of(analysis).concerns().isEmpty()) {
+            copyRest.add(Action.IF_DISKS_ARE_LOST);
+        }
         if (!recovery.present().isEmpty()) {
             return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs files from a majority of the voters, but has no "
                 + "metadata log from " + controllers
-                + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing).needs(copyOrRecover);
+                + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing).needs(copyRest);
         }
         return Assessment.of(Urgency.AT_RISK, MAJORITY, "The audit has no controller's files, so it cannot tell whether the "
             + "quorum still works.").as(Assessment.Role.CAUSE).about(missing)
-            .because(unseen + " If the controllers' disks are gone, the brokers hold the only metadata that is left.")
-            .needs(holdStoppedBrokers(analysis).stream().toList()).needs(copyOrRecover);
-    }
-
-    /** If the planner has a route, that decides whether it takes a recovery. */
-    private static List<Action> copyOrRecover(Analysis analysis, Recovery recovery, List<Integer> missing) {
-        Action collect = Action.collect(Ids.minus(missing, Joint.inOtherHistories(analysis)));
-        if (!Members.of(analysis).concerns().isEmpty()) {
-            return List.of(collect);
-        }
-        String voters = new Purpose.Recovery(Ids.union(recovery.present().stream().map(Voter::id).toList(), missing)).ids();
-        return List.of(collect, Action.of(Action.Type.CHECK, "If a majority of the controllers have lost their disks, plan a "
-            + "recovery of the quorum with this command. Never reformat a controller's metadata directory. A reformatted quorum "
-            + "has no record of any topic, so the brokers would rename their partition folders to *-stray.")
-            .tool("recover", "--voters " + voters + " --plan"));
+            .because(unseen)
+            .needs(holdStoppedBrokers(analysis).stream().toList()).needs(copyRest);
     }
 
     /** The metadata of a broker ends when it stops, so it cannot show an unclean election that came later. */

@@ -6,8 +6,10 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
@@ -24,9 +26,11 @@ import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeEnd;
 
 /** The assessments that share a root cause, on their way to becoming a diagnosis. */
@@ -171,12 +175,37 @@ final class Group {
         List<Finding> findings = findings();
         List<String> partitions = all.stream().filter(one -> one.urgency() == lead.urgency())
             .flatMap(one -> one.partitions().stream()).distinct().toList();
-        List<String> evidence = Stream.concat(findings.stream().map(FindingWords::where),
-            all.stream().flatMap(one -> one.evidence().stream())).filter(place -> !place.isEmpty()).distinct().toList();
         Blame blame = blame();
-        return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), Reasons.of(ranked), lead.time(),
-            nodes(), partitions, evidence, findings,
+        return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), Reasons.of(ranked), time(),
+            nodes(), partitions, evidence(blame), findings,
             incident(), blame.kind().name(), blame.nodes(), Reasons.inShort(ranked), Reasons.related(ranked));
+    }
+
+    private Optional<Grounds> grounds() {
+        return cluster.map(report -> new Grounds(report.analysis().whole(), nodes()));
+    }
+
+    private List<String> evidence(Blame blame) {
+        List<String> cited = Stream.concat(findings().stream().map(FindingWords::where),
+            ranked().stream().flatMap(member -> member.assessment().evidence().stream()))
+            .filter(place -> !place.isEmpty()).distinct().toList();
+        if (!cited.isEmpty()) {
+            return cited;
+        }
+        boolean isAboutSettings = blame.kind() == CauseKind.SETTING || leadingRule().equals(Optional.of(RuleId.N15));
+        return grounds().map(state -> state.evidence(isAboutSettings)).orElse(List.of());
+    }
+
+    /** An outage begins with its first node, but a quorum is lost with its last. */
+    private OptionalLong time() {
+        OptionalLong stated = LongStream.concat(lead().time().stream(),
+            findings().stream().limit(1).flatMapToLong(first -> first.where().timestamp().stream()).filter(TimeWords::isTime))
+                .findFirst();
+        if (stated.isPresent() || lead().urgency() != Urgency.DOWN) {
+            return stated;
+        }
+        LongStream down = grounds().stream().flatMapToLong(Grounds::downSince);
+        return stopsQuorum() ? down.max() : down.min();
     }
 
     /** What its rules name; else why its nodes are down at the end, or why they were away during its incident. */

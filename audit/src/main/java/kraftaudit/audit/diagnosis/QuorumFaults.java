@@ -161,8 +161,7 @@ final class QuorumFaults {
                 "Kafka 3.9 writes it as an ordinary feature and reports success, and kafka-features.sh then shows the new level. "
                     + "A static quorum stays static all the same.",
                 Action.of(Type.FOLLOW_UP, "To make the quorum dynamic, upgrade " + scene.votersName() + " and the brokers to "
-                    + "Kafka 4.1 or later. Then take new copies, and get the steps with this command.").tool("plan",
-                    "--dynamic"));
+                    + "Kafka 4.1 or later. Then run `kraft-audit plan --dynamic` on new copies to get the steps."));
             case V08 -> new Fault("The voters and kraft.version 1 are not recorded together " + scene.place() + ".", NOT_KAFKA,
                 scene.compare(Type.FOLLOW_UP), scene.dump());
             case V09 -> new Fault("kraft.version is set to a lower or unknown level " + scene.place() + ".",

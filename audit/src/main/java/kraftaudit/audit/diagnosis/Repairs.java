@@ -84,7 +84,8 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
         if (!recovering && actions.stream().anyMatch(action -> action.type() == Type.KEEP_DOWN)) {
             actions.add(Action.keepDown(editedWhileDown(actions, cluster)));
         }
-        if (recovers(actions)) {
+        boolean lacksMajority = repair.hold().filter(hold -> hold.obstacle() == Repair.Obstacle.NO_MAJORITY).isPresent();
+        if (recovers(actions) || lacksMajority) {
             actions.removeIf(action -> action.type() == Type.REFETCH_METADATA);
         }
         boolean startsOne = Stream.concat(steps.stream().filter(Step.Start.class::isInstance).map(Step::node),

@@ -83,6 +83,11 @@ public final class Sources {
         if (!elsewhere.isEmpty()) {
             missing.add("this history on " + nodes.brief(elsewhere) + ", whose copied metadata differs");
         }
+        List<Integer> observers = nodes.controllers().stream().filter(id -> !nodes.all().contains(id))
+            .filter(id -> !Joint.inOtherHistories(analysis).contains(id)).toList();
+        if (!observers.isEmpty() && !voters.isEmpty()) {
+            missing.add("the files of " + nodes.brief(observers) + " (registered, but not voting)");
+        }
         int present = voters.size() - absent.size();
         String examined = present == 0 ? logsOf(copied.size()) + (copied.isEmpty() ? "unknown nodes" : nodes.brief(copied))
             : logsOf(present) + share(present, voters.size(), "voter");

@@ -168,7 +168,12 @@ public final class UnusedSettings {
             return Optional.of(Reason.SAME_ID);
         }
         boolean hasNoOwner = file.kind() == FileKind.FOREIGN || use.withoutOwner().contains(file.name());
-        return Optional.of(hasNoOwner ? Reason.NO_OWNER : Reason.DIFFERS);
+        if (hasNoOwner) {
+            return Optional.of(Reason.NO_OWNER);
+        }
+        boolean hasRival = readings.stream().filter(other -> other != reading).flatMap(other -> other.value().stream())
+            .anyMatch(other -> own.nodeId().isEmpty() || other.nodeId().equals(own.nodeId()));
+        return Optional.of(hasRival || !inUse.isEmpty() ? Reason.DIFFERS : Reason.NOT_OWN);
     }
 
     /** In a mounted ConfigMap the files lie in a folder such as {@code ..2026_01_31_09_00_00.1}. An archive has no targets. */

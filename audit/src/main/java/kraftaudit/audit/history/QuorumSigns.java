@@ -92,6 +92,23 @@ public final class QuorumSigns {
         return states;
     }
 
+    /**
+     * The last leader of a static quorum, if it was not copied, its election is no longer in the log, and no quorum-state lists it
+     * as a voter. A start rewrites that list from the settings, so it then says nothing about the quorum.
+     */
+    public static Optional<Integer> unlistedLeader(Analysis analysis) {
+        Map<Integer, QuorumState> states = states(analysis);
+        Set<Integer> listed = states.values().stream().flatMap(state -> state.currentVoters().stream())
+            .collect(Collectors.toSet());
+        if (listed.isEmpty() || !isStatic(analysis.cluster())
+            || analysis.cluster().main().orElseThrow().state().events().only(Event.LeaderChange.class).findAny().isPresent()) {
+            return Optional.empty();
+        }
+        return states.values().stream().filter(state -> state.leaderEpoch() == analysis.last().epoch())
+            .flatMap(state -> state.leaderId().stream().boxed()).filter(id -> !listed.contains(id) && !states.containsKey(id))
+            .findFirst();
+    }
+
     /** The nodes whose quorum-state has a later epoch than their own metadata log. */
     public static Set<Integer> beyondOwnLog(Analysis analysis) {
         return analysis.cluster().series().current().stream()
@@ -120,6 +137,9 @@ public final class QuorumSigns {
 
     /** From the log, or else from what a node that has no log yet knows. */
     private static List<Integer> voters(Analysis analysis, List<CopyHistory> copies) {
+        if (unlistedLeader(analysis).isPresent()) {
+            return List.of();
+        }
         // While the static lists of the nodes differ, that of the last leader counts.
         boolean listsDiffer = isStatic(analysis.cluster()) && states(analysis).values().stream()
             .map(state -> Set.copyOf(state.currentVoters())).filter(ids -> !ids.isEmpty()).distinct().count() > 1;

@@ -113,8 +113,7 @@ final class ConcernWords {
             case NO_LIST -> new Told(quorum.voters().contains(first) ? Urgency.DOWN : Urgency.AT_RISK, CauseKind.SETTING,
                 verb(ids, "does", "do") + " not vote, because the quorum is static and " + Addresses.VOTERS + " is not set there",
                 "As long as kraft.version is 0, only that setting makes a node a voter, and Kafka refuses add-controller.");
-            case BROKER_LIST -> new Told(Urgency.AT_RISK, CauseKind.SETTING, otherList(ids),
-                "A broker does not vote, but it may not find the leader with that list.");
+            case BROKER_LIST -> brokerList(ids);
             case REJOINED -> new Told(Urgency.AT_RISK, CauseKind.SETTING, verb(ids, "is", "are")
                 + " down and still counted as a voter: auto-join undid the removal",
                 "With controller.quorum.auto.join.enable, a running controller adds itself again within seconds.");
@@ -278,6 +277,18 @@ final class ConcernWords {
             .collect(Collectors.joining(", and "));
         return "the static voters are " + lists + ", but the last leader was elected by the list "
             + English.list(quorum.voters());
+    }
+
+    private Told brokerList(List<Integer> ids) {
+        List<Integer> lockedOut = quorum.ids(quorum::isLockedOut);
+        if (lockedOut.isEmpty()) {
+            return new Told(Urgency.AT_RISK, CauseKind.SETTING, otherList(ids),
+                "A broker does not vote, but it may not find the leader with that list.");
+        }
+        return new Told(Urgency.DOWN, CauseKind.SETTING, verb(lockedOut, "is out of service, and its ",
+            "are out of service, and their ")
+            + Addresses.VOTERS + " lacks the leader, " + members.name(List.of(quorum.leader().orElseThrow())),
+            IncidentWords.sentence(otherList(ids)));
     }
 
     private Told lists(List<Integer> ids) {

@@ -19,8 +19,10 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.AwayAtEnd;
+import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.members.Concern;
@@ -34,6 +36,8 @@ import kraftaudit.replay.members.RoutePlanner;
 import kraftaudit.replay.members.Target;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.nodes.NodeHistory;
 
 /** The one diagnosis about the members of a quorum, with the planner's steps. */
 public final class MemberAdvice {
@@ -66,16 +70,32 @@ public final class MemberAdvice {
         Members members = Members.of(input.analysis());
         members.quorum().ifPresent(quorum -> verdict.examined(quorum.ids(Member::isController).size()));
         verdict.otherwise("the voters are unknown");
-        if (!isOnlyAbsence(members)) {
-            of(members).ifPresent(assessment -> verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", members.concerns()
-                .stream().map(new ConcernWords(members)::of).map(ConcernWords.Told::what).collect(Collectors.joining("; ")),
-                List.of(assessment)));
-        }
+        DuplicateControllers.of(members).ifPresent(duplicates -> verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "",
+            "several machines register as " + Names.nodes("controller", duplicates.nodes()), List.of(duplicates)));
+        of(members).ifPresent(assessment -> verdict.broken(severity(members), Where.nowhere(), "", "", members.concerns().stream()
+            .map(new ConcernWords(members)::of).map(ConcernWords.Told::what).collect(Collectors.joining("; ")),
+            List.of(assessment)));
     }
 
-    /** The diagnosis of voters that are only away. It breaks no rule of its own. */
-    public static Optional<Assessment> ofAbsence(Analysis analysis) {
-        return Optional.of(Members.of(analysis)).filter(MemberAdvice::isOnlyAbsence).flatMap(MemberAdvice::of);
+    /** A voter may have been stopped on purpose, or copied early. It has failed if it was killed or cannot be reached. */
+    private static Severity severity(Members members) {
+        boolean hasFailed = members.quorum().orElseThrow().missing().stream().map(Histories.of(members.analysis())::node)
+            .anyMatch(node -> node.unstated().isPresent() || isUnreachable(members, node));
+        return hasFailed || !isOnlyAbsence(members) ? Severity.IRREGULAR : Severity.NOTE;
+    }
+
+    private static boolean isUnreachable(Members members, NodeHistory node) {
+        boolean isMissedByOthers = node.unanswered().isPresent() || members.machines().of(node.id()).isEmpty();
+        return isMissedByOthers && !node.liveness().isKnownDown() && !node.isLeftStopped();
+    }
+
+    /** When the last of the missing voters went away; negative if that is unknown or not the problem. */
+    private static long time(Members members, Concern lead) {
+        if (lead.type() != Concern.Type.BELOW_STRENGTH) {
+            return -1;
+        }
+        return ClusterEnd.of(members.analysis()).voters().stream().filter(voter -> lead.nodes().contains(voter.id()))
+            .mapToLong(NodeEnd::since).max().orElse(-1);
     }
 
     /** Empty if nothing is wrong with the members. */
@@ -102,13 +122,14 @@ public final class MemberAdvice {
             .filter(id -> lead.cause() != CauseKind.DISK_REPLACED || members.machines().of(id).isPresent()).toList();
         List<String> gist = new ArrayList<>(lead.why());
         gist.addAll(Math.min(1, gist.size()), further);
-        List<RootCause> outages = Ids.union(members.explainedOutages(), members.concerned(Concern.Type.WRONG_ADDRESSES,
+        List<RootCause> outages = Ids.union(Ids.union(members.explainedOutages(), quorum.ids(quorum::isLockedOut)),
+            members.concerned(Concern.Type.WRONG_ADDRESSES,
             Concern.Type.REFUSED, Concern.Type.STORED_VOTERS, Concern.Type.FOREIGN))
             .stream().flatMap(id -> new AwayAtEnd(members.analysis()).incidents(id).stream()).toList();
         Route route = RoutePlanner.plan(quorum, Target.shownBy(quorum));
         return Optional.of(Assessment.of(lead.urgency(), RootCause.Shared.MEMBERS, IncidentWords.sentence(lead.what()))
             .joining(outages).as(route.recovers() ? Assessment.Role.CAUSE_OF_ALL : Assessment.Role.CAUSE)
-            .about(List.copyOf(named)).because(lead.why()).because(further).inShort(gist)
+            .at(time(members, concerns.get(0))).about(List.copyOf(named)).because(lead.why()).because(further).inShort(gist)
             .blaming(new Blame(lead.cause(), blamed)).needs(actions(members, quorum, route)));
     }
 

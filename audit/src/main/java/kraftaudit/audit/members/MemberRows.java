@@ -44,17 +44,21 @@ public record MemberRows(Members members) implements NodeTable.Membership {
         }
         Quorum quorum = led.get();
         String all = " of its " + quorum.voters().size() + " voters";
-        List<Integer> unseen = Ids.minus(Ids.minus(quorum.voters(), quorum.working()), quorum.missing());
+        // A plan relies only on voters whose disks it has seen, but a follower's copy shows that the leader works too.
+        List<Integer> working = Ids.union(quorum.working(),
+            Ids.minus(quorum.voters(voter -> voter.isRunning() && voter.disk() == Disk.NOT_COPIED), quorum.missing()));
+        int tolerated = working.size() - Quorum.majorityOf(quorum.voters());
+        List<Integer> unseen = Ids.minus(Ids.minus(quorum.voters(), working), quorum.missing());
         if (quorum.toleratedAtBest() <= 0) {
             return quorum.missing().isEmpty() ? "cannot lose any voter" : "cannot lose another voter";
-        } else if (quorum.tolerated() < 0) {
-            return "only " + quorum.working().size() + all + Names.verb(quorum.working().size(), "is", "are") + " shown to work";
-        } else if (quorum.tolerated() == 0) {
+        } else if (tolerated < 0) {
+            return "only " + working.size() + all + Names.verb(working.size(), "is", "are") + " shown to work";
+        } else if (tolerated == 0) {
             return "cannot lose another voter if " + members.name(unseen) + Names.verb(unseen.size(), "is", "are") + " down";
         }
         String atLeast = unseen.isEmpty() ? "" : "at least ";
         String more = quorum.missing().isEmpty() ? "" : " more";
-        return "can lose " + atLeast + quorum.tolerated() + more + all;
+        return "can lose " + atLeast + tolerated + more + all;
     }
 
     @Override

@@ -73,6 +73,11 @@ public final class MemberSymptoms {
         if (event.is("NOT_AUTHORIZED")) {
             return log.nodeId().stream().anyMatch(members.concerned(Concern.Type.UNAUTHORIZED)::contains);
         }
+        if (event.is("WRONG_VOTERS") && log.nodeId().stream().anyMatch(id -> !concerned.contains(id) && members.machines()
+            .settings(id).isEmpty())) {
+            // The plan cannot correct settings that it has not seen.
+            return false;
+        }
         if (event.is("SECOND_QUORUM")) {
             return !members.concerned(Concern.Type.FOREIGN, Concern.Type.TWIN).isEmpty();
         }

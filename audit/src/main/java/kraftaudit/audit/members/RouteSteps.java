@@ -176,9 +176,7 @@ final class RouteSteps {
             case FORMAT, FORMAT_FIRST -> List.of(format(move));
             case START -> one(Action.of(hasElected ? Type.START_LAST : Type.START, move.nodes(), "Start " + who
                 + (member.process() == Process.DOWN ? "." : ", or bring it back if it is frozen or cut off.") + inSync(move)));
-            case BRING_BACK -> one(Action.of(Type.CHECK, move.nodes(), "On " + who + ": If Kafka is frozen or cut off, bring "
-                + "it back. If it is down, do not start it yet. Ask again with --stopped=IDS for all nodes that are down, to "
-                + "learn whether a start keeps every message."));
+            case BRING_BACK -> one(bringBack(move));
             case RESTART -> each(move, node -> restart(move, node));
             case ROLL -> one(Action.of(Type.RESTART, move.nodes(), "Restart " + who + ", one at a time, and the current leader "
                 + "last. Let each catch up with the quorum." + IN_SYNC));
@@ -306,6 +304,15 @@ final class RouteSteps {
         return check.tool("plan", "--voters " + new Purpose.Recovery(rest).ids());
     }
 
+    private Action bringBack(Move move) {
+        boolean isDown = move.nodes().stream().allMatch(id -> move.before().member(id).process() == Process.DOWN);
+        String first = isDown ? "Do not start Kafka yet."
+            : "If Kafka is frozen or cut off, bring it back. If it is down, do not start it yet.";
+        return Action.of(Type.CHECK, move.nodes(), "On " + name(move, move.nodes()) + ": " + first
+            + " Run kraft-audit again with --stopped=IDS for all nodes that are down, to learn whether a start keeps every "
+            + "message.");
+    }
+
     private Action stopTwin(int id, Machine twin) {
         return Action.of(Type.SHUT_DOWN, "Stop the other node " + id + twin.address().filter(Addresses::hasHost)
             .map(own -> ", at " + KafkaTools.hostAndPort(own)).orElse("") + " (copied as " + twin.label()
@@ -335,6 +342,12 @@ final class RouteSteps {
         SettingsEdit edit = new SettingLines(members, move, member, planned).configured();
         if (edit.template().isPresent()) {
             return setting(move, member, "Create server.properties, with the lines below.", edit);
+        }
+        boolean isFirst = route.moves().stream().takeWhile(other -> other.before() != move.before())
+            .noneMatch(earlier -> earlier.kind() == Kind.CONFIGURE && earlier.nodes().contains(member.id()));
+        if (isFirst && members.machines().settings(member.id()).filter(edit::changesNothingIn).isPresent()) {
+            return Action.of(Type.CHANGE_SETTING, move.nodes(), "On " + name(move, move.nodes())
+                + ": Keep server.properties as it is. It already names these controllers.");
         }
         String text = edit.values().isEmpty() ? "Edit server.properties" : "Put this into server.properties";
         return setting(move, member, text + (isLast ? ", for the next start." : "."), edit);

@@ -24,6 +24,12 @@ record SettingsEdit(Optional<Integer> template, Map<String, String> values, List
         return values.entrySet().stream().map(line -> line.getKey() + "=" + Quote.property(line.getValue())).toList();
     }
 
+    /** A text log does not show what the file has now. */
+    boolean changesNothingIn(ServerSettings file) {
+        return file.form() != ServerSettings.Form.TEXT_LOG && remarks.isEmpty() && file.values().entrySet()
+            .containsAll(values.entrySet());
+    }
+
     ServerSettings appliedTo(ServerSettings before) {
         SortedMap<String, String> after = new TreeMap<>(before.values());
         removed.forEach(after::remove);

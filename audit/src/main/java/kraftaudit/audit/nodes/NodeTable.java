@@ -18,7 +18,10 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Startup;
+import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeEnd;
 
 /** The nodes at the end as a table: a row for the quorum, and one for all nodes that are in the same state. */
@@ -82,7 +85,7 @@ public final class NodeTable {
         Map<List<Object>, List<NodeEnd>> alike = new LinkedHashMap<>();
         end.nodes().stream().sorted(Comparator.comparing((NodeEnd node) -> node.vote() == NodeEnd.Vote.NONE)
                 .thenComparing(node -> node.vote() != NodeEnd.Vote.LEADS))
-            .forEach(node -> alike.computeIfAbsent(List.of(node.state(), node.cause(), node.vote(), node.broker(),
+            .forEach(node -> alike.computeIfAbsent(List.of(node.state(), withShutdown(node).cause(), node.vote(), node.broker(),
                 node.startup().map(Startup::phase), reservations(node), membership.note(node.id())),
                 any -> new ArrayList<>()).add(node));
         Optional<Row> quorum = quorum().map(words -> new Row("Quorum", isSeenRunning || isLeaderless ? words
@@ -118,7 +121,17 @@ public final class NodeTable {
             since = ", the last" + since;
         }
         String leadsSince = end.term().map(term -> since(term.elected())).orElse("");
-        return NodeWords.of(slowest, since, leadsSince, !isLeaderless, membership.note(slowest.id())) + reservations(slowest);
+        return NodeWords.of(withShutdown(slowest), since, leadsSince, !isLeaderless, membership.note(slowest.id()))
+            + reservations(slowest);
+    }
+
+    /** A broker that leads no partition is fenced without a record of its shutdown, which only other evidence shows. */
+    private NodeEnd withShutdown(NodeEnd node) {
+        boolean wasShutDown = nodes.shutDown().contains(node.id()) || nodes.liveness(node.id()) == Liveness.STOPPED_CLEANLY;
+        if (!wasShutDown || node.cause().isShown() || node.broker() != Broker.Phase.FENCED) {
+            return node;
+        }
+        return new NodeEnd(node.id(), node.state(), node.since(), CauseKind.STOPPED, node.startup(), node.vote(), node.broker());
     }
 
     private String reservations(NodeEnd node) {

@@ -13,6 +13,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.repair.RestartModel;
+import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Cause;
@@ -46,11 +47,12 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
     private static Nodes examine(Analysis analysis) {
         QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
         List<Integer> examined = analysis.nodes().stream().filter(NodeCopy::hasFolders).map(NodeCopy::id).toList();
-        List<Integer> brokers = union(List.of(registered(analysis, Kind.BROKER), examined));
+        List<Integer> brokers = union(List.of(registered(analysis, Kind.BROKER), examined, brokersToBe(analysis)));
         List<Integer> all = union(List.of(quorum.voters(), brokers, analysis.nodes().stream().map(NodeCopy::id).toList()));
         List<Integer> shutDown = analysis.incidents().stream().filter(Incident::planned)
             .flatMap(routine -> routine.of(Episode.Type.BROKER_DOWN).stream())
-            .filter(down -> down.lasts() && down.began().type() != Cause.Type.REGISTERED).map(Episode::node).toList();
+            .filter(down -> down.lasts() && down.began().type() != Cause.Type.REGISTERED).map(Episode::node)
+            .filter(id -> !analysis.replicas().states().runsWithoutBroker(id)).toList();
         List<Integer> controllers = quorum.voters().stream().filter(id -> !brokers.contains(id))
             .filter(id -> analysis.replicas().liveness(id) != Liveness.RUNNING && Histories.of(analysis).node(id).isLeftStopped())
             .toList();
@@ -63,6 +65,15 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
     private static List<Integer> unregistered(Analysis analysis) {
         return analysis.nodes().stream()
             .filter(node -> node.settings().filter(own -> own.isController() && !own.isBroker()).isPresent())
+            .map(NodeCopy::id).toList();
+    }
+
+    /** Until the first election, only the settings show which nodes are brokers. */
+    private static List<Integer> brokersToBe(Analysis analysis) {
+        if (analysis.last().offset() >= 0) {
+            return List.of();
+        }
+        return analysis.nodes().stream().filter(node -> node.settings().filter(ServerSettings::isBroker).isPresent())
             .map(NodeCopy::id).toList();
     }
 

@@ -62,9 +62,10 @@ public enum QuorumEnd {
         return this == ELECTIONS_FAIL || this == VOTERS_DOWN || this == DESERTED;
     }
 
-    /** The last controller to be stopped can begin an election, so a short one only counts while a broker needs the quorum. */
+    /** The last controller to be stopped can begin an election, so a short one counts only while the cluster is running. */
     private static boolean hasOpenElection(Analysis analysis, Nodes nodes) {
-        boolean isNeeded = nodes.brokers().stream().anyMatch(id -> !nodes.liveness(id).mayBeDown());
+        boolean isNeeded = Histories.of(analysis).isAnySeenRunning() && nodes.quorum().hasNoLeader()
+            || nodes.brokers().stream().anyMatch(id -> !nodes.liveness(id).mayBeDown());
         // A voter that is cut off campaigns too, while the others go on writing.
         boolean endsWithLog = nodes.quorum().campaigning().stream().flatMap(id -> analysis.replicas().states().signs(id).stream())
             .anyMatch(copy -> analysis.last().timestamp() - copy.lastRecord() <= Histories.OUTLIVED_MS);

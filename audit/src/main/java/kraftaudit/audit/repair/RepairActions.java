@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -20,6 +21,8 @@ import kraftaudit.audit.upgrades.Release;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.FileReading;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.crash.Repair;
@@ -171,14 +174,23 @@ public final class RepairActions {
             ? "without a readable meta.properties the audit cannot count the metadata log of "
             : "the audit found no intact metadata log of ") + who + ".");
         List<Integer> uncopied = hold.nodes().stream().filter(id -> analysis.replicas().node(id).isEmpty()).toList();
-        if (!uncopied.isEmpty()
-            && (!cluster.withTraces().isEmpty() || model.best().filter(BestLog::endsWithRepair).isPresent())) {
+        if (!uncopied.isEmpty() && !unnamed) {
             actions.add(Action.collect(uncopied));
         }
-        if (!unnamed) {
+        List<Integer> unusable = hold.nodes().stream().filter(id -> !uncopied.contains(id) && !lacksSegment(id)).toList();
+        if (QuorumSigns.atEnd(analysis).worksWithout(unusable) && !unnamed) {
+            actions.add(Action.IF_DISKS_ARE_LOST);
+        } else if (!unnamed) {
             recover("If a majority of the voters have no intact metadata log, recover the quorum. The recovery also repairs "
                 + "the partitions.");
         }
+    }
+
+    /** Whether a segment may only have been left out of the copy. */
+    private boolean lacksSegment(int node) {
+        List<CopyHistory> copies = analysis.cluster().series().current();
+        return copies.stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(node)))
+            .anyMatch(copy -> copy.scan().segments().isEmpty() && MissingRecords.of(copy, copies).atEnd());
     }
 
     private void stopAndCopy(Repair.Hold hold, String stop) {

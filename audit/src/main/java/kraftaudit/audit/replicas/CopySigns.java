@@ -39,6 +39,8 @@ import kraftaudit.replay.state.Value;
 final class CopySigns {
     /** A broker that is killed is fenced within its session timeout. */
     private static final long FENCED_WITHIN_MS = 60_000;
+    /** A node that shuts down stops fetching within this time after its broker is fenced. */
+    private static final long SHUTDOWN_MS = 10_000;
     /** A node without a quorum logs that at least this often. */
     private static final long LOGS_EVERY_MS = 3_000;
     /** The highest metadata.version of Kafka 3.6, whose clean-shutdown file is empty. */
@@ -85,6 +87,7 @@ final class CopySigns {
             .filter(disk -> !node.isOutsideLogDirs(disk)).allMatch(disk -> wasClosed(disk, copy, cluster, registration)));
         signs.put(Sign.NEW_DISKS, copy.blank() || hasOneNewDisk(copy, registration));
         signs.put(Sign.MACHINE_STAYED_UP, registration.isPresent() && Uptime.coversProcess(node, registration.get()));
+        signs.put(Sign.OUTLIVED_ITS_BROKER, outlivedItsBroker(copy, registration));
         signs.put(Sign.UNFORMATTED, copy.isUnformatted());
         signs.put(Sign.IN_LAST_EPOCH,
             history.map(own -> own.held().lastEpoch()).equals(cluster.main().map(main -> main.held().lastEpoch())));
@@ -121,6 +124,19 @@ final class CopySigns {
             .filter(disk -> !node.isOutsideLogDirs(disk))
             .anyMatch(disk -> registered.isEmpty() ? copy.metadataEnd() == 0
                 : disk.id().filter(id -> !registered.contains(id.toString())).isPresent());
+    }
+
+    /** Only a broker removes the clean-shutdown file, so it stays when a combined node is restarted as a controller. */
+    private static boolean outlivedItsBroker(BrokerCopy copy, Optional<Entity> registration) {
+        NodeCopy node = copy.node();
+        if (node.settings().filter(own -> own.isController() && !own.isBroker()).isEmpty()) {
+            return false;
+        }
+        if (registration.isEmpty()) {
+            return copy.metadataEnd() > 0 && node.disks().stream().anyMatch(Disk::stoppedInOrder);
+        }
+        return copy.phase().isDown() && registration.get().origin(Brokers.FENCED)
+            .filter(fenced -> node.lastTime() - fenced.timestamp() > SHUTDOWN_MS).isPresent();
     }
 
     /**

@@ -93,8 +93,9 @@ public final class TriageText {
     public static void plan(Page page, Triage triage, String paths) {
         if (triage.plan().isEmpty()) {
             if (triage.urgency().equals(Optional.of(Urgency.OVER))) {
-                boolean allOver = triage.diagnoses().stream().allMatch(one -> one.urgency() == Urgency.OVER);
-                page.blank().line(0, 2, allOver ? "No action is needed." : "No action is needed for this incident.");
+                long over = triage.diagnoses().stream().filter(one -> one.urgency() == Urgency.OVER).count();
+                page.blank().line(0, 2, "No action is needed for " + (over == 1 ? "this incident."
+                    : "the incidents that are over."));
             }
             return;
         }

@@ -237,8 +237,8 @@ final class CopyRules {
             verdict.notApplicable("no voters are proven");
             return;
         }
-        if (input.cluster().series().current().size() == 1 && !recovery.majorityHere()) {
-            // A single copy is usually examined for its own sake, so this is not a finding.
+        if (input.cluster().series().current().size() == 1 && !recovery.majorityHere() && !recovery.present().isEmpty()) {
+            // A single voter is usually examined for its own sake, so this is not a finding.
             verdict.undecided("whether records were committed that no copy here holds: " + recovery.present().size() + " of "
                 + set.get().ids().size()
                 + " voters " + (recovery.present().size() == 1 ? "has" : "have") + " a copy here, and a majority is "

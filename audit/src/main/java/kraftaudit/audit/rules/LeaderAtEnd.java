@@ -65,13 +65,13 @@ final class LeaderAtEnd {
             case VOTERS_DOWN, VOTERS_PERHAPS_DOWN -> Optional.of(down(analysis, nodes, end.isLeaderless()))
                 .map(lost -> withBrokers(lost, analysis));
             case DESERTED -> Optional.of(withBrokers(deserted(analysis, nodes), analysis));
-            case OPEN_ELECTION -> Optional.of(openElection(nodes));
+            case OPEN_ELECTION -> Optional.of(openElection(analysis, nodes));
             case IDLE_LEADERS, NO_TROUBLE -> Optional.empty();
         };
-        boolean neverElected = end == QuorumEnd.OPEN_ELECTION && isNeverElected(quorum);
-        Severity severity = end.isLeaderless() || neverElected ? Severity.IRREGULAR : Severity.NOTE;
+        boolean isCertain = end.isLeaderless() || end == QuorumEnd.OPEN_ELECTION && isWithoutLeader(analysis, quorum);
+        Severity severity = isCertain ? Severity.IRREGULAR : Severity.NOTE;
         List<Action> third = quorum.voters().size() != 2 ? List.of() : List.of(Action.of(Action.Type.FOLLOW_UP,
-            "A quorum of two needs both voters. `kraft-audit plan --voters` gives the steps to a third."));
+            "A quorum of two needs both voters. `kraft-audit plan --voters` shows how to add a third."));
         trouble.ifPresent(assessment -> report(verdict, severity, input, nodes, assessment.needs(third)));
     }
 
@@ -82,8 +82,7 @@ final class LeaderAtEnd {
         String found = "the quorum may not be working: its last elections were followed by no other record";
         verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.UNCERTAIN, Shared.FAILED_ELECTIONS, IncidentWords.sentence(found)).about(leader)
-                .because("A leader writes twice a second, unless metadata.max.idle.interval.ms turns that off. Most likely each "
-                    + "start ended at once.")
+                .because("A leader writes twice a second, unless metadata.max.idle.interval.ms turns that off.")
                 .needs(Action.of(Action.Type.CHECK, leader,
                     "Check server.log around " + TimeWords.second(last.elected()) + "."))));
     }
@@ -92,12 +91,18 @@ final class LeaderAtEnd {
         return quorum.lastEpoch() == 0 && quorum.hasLongCampaign();
     }
 
-    private static Assessment openElection(Nodes nodes) {
-        boolean never = isNeverElected(nodes.quorum());
-        return Assessment.of(never ? Urgency.DOWN : Urgency.AT_RISK, Shared.FAILED_ELECTIONS,
-                (never ? "No leader was ever found: " : "The quorum may have no leader: ") + campaign(nodes) + ".")
+    /** In a running cluster, the voters that are not campaigning may be too few to have a leader. */
+    private static boolean isWithoutLeader(Analysis analysis, QuorumAtEnd quorum) {
+        return isNeverElected(quorum) || quorum.hasNoLeader() && Histories.of(analysis).isAnySeenRunning();
+    }
+
+    private static Assessment openElection(Analysis analysis, Nodes nodes) {
+        boolean isCertain = isWithoutLeader(analysis, nodes.quorum());
+        String state = isCertain ? "The quorum has no leader: " : "The quorum may have no leader: ";
+        return Assessment.of(isCertain ? Urgency.DOWN : Urgency.AT_RISK, Shared.FAILED_ELECTIONS,
+                (isNeverElected(nodes.quorum()) ? "No leader was ever elected: " : state) + campaign(nodes) + ".")
             .about(nodes.quorum().campaigning()).because(IncidentWords.sentence(epochs(nodes.quorum())))
-            .because("The other voters may be down or unreachable, or their files were copied earlier.")
+            .because("The files do not show why the other voters did not answer.")
             .needs(Action.of(Action.Type.CHECK, "Check that a majority of the controllers are running and can reach each "
                 + "other."));
     }
@@ -231,7 +236,7 @@ final class LeaderAtEnd {
             .because("The quorum knows each voter by the directory id of its disk, and refuses a vote from any other.")
             .because(IncidentWords.sentence(epochs(nodes.quorum())))
             .needs(absent.isEmpty() ? List.of() : List.of(Action.of(Action.Type.CHECK, absent, "Find out why Kafka does not take "
-                + "part in the elections. If its disk is gone for good, `kraft-audit plan --voters` gives the way on. Do not "
+                + "part in the elections. If its disk is gone for good, `kraft-audit plan --voters` shows the next steps. Do not "
                 + "format a controller.")));
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.KafkaCommand;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.MemberAdvice;
@@ -16,7 +17,9 @@ import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.PartitionState;
 
 /** N02 and N15: the roles in the settings, compared with what the metadata expects of each node. */
 final class MembershipChecks {
@@ -69,22 +72,35 @@ final class MembershipChecks {
         }
         boolean registered = analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER))
             .anyMatch(broker -> broker.nodeId() == node.id());
-        long replicas = !registered ? 0 : analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION))
-            .filter(partition -> partition.partitionState().replicas().has(node.id())).count();
+        List<PartitionState> replicas = !registered ? List.of() : analysis.end().orElseThrow().entities(Kind.PARTITION)
+            .map(Entity::partitionState).filter(partition -> partition.replicas().has(node.id())).toList();
         Optional<BrokerCopy> copy = analysis.replicas().node(node.id());
         if (!registered || copy.isEmpty()) {
             return;
         }
-        Problem problem = Problem.of("N15", Effect.AT_RISK, copy.get(), Clause.it("is still registered as a broker, but "
-            + "process.roles lacks broker"), Action.of(Type.ADMINISTER, "If it is to remain a mere controller, unregister it.")
-            .run(new KafkaTools(analysis).unregisterBroker(node.id())));
-        if (replicas > 0) {
-            problem = Problem.of("N15", atNextStart(List.of(node.id())), copy.get(), Clause.it("has "
-                + Names.count(replicas, "replica") + ", but process.roles lacks broker, so nothing serves them"),
-                Action.of(Type.CHANGE_SETTING, "Put broker back into process.roles. To retire the broker instead, move its "
-                    + "replicas with kafka-reassign-partitions.sh, and then unregister it."));
-        }
-        found.add(problem.assessed(assessment -> assessment.because("A broker stays registered until somebody unregisters it, "
+        found.add(formerBroker(copy.get(), replicas)
+            .assessed(assessment -> assessment.because("A broker stays registered until somebody unregisters it, "
             + "and Kafka also places new replicas on fenced brokers.")));
+    }
+
+    private Problem formerBroker(BrokerCopy node, List<PartitionState> replicas) {
+        KafkaCommand unregister = new KafkaTools(analysis).unregisterBroker(node.id());
+        if (replicas.isEmpty()) {
+            return Problem.of("N15", Effect.AT_RISK, node,
+                Clause.it("is still registered as a broker, but process.roles lacks broker"),
+                Action.of(Type.ADMINISTER, "If it is to remain a controller only, unregister it.").run(unregister));
+        }
+        Clause unserved = Clause.it("has " + Names.count(replicas.size(), "replica")
+            + ", but process.roles lacks broker, so nothing serves them");
+        boolean canBeMoved = replicas.stream().allMatch(partition -> partition.leader() >= 0);
+        if (canBeMoved && analysis.replicas().states().runsWithoutBroker(node.id())) {
+            return Problem.of("N15", Effect.AT_RISK, node, unserved, Action.of(Type.ADMINISTER, "Move the replicas of broker "
+                + node.id() + " to other brokers with kafka-reassign-partitions.sh. When that has finished, unregister it with "
+                + "this command. To keep the broker instead, put broker back into process.roles and restart the node.")
+                .run(unregister));
+        }
+        return Problem.of("N15", atNextStart(List.of(node.id())), node, unserved, Action.of(Type.CHANGE_SETTING,
+            "Put broker back into process.roles. To retire the broker instead, move its replicas with "
+            + "kafka-reassign-partitions.sh, and then unregister it."));
     }
 }

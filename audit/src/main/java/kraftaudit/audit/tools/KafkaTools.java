@@ -40,16 +40,16 @@ public final class KafkaTools {
 
     /** A tool that talks to a broker. */
     public KafkaCommand viaBroker(String tool) {
-        return toBroker(KafkaCommand.of(tool), "--command-config");
+        return toBroker(KafkaCommand.of(tool), "--command-config", running(false).findFirst());
     }
 
     /** This tool has its subcommand first, and its own name for the client's settings. */
     public KafkaCommand unregisterBroker(int broker) {
-        return toBroker(KafkaCommand.of("kafka-cluster.sh unregister").with("--id", broker), "--config");
+        return toBroker(KafkaCommand.of("kafka-cluster.sh unregister").with("--id", broker), "--config",
+            running(false).filter(other -> other.node() != broker).findFirst());
     }
 
-    private KafkaCommand toBroker(KafkaCommand tool, String clientOption) {
-        Optional<Registrations.Registration> broker = running(false).findFirst();
+    private KafkaCommand toBroker(KafkaCommand tool, String clientOption, Optional<Registrations.Registration> broker) {
         Optional<Endpoint> endpoint = broker.flatMap(one -> one.endpoints().stream()
             .min(Comparator.comparing(listener -> !isPlain(one.node(), listener.name()))));
         KafkaCommand command = tool.with("--bootstrap-server", endpoint.map(KafkaTools::hostAndPort), Variable.BROKER);

@@ -20,12 +20,15 @@ import kraftaudit.replay.members.Route.Obstacle;
 final class Draft {
     private final Target target;
     private final List<Move> moves = new ArrayList<>();
+    /** The brokers that are out of service from the beginning, because their static list lacks the leader. */
+    private final List<Integer> lockedOut;
     private Quorum quorum;
     private Optional<Obstacle> obstacle = Optional.empty();
 
     Draft(Quorum quorum, Target target) {
         this.quorum = quorum;
         this.target = target;
+        lockedOut = quorum.ids(quorum::isLockedOut);
     }
 
     /** The quorum after the steps so far. */
@@ -237,7 +240,7 @@ final class Draft {
     /** Gives nodes that do not vote the controllers to call. One that is down gets them for its next start. */
     void redirect(List<Integer> nodes, List<Integer> list) {
         List<Integer> blocked = among(nodes, member -> member.hasWrongSettings() || quorum.refusesStoredVoters(member)
-            || isSilentForItsList(member) || quorum.hasStaleBootstrap(member));
+            || isSilentForItsList(member) || lockedOut.contains(member.id()) || quorum.hasStaleBootstrap(member));
         take(Kind.CONFIGURE, among(nodes, member -> member.hasWrongSettings() || !member.configured().equals(list)
             || quorum.isDynamic() && member.has(Trait.OTHER_KIND)), list);
         run(Ids.union(blocked, among(nodes, member -> !member.isAway())), true);

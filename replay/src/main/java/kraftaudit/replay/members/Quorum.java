@@ -107,6 +107,12 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
         return voters(Quorum::isOut);
     }
 
+    /** Whether a broker is out of service with a static list that lacks the leader. Up to Kafka 3.7, that makes it halt. */
+    public boolean isLockedOut(Member member) {
+        return !isDynamic && !member.isController() && member.isAway() && !member.configured().isEmpty()
+            && !leader.stream().allMatch(member.configured()::contains);
+    }
+
     private static boolean isOut(Member voter) {
         boolean hasItsDisk = voter.disk() == Disk.OWN || voter.disk() == Disk.NOT_COPIED;
         return voter.isAway() || !hasItsDisk || voter.log() == Log.EMPTY || voter.hasMoved() || voter.advertisesWrongly()

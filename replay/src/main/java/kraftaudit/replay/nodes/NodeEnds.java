@@ -6,6 +6,7 @@ import java.util.Set;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.crash.Liveness;
@@ -28,8 +29,14 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
                        Set<Integer> otherDisk, Set<Integer> otherSide, Set<Integer> leftEpoch, Set<Integer> cutShort) {
     /** A node fetches twice a second, and a starting broker logs every two seconds. */
     private static final long STALE_MS = 30_000;
+    /** No time zone is further behind UTC. */
+    private static final long WESTERNMOST_MS = 12 * 3_600_000L;
 
     private record Condition(State state, long since) {
+        /** A broker can be out of service long before its last process ends. */
+        Condition notBefore(long alive) {
+            return since > 0 && alive - since > NodeStates.SAME_MOMENT_MS ? new Condition(state, alive) : this;
+        }
     }
 
     /**
@@ -62,15 +69,32 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
         if (fault.isPresent() && (condition.state() == State.DOWN || condition.state() == State.UNHEARD)) {
             condition = new Condition(condition.state(), fault.get().from());
         }
+        if (condition.state() == State.DOWN) {
+            condition = condition.notBefore(lastSignOfLife(signs, newest, cause));
+        }
         return new NodeEnd(node.id(), condition.state(), condition.since(), condition.state() == State.UP ? CauseKind.NOT_SHOWN
             : cause, newest.flatMap(KafkaProcess::startup), vote(node, condition.state(), signs, newest), broker);
+    }
+
+    /** A node that is only out of reach goes on logging, so its text log counts only if the process is known to have died. */
+    private static long lastSignOfLife(Optional<NodeSigns> signs, Optional<KafkaProcess> newest, CauseKind cause) {
+        long lastRecord = signs.map(NodeSigns::lastRecord).orElse(-1L);
+        if (newest.isEmpty() || cause != CauseKind.KILLED && cause != CauseKind.POWER_LOSS) {
+            return lastRecord;
+        }
+        return Math.max(lastRecord, newest.get().last().utc().orElse(-1));
     }
 
     /** Empty if the node's own metadata log goes on long after its text log, which then shows an earlier time. */
     private Optional<KafkaProcess> newest(int node, Optional<NodeSigns> signs) {
         long lastRecord = signs.map(NodeSigns::lastRecord).orElse(-1L);
         return logs.ofNode(node).stream().max(Comparator.comparing(NodeLog::last)).flatMap(NodeLog::current)
-            .filter(process -> process.last().utc().isEmpty() || lastRecord - process.last().millis() <= Absences.SLACK_MS);
+            .filter(process -> lastRecord - latest(process.last()) <= Absences.SLACK_MS);
+    }
+
+    /** The latest time that a line can have been written at. One without a timestamp can be of any time. */
+    private static long latest(LogTime time) {
+        return time.utc().orElse(time.written() > 0 ? time.written() + WESTERNMOST_MS : Long.MAX_VALUE);
     }
 
     /** A node whose log goes on under another cluster id is down in this cluster, unless other files show that it is back. */

@@ -83,6 +83,11 @@ public final class NodeStates {
         return unseen ? ClusterAtEnd.Process.STOPPED_UNSEEN : liveness(node).process();
     }
 
+    /** Whether a former combined node is now a controller only, and nothing shows that it is down. */
+    public boolean runsWithoutBroker(int node) {
+        return !liveness(node).mayBeDown() && signs(node).filter(copy -> copy.has(Sign.OUTLIVED_ITS_BROKER)).isPresent();
+    }
+
     /** Empty if they are unknown. */
     public List<Integer> voters() {
         return voters;
@@ -184,6 +189,9 @@ public final class NodeStates {
         boolean said = node.has(Sign.SAID_STOPPED) || node.has(Sign.BLOCKED);
         if (node.has(Sign.SEEN_RUNNING)) {
             return Liveness.RUNNING;
+        }
+        if (node.has(Sign.OUTLIVED_ITS_BROKER) && !said) {
+            return Liveness.UNKNOWN;
         }
         if (node.ranOn(marked || said)) {
             return node.isFenced() || said && !marked || othersCrashed(node) ? Liveness.OLDER_DISK : Liveness.RUNNING;

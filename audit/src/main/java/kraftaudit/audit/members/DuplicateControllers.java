@@ -1,0 +1,61 @@
+package kraftaudit.audit.members;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.Locator;
+import kraftaudit.audit.Registrations;
+import kraftaudit.audit.Registrations.Registration;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.tools.KafkaTools;
+import kraftaudit.replay.members.Concern;
+
+/**
+ * Two running controllers with the same node id keep overwriting each other's registration. That shows them even without their
+ * settings, but it does not show which of them has to go.
+ */
+final class DuplicateControllers {
+    /** No controller is restarted with another address this often within {@link #WINDOW_MS}. */
+    private static final int ADDRESS_CHANGES = 5;
+    private static final long WINDOW_MS = 30_000;
+
+    private DuplicateControllers() {
+    }
+
+    /** Empty if the model of the members has found them, because it then has the steps. */
+    static Optional<Assessment> of(Members members) {
+        Analysis analysis = members.analysis();
+        if (members.quorum().isEmpty() || analysis.cluster().main().isEmpty() || !members.concerned(Concern.Type.TWIN)
+            .isEmpty()) {
+            return Optional.empty();
+        }
+        return Registrations.of(analysis).all().stream().filter(one -> one.controller() && one.logged())
+            .filter(one -> analysis.last().timestamp() - one.at().timestamp() <= WINDOW_MS)
+            .collect(Collectors.groupingBy(Registration::node, TreeMap::new, Collectors.toList())).values().stream()
+            .filter(DuplicateControllers::alternate).findFirst().map(DuplicateControllers::assess);
+    }
+
+    private static boolean alternate(List<Registration> ofNode) {
+        return IntStream.range(1, ofNode.size()).filter(i -> !ofNode.get(i).endpoints().equals(ofNode.get(i - 1).endpoints()))
+            .count() >= ADDRESS_CHANGES;
+    }
+
+    private static Assessment assess(List<Registration> ofNode) {
+        Registration first = ofNode.get(0);
+        List<String> addresses = ofNode.stream().flatMap(one -> one.endpoints().stream().limit(1)).map(KafkaTools::hostAndPort)
+            .distinct().sorted().toList();
+        return Assessment.of(Urgency.ACT_NOW, DuplicateControllers.class, "Several machines have acted as controller "
+            + first.node() + ".")
+            .as(Assessment.Role.CAUSE_OF_ALL).about(List.of(first.node())).at(first.at().timestamp())
+            .shownBy(List.of(Locator.of(first.where()).text()))
+            .because("Its registration keeps changing between " + English.and(addresses) + ".")
+            .needs(Action.of(Action.Type.HOLD, "Do not start or restart any node. Repeat the audit with the log directory and "
+            + "server.properties of each of these machines, to learn which one to stop."));
+    }
+}

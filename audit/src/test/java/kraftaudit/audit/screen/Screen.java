@@ -1,0 +1,89 @@
+package kraftaudit.audit.screen;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.PlanStep;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.files.ArchiveLimits;
+import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.members.Members;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.replay.ReplayOptions;
+
+/**
+ * The typed result of one audit. The text, the JSON, the report and the window all print this.
+ *
+ * @param options {@code --stopped} and {@code --running}, as they are typed
+ */
+public record Screen(List<Path> copies, List<String> options, CaptureInput input, AuditReport report, Answers answers) {
+    /** Empty if the copies contain no log directory. */
+    public static Optional<Screen> of(List<Path> copies, List<String> options) throws ArchiveRefused {
+        Pipe.Settings usual = Pipe.Settings.defaults();
+        ReplayOptions said = new ReplayOptions(options.contains("--stopped"), Optional.empty(), List.of(),
+            ids(options, "--stopped="), options.contains("--running"), ids(options, "--running="));
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            CaptureInput input = Pipe.load(CaptureFinder.findGiven(archives.given(copies)),
+                new Pipe.Settings(usual.profile(), usual.schemas(), said, 1), Pipe.Progress.NONE);
+            AuditReport report = Rules.check(input);
+            return Optional.of(new Screen(copies, options, input, report, Answers.of(report)));
+        } catch (NothingFound nothing) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<Integer> ids(List<String> options, String prefix) {
+        return options.stream().filter(option -> option.startsWith(prefix))
+            .flatMap(option -> Stream.of(option.substring(prefix.length()).split(","))).map(Integer::valueOf).toList();
+    }
+
+    List<Diagnosis> diagnoses() {
+        return answers.triage().certain();
+    }
+
+    List<PlanStep> plan() {
+        return answers.triage().plan();
+    }
+
+    /** Whether it says that no problem was found, or that every problem is over. */
+    boolean isAllClear() {
+        return diagnoses().stream().allMatch(one -> one.urgency() == Urgency.OVER);
+    }
+
+    /** The higher, the calmer. */
+    int calmness() {
+        return diagnoses().stream().map(Diagnosis::urgency).filter(Urgency::isPressing).mapToInt(Urgency::ordinal).min()
+            .orElse(Urgency.OVER.ordinal());
+    }
+
+    boolean recovers() {
+        return plan().stream().flatMap(step -> step.commands().stream()).anyMatch(line -> line.startsWith(Action.PROGRAM
+            + " recover "));
+    }
+
+    /** The rows of the nodes. A log that was begun by mistake beside the cluster's own has no steps, and is left out. */
+    List<ShownNode> nodes() {
+        List<ShownNode> nodes = new ArrayList<>();
+        for (int i = 0; i < report.clusters().size(); i++) {
+            ClusterReport cluster = report.clusters().get(i);
+            List<PlanStep> steps = plan().stream().filter(step -> step.clusterId().equals(cluster.clusterId())).toList();
+            if (!Members.of(cluster.analysis()).isForeign()) {
+                answers.clusters().get(i).overview().nodeStates()
+                    .forEach(row -> nodes.add(new ShownNode(row, cluster.analysis(), steps)));
+            }
+        }
+        return nodes;
+    }
+}

@@ -1,0 +1,95 @@
+package kraftaudit.audit.screen;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
+import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.PlanStep;
+import kraftaudit.audit.Triage;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** No first screen contradicts its own facts. {@code -Dseed=N} chooses other nodes and files to leave out. */
+class ScreenRulesTest {
+    private static final Path ROOT = Samples.all().getParent();
+
+    @TempDir
+    private Path folder;
+
+    static Stream<String> captures() throws IOException {
+        try (Stream<Path> tests = Files.walk(ROOT.resolve("audit/src/test")); Stream<Path> samples = Files.walk(Samples.all(),
+            2)) {
+            List<String> packed = Stream.concat(tests, samples).map(path -> ROOT.relativize(path).toString())
+                .filter(name -> name.endsWith(".tar.xz") && !name.contains("resources")).sorted().toList();
+            return Sweep.of(packed.stream());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("captures")
+    void everyVariantOfACaptureObeysTheRules(String archive) throws Exception {
+        Captures.unpack(ROOT.resolve(archive), folder.resolve("whole"));
+
+        assertEquals(List.of(), CaptureVariants.violations(folder.resolve("whole"), Long.getLong("seed", 1), folder));
+    }
+
+    @Test
+    void anAllClearAboveAnOutageIsNoticed() throws Exception {
+        Screen outage = screen("night-of-trouble");
+
+        assertEquals(Set.of(), broken(outage));
+        assertEquals(Set.of(1), broken(changed(outage, List.of(), List.of())));
+    }
+
+    @Test
+    void wrongStepsAreNoticed() throws Exception {
+        Screen healthy = screen("reconfiguration");
+        String cluster = healthy.report().clusters().get(0).clusterId();
+        List<PlanStep> plan = List.of(new PlanStep(1, "START", cluster, List.of(2), "", List.of()),
+            new PlanStep(2, "REPAIR_FILES", cluster, List.of(2), "", List.of()),
+            new PlanStep(3, "CHECK", cluster, List.of(), "", List.of("kraft-audit plan COPIES",
+                "kraft-audit recover COPIES --plan")));
+
+        assertEquals(Set.of(), broken(healthy));
+        assertEquals(Set.of(2, 3, 8, 9), broken(changed(healthy, List.of(), plan)));
+    }
+
+    @Test
+    void aDiagnosisWithoutEvidenceThatDeniesItsCauseIsNoticed() throws Exception {
+        Diagnosis bare = new Diagnosis(Urgency.AT_RISK, "", "Controller 1 is down.", List.of("The files do not show the cause."),
+            OptionalLong.empty(), List.of(1), List.of(), List.of(), List.of(), Optional.empty(), "KILLED", List.of(1));
+
+        assertEquals(Set.of(4, 5), broken(changed(screen("reconfiguration"), List.of(bare), List.of())));
+    }
+
+    private static Screen screen(String sample) throws ArchiveRefused {
+        return Screen.of(List.of(Samples.folder(sample)), List.of()).orElseThrow();
+    }
+
+    private static Set<Integer> broken(Screen screen) {
+        return ScreenRules.check(screen).stream().map(ScreenRules.Violation::rule).collect(Collectors.toSet());
+    }
+
+    private static Screen changed(Screen screen, List<Diagnosis> diagnoses, List<PlanStep> plan) {
+        Answers right = screen.answers();
+        Triage triage = new Triage(diagnoses, plan, right.triage().examined(), List.of(), Optional.empty());
+        return new Screen(screen.copies(), screen.options(), screen.input(), screen.report(),
+            new Answers(right.headline(), right.worst(), right.clusters(), right.shared(), right.told(), triage));
+    }
+}
