@@ -133,7 +133,7 @@ final class Doubts {
         }
         return "The audit found nothing that keeps "
             + Nodes.of(analysis).brief(start.nodes().stream().map(NextStart.NodeStart::id).toList())
-            + " from starting. The files contain no metadata records, so the cluster is new or was formatted again.";
+            + " from starting. The files contain no metadata records yet.";
     }
 
     private static Assessment missingVoters(Analysis analysis, Recovery recovery) {

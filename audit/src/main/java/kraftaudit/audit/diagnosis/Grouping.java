@@ -143,8 +143,10 @@ final class Grouping {
         Optional<Headline> headline = RuleDefaults.headline(scene);
         Assessment assessment = Assessment.of(urgency.get(), new RootCause.OfRule(finding.ruleId()),
             headline.map(Headline::summary).orElse("")).about(scene.node()).at(finding.where().timestamp().orElse(-1))
-            .because(headline.map(Headline::evidence).orElse(List.of())).because(page.causes());
-        String advice = String.join(" ", page.section("What to do"));
+            .because(headline.map(Headline::evidence).orElse(List.of())).because(page.text().isEmpty() ? List.of()
+            : List.of(scene.possibleCauses()));
+        // Further paragraphs are for cases that the audit cannot tell apart.
+        String advice = page.section("What to do").stream().findFirst().orElse("");
         if (finding.severity() == Severity.NOTE) {
             return List.of(assessment.as(Role.DETAIL));
         } else if (advice.isEmpty()) {

@@ -3,6 +3,7 @@ package kraftaudit.audit.diagnosis;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.Action;
@@ -19,12 +20,12 @@ import kraftaudit.audit.words.Names;
 /** What it means for an operator that a rule about the quorum or the cluster id is broken: what happened, why, and what to do. */
 final class QuorumFaults {
     private static final String CHECK_FAILS = "The cluster id check fails: ";
-    private static final String NOT_KAFKA = "Kafka does not write this by itself. The record was edited, written by another "
-        + "program, or copied in from another log.";
+    private static final String NOT_KAFKA = "Kafka does not write such a record by itself.";
 
     private QuorumFaults() {
     }
 
+    /** @param why only what follows from the finding itself; often empty */
     private record Fault(Urgency urgency, String what, String why, List<Action> steps) {
         Fault(String what, String why, Action... steps) {
             this(what, why, List.of(steps));
@@ -32,6 +33,11 @@ final class QuorumFaults {
 
         Fault(String what, String why, List<Action> steps) {
             this(Urgency.AT_RISK, what, why, steps);
+        }
+
+        /** The causes that the files cannot tell apart are on the page of the rule. */
+        List<String> reasons(Scene scene) {
+            return Stream.of(why.strip(), scene.evidence(), scene.possibleCauses()).filter(text -> !text.isEmpty()).toList();
         }
 
         Fault as(Urgency other) {
@@ -52,9 +58,9 @@ final class QuorumFaults {
         if (Corrections.isOutlived(scene)) {
             Fault fault = ofElections(scene);
             return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), fault.what())
-                .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.why())
-                .because(scene.evidence())
-                .because("All voters now follow one leader.").needs(RuleId.V22.is(finding.ruleId()) ? fault.steps() : List.of()));
+                .about(scene.concerned()).at(finding.where().timestamp().orElse(-1))
+                .because("All voters now follow one leader.").because(fault.reasons(scene))
+                .needs(RuleId.V22.is(finding.ruleId()) ? fault.steps() : List.of()));
         }
         if (Corrections.isSupersededCheckpoint(scene)) {
             return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), "An earlier "
@@ -73,8 +79,7 @@ final class QuorumFaults {
         }
         return Optional.ofNullable(ofElections(scene))
             .map(fault -> Assessment.of(fault.urgency(), new RootCause.OfRule(finding.ruleId()), fault.what())
-            .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.why())
-            .because(scene.evidence())
+            .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.reasons(scene))
             .needs(fault.steps().stream().filter(step -> first || step.commands().isEmpty()).toList()));
     }
 
@@ -103,25 +108,21 @@ final class QuorumFaults {
     /** Each table passes a rule that it does not have to the next; the last one answers null. */
     private static Fault ofElections(Scene scene) {
         return switch (scene.rule()) {
-            case E01 -> new Fault("The leader epochs in the metadata log of " + scene.nodeName() + " are out of order.",
-                "A batch header is damaged, segments of two nodes are in one folder, or an older copy was restored and "
-                    + "continued.",
+            case E01 -> new Fault("The leader epochs in the metadata log of " + scene.nodeName() + " are out of order.", "",
                 scene.holdUntilRefetched("Do not start the node, because it would vote with this log."));
             case E02 -> new Fault("The quorum may have split: " + scene.concernedName()
                 + " were both leader of the same epoch.",
-                "A voter has voted twice. Its quorum-state was lost, it was formatted again, or two nodes have the same id.",
+                "That is only possible if a voter voted twice.",
                 scene.holdAll(), scene.compare(Type.CHECK)).as(Urgency.ACT_NOW);
             case E03 -> new Fault("The metadata log of " + scene.nodeName() + " does not record an election properly.",
-                "Every leader begins its epoch with one such record. Batches were cut out, damaged, or put together from "
-                    + "several logs.", scene.compare(Type.FOLLOW_UP), scene.dump());
+                "Every leader begins its epoch with exactly one LeaderChange record.", scene.compare(Type.FOLLOW_UP),
+                scene.dump());
             case E04 -> new Fault("The quorum-state file of " + scene.nodeName() + " is older than its log, so the node may "
-                + "have forgotten a vote.", "The file was restored from a backup, or was missing when the node last started.",
+                + "have forgotten a vote.", "",
                 Action.of(Type.CHECK, scene.node(), "Look for a newer quorum-state file. Without it, the node can vote twice in "
                     + "one election.").about(Purpose.Simple.QUORUM_STATE));
             case E05 -> new Fault("The leader-epoch-checkpoint file of " + scene.nodeName()
-                + " disagrees with its metadata log.",
-                "One of the two was restored or edited, or the log was truncated while it was copied. A second Kafka process on "
-                    + "the same directory has this effect too.",
+                + " disagrees with its metadata log.", "",
                 Action.of(Type.FOLLOW_UP, scene.node(), "Copy the log directory again and repeat the audit. If the difference "
                     + "remains, find out which of the two files was changed."));
             case E06 -> new Fault("The log shows " + scene.leaderName() + " as a leader, although it was not a voter.",
@@ -129,8 +130,7 @@ final class QuorumFaults {
             case E07 -> new Fault("The votes with which " + scene.leaderName() + " became leader do not add up.", NOT_KAFKA,
                 scene.compare(Type.FOLLOW_UP), scene.dump());
             case E08 -> new Fault("The election record that " + scene.leaderName() + " wrote lists the wrong voters.",
-                "Either controller.quorum.voters was changed, or the controller had missed a change of the voters. Controllers "
-                    + "with different lists can elect two leaders.",
+                "Controllers with different lists can elect two leaders.",
                 Action.of(Type.FOLLOW_UP, scene.voters(), "If controller.quorum.voters is set, check that it is the same on all "
                     + "of them."), scene.compare(Type.FOLLOW_UP));
             case E12 -> new Fault("The quorum can split: " + scene.leaderName() + " became leader without a majority of the "
@@ -149,8 +149,7 @@ final class QuorumFaults {
     private static Fault ofVoters(Scene scene) {
         return switch (scene.rule()) {
             case V01 -> new Fault("The list of voters " + scene.place() + " has the node id or the disk of "
-                + scene.concernedName() + " twice.",
-                "Two controllers were formatted with the same id, a volume was cloned, or the record was written by hand.",
+                + scene.concernedName() + " twice.", "",
                 scene.askPlanner());
             case V02 -> new Fault("The list of voters " + scene.place() + " has no directory id for "
                 + scene.concernedName() + ", so it could vote with an empty disk.", NOT_KAFKA,
@@ -164,31 +163,26 @@ final class QuorumFaults {
                     + "Kafka 4.1 or later. Then run `kraft-audit plan --dynamic` on new copies to get the steps."));
             case V08 -> new Fault("The voters and kraft.version 1 are not recorded together " + scene.place() + ".", NOT_KAFKA,
                 scene.compare(Type.FOLLOW_UP), scene.dump());
-            case V09 -> new Fault("kraft.version is set to a lower or unknown level " + scene.place() + ".",
-                "A newer release of Kafka wrote the record, or it was edited.",
+            case V09 -> new Fault("kraft.version is set to a lower or unknown level " + scene.place() + ".", "",
                 Action.of(Type.FOLLOW_UP, scene.voters(), "Check which release of Kafka runs. If it is newer than this tool, "
                     + "repeat the audit with a newer kraft-audit."), scene.dump());
             case V11 -> new Fault("The list of voters " + scene.place() + " has no address at which the others can reach "
-                + scene.concernedName() + ".",
-                "Its controller.listener.names differs from theirs, in the names or in their order.",
+                + scene.concernedName() + ".", "",
                 scene.askPlanner());
             case V12 -> new Fault("The list of voters " + scene.place() + " gives " + scene.concernedName()
                 + " an address that nobody can connect to.",
-                "Its listeners have a wildcard host or port 0, and advertised.listeners is not set.",
+                "It has a wildcard host or port 0.",
                 scene.askPlanner());
             case V13 -> new Fault("The list of voters " + scene.place() + " gives " + scene.concernedName()
-                + " the same address.",
-                "They advertise a loopback address, or that of a load balancer.",
+                + " the same address.", "",
                 scene.askPlanner());
             case V14 -> new Fault("According to the list of voters " + scene.place() + ", " + scene.concernedName()
                 + " does not support the kraft.version in force.",
-                "The node was downgraded to an older release of Kafka, or the record was written by hand. It still counts in "
-                    + "every majority.", scene.onConcerned(Type.FOLLOW_UP,
+                "It still counts in every majority.", scene.onConcerned(Type.FOLLOW_UP,
                     "Install the release of Kafka that the other voters run."));
             case V15 -> new Fault("The list of voters " + scene.place() + " has a negative node id.", NOT_KAFKA,
                 scene.holdUntilRefetched("Do not start the node from these files."));
-            case V20 -> new Fault("A feature level that is in force is not supported by " + scene.concernedName() + ".",
-                "The node was downgraded to an older release of Kafka, or it is gone and was never unregistered.",
+            case V20 -> new Fault("A feature level that is in force is not supported by " + scene.concernedName() + ".", "",
                 scene.onConcerned(Type.FOLLOW_UP, "Install the release of Kafka that the other nodes run. If the node is gone "
                     + "for good and holds no replicas, unregister it with `kafka-cluster.sh` instead."));
             default -> ofChanges(scene);
@@ -200,14 +194,13 @@ final class QuorumFaults {
             .tool("voters", "");
         return switch (scene.rule()) {
             case V04 -> new Fault("Several voters were changed at once " + scene.place() + ", although Kafka changes one at a "
-                + "time.", "Somebody forced the change, a second change was queued behind the first (KAFKA-20740), or records "
-                + "between the two are missing.", review);
+                + "time.", "", review);
             case V05 -> new Fault("The voters were replaced in one step " + scene.place() + ", so committed records can have "
-                + "been lost.", "A majority of the new voters need not include anyone who had the records of the old majority. "
-                + "Only a forced change does that.", review, scene.compare(Type.FOLLOW_UP));
+                + "been lost.", "A majority of the new voters need not include anyone who had the records of the old majority.",
+                review, scene.compare(Type.FOLLOW_UP));
             case V16 -> new Fault("The voters were changed " + scene.place() + ", although nothing shows that the previous "
                 + "change was committed.",
-                "Two changes came in quick succession while the leader was stalled. The second can undo the first.", review);
+                "The second change can undo the first.", review);
             case V17 -> new Fault("The log shows " + scene.leaderName() + " changing other voters as soon as it became leader.",
                 NOT_KAFKA, review, scene.dump());
             case V22 -> new Fault("Someone set the voters by editing the log directly, " + scene.place() + ".",
@@ -216,13 +209,11 @@ final class QuorumFaults {
                     + "editing the metadata log on " + scene.votersName() + ". Find out who. If you did it with `kraft-audit "
                     + "recover`, keep that command's manifest.json as evidence."));
             case C03 -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
-                + "kraft.version.", "The checkpoint is from another cluster or branch, or Kafka wrote it just after it had "
-                + "truncated its log.", scene.holdUntilRefetched("Do not start the node from this checkpoint."));
-            case C04 -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about a feature level.",
-                "The checkpoint is from another cluster or branch, or the node skipped records (KAFKA-14203).",
+                + "kraft.version.", "", scene.holdUntilRefetched("Do not start the node from this checkpoint."));
+            case C04 -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about a feature level.", "",
                 scene.holdUntilRefetched("Do not start the node from this checkpoint."));
-            case C05 -> new Fault("The name of a checkpoint of " + scene.nodeName() + " has another epoch than the log.",
-                "The file was renamed, or it is from another branch of the log.", scene.compare(Type.FOLLOW_UP));
+            case C05 -> new Fault("The name of a checkpoint of " + scene.nodeName() + " has another epoch than the log.", "",
+                scene.compare(Type.FOLLOW_UP));
             case C12 -> new Fault("The controllers were formatted with different lists of voters.",
                 "The format had other options on " + scene.nodeName() + " than on another controller. If two "
                     + "lists each have a majority of their own, two quorums form (KAFKA-19489).",
@@ -241,20 +232,18 @@ final class QuorumFaults {
             case M01 -> new Fault("metadata.version is set to a level that no release of Kafka has, " + scene.place() + ".",
                 NOT_KAFKA, scene.dump());
             case M02 -> new Fault("metadata.version was lowered " + scene.place() + ", across a change of the log's format.",
-                "Somebody forced a downgrade, or the log has records of two clusters.", release);
-            case M04 -> new Fault("A record " + scene.place() + " does not fit the metadata.version that was in force.",
-                "A controller has a bug, a downgrade was forced, or the log was put together from two.", release, scene.dump());
-            case M05 -> new Fault("A feature has a level that the other levels do not allow, " + scene.place() + ".",
-                "The level was forced, or metadata.version was lowered below what the feature needs.",
+                "", release);
+            case M04 -> new Fault("A record " + scene.place() + " does not fit the metadata.version that was in force.", "",
+                release, scene.dump());
+            case M05 -> new Fault("A feature has a level that the other levels do not allow, " + scene.place() + ".", "",
                 Action.of(Type.FOLLOW_UP, "Connect `kafka-features.sh` to " + scene.votersName() + ", and lower that feature or "
                     + "raise metadata.version."));
             case M06 -> new Fault("The record " + scene.place() + " does not match the registration of "
                 + Names.nodes("broker", scene.concerned()) + ", and nodes can stop at it.",
-                "The log has records of two clusters, it was edited or restored, or a controller has a bug. The disk is not at "
-                    + "fault, because the checksum is correct.", scene.compare(Type.FOLLOW_UP), scene.dump());
+                "The disk is not at fault, because the checksum is correct.", scene.compare(Type.FOLLOW_UP), scene.dump());
             case M07 -> new Fault("The same producer ids were handed out twice, the second time to "
-                + Names.nodes("broker", scene.concerned()) + ".", "The log was restored or edited, or a controller has a bug. "
-                + "Brokers can take one producer's messages for duplicates of another's.",
+                + Names.nodes("broker", scene.concerned()) + ".",
+                "Brokers can take one producer's messages for duplicates of another's.",
                 Action.of(Type.FOLLOW_UP, "Restart the idempotent and transactional producers that are connected to "
                     + Names.nodes("broker", scene.concerned()) + ", and look for rejected or missing messages."));
             default -> ofClusterId(scene);
@@ -282,21 +271,17 @@ final class QuorumFaults {
             + "Without the cluster id record, a node cannot learn the id from the quorum, so a new one has to be given it.");
         return switch (scene.rule()) {
             case M10 -> checkFails(scene, "the metadata log has no cluster id record, but its metadata.version requires one.",
-                "One known cause is running Kafka 4.4 with unstable feature versions enabled. Kafka then accepts this "
-                    + "metadata.version, but does not write the cluster id record.", build,
+                "", build,
                     keepId);
             case M11 -> checkFails(scene, "metadata.version was raised " + scene.place() + " without a new cluster id record.",
-                "The level was lowered and raised again, and the controller took the earlier record to be enough.", build,
+                "", build,
                 keepId);
-            case M12 -> checkFails(scene, "a second, different cluster id is recorded " + scene.place() + ".",
-                "The controllers were formatted with different ids, or these are the files of two clusters.",
+            case M12 -> checkFails(scene, "a second, different cluster id is recorded " + scene.place() + ".", "",
                 Action.of(Type.FOLLOW_UP, scene.voters(), "Compare cluster.id in meta.properties with the id that the brokers "
                     + "use."));
             case M13 -> checkFails(scene, "the cluster id was recorded " + scene.place() + ", before metadata.version allowed "
-                + "it.", "An upgrade wrote its records in the wrong order, or this build of Kafka uses that record key for "
-                + "something else.", build);
-            case M14 -> checkFails(scene, scene.concernedName() + " and the metadata log have different cluster ids.",
-                "The node was formatted with the wrong id, or its directory is from another cluster.",
+                + "it.", "", build);
+            case M14 -> checkFails(scene, scene.concernedName() + " and the metadata log have different cluster ids.", "",
                 scene.hold("Do not start the node until you know which cluster its directory belongs to. If it belongs to this "
                     + "cluster, back up meta.properties and correct cluster.id there. Otherwise do not edit that file."));
             case M15 -> checkFails(scene, scene.nodeName() + " is a voter, but its meta.properties has no cluster.id.",
@@ -306,17 +291,14 @@ final class QuorumFaults {
                     + "cluster.id= with the id that the metadata log has recorded. Do not format the directory.")
                     .tool("state", "--kind cluster"));
             case I05 -> scene.cluster().filter(report -> report.cluster().recordsClusterId()).isEmpty() ? null
-                : new Fault("The files of " + scene.nodeName() + " do not include meta.properties.",
-                    "The file was left out of the copy, or the node has lost it.",
+                : new Fault("The files of " + scene.nodeName() + " do not include meta.properties.", "",
                     Action.of(Type.FOLLOW_UP, "Copy meta.properties too. If the node has lost it, restore it from a backup."));
             case M16 -> new Fault("The nodes were formatted with different cluster ids, so they refuse each other.",
-                "The id of " + scene.nodeName() + " differs from that of other nodes. Its volume is from another cluster, or "
-                    + "`kafka-storage.sh format` got a new random id on each node.",
+                "The id of " + scene.nodeName() + " differs from that of other nodes.",
                 Action.of(Type.FOLLOW_UP, "Find out which cluster id the clients and brokers use, and whether " + scene.nodeName()
                     + " has it."), scene.askPlanner());
             case M17 -> checkFails(scene, "a checkpoint of " + scene.nodeName()
-                + " does not have exactly one cluster id record.",
-                "The release of Kafka that wrote the checkpoint does not know the record, or the file was edited.", build,
+                + " does not have exactly one cluster id record.", "", build,
                 keepId);
             default -> ofCopies(scene);
         };
@@ -324,36 +306,30 @@ final class QuorumFaults {
 
     private static Fault ofCopies(Scene scene) {
         return switch (scene.rule()) {
-            case I07 -> new Fault("The disk of " + scene.nodeName() + " has the same directory id as that of another node.",
-                "A volume was cloned, or a log directory was copied from one node to the other.",
+            case I07 -> new Fault("The disk of " + scene.nodeName() + " has the same directory id as that of another node.", "",
                 scene.askPlanner());
-            case R03 -> new Fault("Two unrelated metadata logs have the same cluster id.",
-                "Controllers were formatted again with the old id, or two quorums were formatted at once (KAFKA-19489). Test "
-                    + "clusters with a fixed id look the same.",
+            case R03 -> new Fault("Two unrelated metadata logs have the same cluster id.", "",
                 Action.of(Type.HOLD, "Do not start any node, and do not restart any broker: a new quorum overwrites the old "
                     + "metadata on the "
                     + "brokers."), Action.of(Type.CHECK, "Find out which log belongs to the cluster. If any of "
                     + scene.votersName() + " were formatted again, stop them and recover from a copy of the old log.")
                     .tool("compare", ""));
-            case R04 -> new Fault("Two different disks claim to be " + scene.nodeName() + ".",
-                "The copies include an old disk or a backup, or two nodes have the same node.id.",
+            case R04 -> new Fault("Two different disks claim to be " + scene.nodeName() + ".", "",
                 Action.of(Type.FOLLOW_UP, scene.node(), "If two machines run with this id, add the server.properties of both "
                     + "to the audit. Otherwise leave the old disk out of the audit.").tool("voters", "--details"));
             case R05 -> new Fault("The metadata log of " + scene.nodeName() + " has other records than another copy, in the "
-                + "same epoch.", "A controller was restored from an older disk and led that epoch again, or a log was edited.",
+                + "same epoch.", "",
                 scene.holdAll(), scene.compare(Type.CHECK)).as(Urgency.ACT_NOW);
             case R06 -> new Fault("Committed metadata was lost: a later leader went on without it, and " + scene.nodeName()
-                + " followed.", "A voter came back with an empty or older disk and voted for a log without those records, or a "
-                + "single voter lost power before they were on disk.", scene.holdAll(),
+                + " followed.", "", scene.holdAll(),
                 Action.of(Type.CHECK, "See which records " + scene.nodeName() + " lacks. Then either recover from the copy that "
                     + "has them, or make those changes again.").tool("compare", "")).as(Urgency.LOST);
-            case R07 -> new Fault("The controllers have lost metadata that " + scene.nodeName() + " still has.",
-                "Their disks did not survive a restart, a volume was not mounted, or they were all formatted again.",
+            case R07 -> new Fault("The controllers have lost metadata that " + scene.nodeName() + " still has.", "",
                 Action.of(Type.STOP, "Stop " + scene.votersName() + " now. If they elect a leader, the brokers discard their own "
                     + "metadata."), Action.of(Type.CHECK, "See how much only " + scene.nodeName() + " has, and which part of it "
                     + "is proven.").tool("compare", "")).as(Urgency.ACT_NOW);
             case R08 -> new Fault("Committed records are missing from the controllers' files.",
-                "Disks were lost or restored, or not copied in full. These voters could elect a leader that lacks the records.",
+                "These voters could elect a leader that lacks the records.",
                 scene.holdAll(), Action.of(Type.CHECK, scene.voters(), "Look for a disk or a backup whose metadata log goes "
                     + "further, and repeat the audit with it.")).as(Urgency.ACT_NOW);
             default -> null;

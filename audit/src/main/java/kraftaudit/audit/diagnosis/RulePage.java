@@ -1,7 +1,6 @@
 package kraftaudit.audit.diagnosis;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.bundled.Bundled;
@@ -12,20 +11,12 @@ import kraftaudit.audit.bundled.Bundled;
  * @param text its Markdown
  */
 public record RulePage(String text) {
-    /** That of a word which is capitalised only because it comes first. */
-    private static final Pattern FIRST_CAPITAL = Pattern.compile("^(?!Kafka|ZooKeeper)[A-Z](?=[a-z]*[ ,])");
     /** A blank line, or the next step of a list. */
     private static final Pattern PARAGRAPH = Pattern.compile("\n\n|\n(?=[0-9]+\\. )");
 
     /** A rule without a page gets an empty text. */
     public static RulePage of(Rule rule) {
         return new RulePage(Bundled.find(RulePage.class, "/kraftaudit/audit/rules/pages/" + rule.id() + ".md").orElse(""));
-    }
-
-    /** The first paragraph of "What breaks it", as a reason; empty if the page has none. */
-    List<String> causes() {
-        return section("What breaks it").stream().limit(1).map(causes -> "Possible cause: "
-            + FIRST_CAPITAL.matcher(causes).replaceFirst(letter -> letter.group().toLowerCase(Locale.ROOT))).toList();
     }
 
     /** The paragraphs or list items below a heading, each on one line. */

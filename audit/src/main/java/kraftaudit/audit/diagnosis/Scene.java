@@ -84,6 +84,10 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
         return finding.where().place().map(known -> "See " + known.file() + ".").orElseGet(() -> FindingWords.sentence(finding));
     }
 
+    String possibleCauses() {
+        return "`kraft-audit explain " + finding.ruleId() + "` lists the possible causes.";
+    }
+
     /** Only a current copy of a known node can justify keeping that node down; an earlier capture cannot. */
     boolean isOfCurrentCopy() {
         return !node().isEmpty() && cluster.orElseThrow().cluster().series().isCurrent(finding.where().copy());

@@ -91,7 +91,6 @@ final class ConcernWords {
             case BORROWED_ADDRESS -> new Told(ifNeeded(ids), CauseKind.SETTING, members.name(List.of(first)) + " advertises "
                 + text(addresses.configured(first)) + ", which is the address of "
                 + members.name(List.of(addresses.lenderOf(first).orElseThrow())),
-                "Its advertised.listeners was probably copied from there.",
                 "When it leads, the other voters fetch from the wrong node, and nothing is committed.");
             case DEAD_ADDRESS -> new Told(ifNeeded(ids), CauseKind.SETTING, verb(ids, "advertises a new address",
                 "advertise new addresses") + " at which connections fail",
@@ -224,7 +223,7 @@ final class ConcernWords {
             .map(Machine::label).toList();
         return new Told(Urgency.ACT_NOW, CauseKind.DISK_RESTORED, (copies.size() == 2 ? "two" : "several")
             + " machines have acted as " + members.name(ids),
-            "The copies " + English.and(copies) + " have the same node id. A disk or its settings were cloned.",
+            "The copies " + English.and(copies) + " have the same node id.",
             "With the same directory id, the leader counts either one for a commit, so an election can lose committed records.");
     }
 

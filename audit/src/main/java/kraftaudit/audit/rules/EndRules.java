@@ -194,7 +194,7 @@ final class EndRules {
             + "not, read the lines after " + process.line() + ".")).orElse(Action.start(ids));
         verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.AT_RISK, RootCause.own(EndRules.class, node.blame().kind()), IncidentWords.sentence(found))
-            .about(ids).blaming(node.blame()).at(time).because("While a node is down, the cluster has less redundancy.")
+            .about(ids).blaming(node.blame()).at(time)
                 .because(AbsenceWords.disk(node, nodes::name).stream().toList()).needs(next)));
     }
 

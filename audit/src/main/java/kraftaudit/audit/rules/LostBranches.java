@@ -73,7 +73,7 @@ final class LostBranches {
             + Copies.owners(analysis, main.holders().subList(0, 1)) + " and one on "
             + Copies.owners(analysis, branch.holders().subList(0, 1)) + ".").as(Assessment.Role.CAUSE_OF_ALL)
             .because("From offset " + branch.forkOffset().orElseThrow() + " on, they hold different records in the same epoch.")
-            .because("That happens when a controller is restored from an older disk and leads an epoch a second time. Each "
+            .because("Each "
                 + "history can have committed changes that the other lacks, and Kafka cannot tell them apart.")
             .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that you copied."))
             .needs(choose(analysis, branch, "Choose the history to keep."));

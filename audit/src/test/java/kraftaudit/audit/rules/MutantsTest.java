@@ -108,7 +108,7 @@ class MutantsTest {
         return report.findings().stream().map(Finding::ruleId).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The diagnosis is in an operator's words, has a cause of its own, and leads to a step that names a node or a command. */
+    /** The diagnosis is in an operator's words, has its evidence, and leads to a step that names a node or a command. */
     @Test
     void everyFaultOfTheQuorumReadsAsADiagnosis() throws NothingFound {
         List<String> unfit = new ArrayList<>();
@@ -118,7 +118,7 @@ class MutantsTest {
                 boolean grave = diagnosis.findings().stream().findFirst().filter(finding -> finding.severity() != Severity.NOTE
                     && finding.ruleId().equals(mutant.rule()) && mutant.rule().matches("[EVMR]..|C0[345]")).isPresent();
                 boolean plain = !diagnosis.summary().matches(".*(; expected|offset=|@[0-9]).*");
-                boolean caused = !diagnosis.why().isEmpty() && !diagnosis.cause().startsWith("Possible cause");
+                boolean caused = !diagnosis.why().isEmpty() && !diagnosis.evidence().isEmpty();
                 boolean concrete = triage.plan().stream().noneMatch(step -> step.text().contains("finding"))
                     && triage.plan().stream().anyMatch(step -> step.text().matches(".*(controller|node|broker)s? [0-9].*"));
                 if (grave && !(plain && caused && concrete)) {
