@@ -18,6 +18,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.diagnosis.UnusedSettings;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Product;
 import kraftaudit.audit.settings.Acceptance;
@@ -87,7 +88,7 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
         List<NodeSettings> inForce = new ArrayList<>();
         for (FileReading<ServerSettings> file : readable) {
             List<Release> releases = upgrade.filter(Releases.any().possible()::contains).map(List::of)
-                .orElse(Releases.of(settings(file)).possible());
+                .orElseGet(() -> releases(settings(file)));
             NodeSettings node = NodeSettings.of(settings(file).nodeId().orElse(-1), settings(file), new Releases(releases));
             inForce.add(node);
             nodes.add(new Node(file, Optional.of(releases.get(0)).filter(only -> releases.size() == 1), node.acceptance()));
@@ -111,6 +112,29 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
         together.sort(Comparator.comparing(Problem::effect));
         return new SettingsAlone(List.copyOf(nodes), List.copyOf(together), List.copyOf(absent),
             remarks(capture.capture().others(), files));
+    }
+
+    /** The settings of a dynamic quorum are judged for the releases that have one. The headline says so. */
+    private static List<Release> releases(ServerSettings settings) {
+        List<Release> all = Releases.of(settings).possible();
+        return assumesDynamicQuorums(settings) ? all.stream().filter(Behaviour.HAS_DYNAMIC_QUORUM::isIn).toList() : all;
+    }
+
+    private static boolean assumesDynamicQuorums(ServerSettings settings) {
+        return ConfiguredQuorum.isDynamic(settings) && Releases.of(settings).equals(Releases.any());
+    }
+
+    String headline() {
+        boolean assumesRelease = nodes.stream().anyMatch(node -> node.release().isEmpty()
+            && assumesDynamicQuorums(settings(node.file())));
+        boolean reassures = answer() == Answer.NO_OBSTACLE || answer() == Answer.UNKNOWN;
+        return answer().headline + (assumesRelease && reassures ? " That assumes Kafka 3.9 or later." : "");
+    }
+
+    List<ConfiguredQuorum> quorums() {
+        return clusters(nodes.stream().map(Node::file).toList()).stream()
+            .flatMap(cluster -> ConfiguredQuorum.of(cluster.stream().map(SettingsAlone::settings).toList()).stream()).distinct()
+            .toList();
     }
 
     private static List<String> remarks(List<CapturedFile> files, List<FileReading<ServerSettings>> settings) {
@@ -209,6 +233,6 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
                 .map(refusal -> new SettingsDocument.Obstacle(refusal.key(), refusal.what())).toList(),
             node.notExamined(), node.unset())).toList();
         return new SettingsDocument(Documents.SCHEMA_VERSION, Product.THIS, answer().name(),
-            nodes.isEmpty() ? "Nothing was audited." : answer().headline, each, findings(), absent, remarks);
+            nodes.isEmpty() ? "Nothing was audited." : headline(), each, findings(), absent, remarks);
     }
 }

@@ -44,8 +44,11 @@ final class WithoutDirectories {
                 + "controllers, which show how to format it safely.");
         } else {
             page.line(0, 2, "No formatted log directory was found, so nothing else was audited. Host names, ports and "
-                + "certificates were not tested. A new node must also be formatted with kafka-storage.sh and the cluster's id, "
-                + "unless its container image does that.");
+                + "certificates were not tested.");
+            // A container image formats its node itself.
+            if (alone.nodes().stream().noneMatch(node -> node.file().value().flatMap(ServerSettings::launch).isPresent())) {
+                alone.quorums().stream().map(ConfiguredQuorum::howToFormat).distinct().forEach(how -> page.line(0, 2, how));
+            }
         }
         return page.toString();
     }
@@ -55,7 +58,7 @@ final class WithoutDirectories {
     }
 
     private static void answer(Page page, SettingsAlone alone) {
-        page.line(0, 0, alone.answer().headline).blank();
+        page.line(0, 0, alone.headline()).blank();
         alone.nodes().stream().filter(node -> !node.acceptance().refusals().isEmpty()).forEach(node -> {
             page.line(0, 2, kafka(node) + " does not start with " + node.name() + ":");
             node.acceptance().refusals().forEach(refusal -> page.line(2, 4, refusal.what()));
@@ -71,6 +74,7 @@ final class WithoutDirectories {
             page.line(0, 2, "No invalid value was found in " + node.name() + scope
                 + (doubts.isEmpty() ? "" : " Not examined: " + String.join("; ", doubts) + "."));
         });
+        alone.quorums().forEach(quorum -> page.line(0, 2, quorum.description()));
         if (!alone.absent().isEmpty()) {
             page.line(0, 2, "controller.quorum.voters lists " + Names.nodes("node", alone.absent())
                 + ", whose settings were not given to the audit.");

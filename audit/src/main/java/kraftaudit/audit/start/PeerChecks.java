@@ -17,6 +17,7 @@ import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.FileReading;
@@ -41,6 +42,7 @@ final class PeerChecks {
         checks.sharedIds(analysis.looseSettings());
         if (checks.found.isEmpty()) {
             checks.voters();
+            checks.settings.controllers().forEach(checks::boundToLoopback);
             // With one address for all voters, nothing shows which nodes share a host.
             if (!checks.sharedAddress()) {
                 checks.sharedDirectories();
@@ -95,6 +97,21 @@ final class PeerChecks {
             }
         }
         return false;
+    }
+
+    /** A host name can resolve to the loopback address, so only IP addresses count. Containers have checks of their own. */
+    private void boundToLoopback(NodeSettings controller) {
+        List<Endpoint> bound = controller.bound().stream().filter(one -> controller.controllerListeners().contains(one.name()))
+            .toList();
+        List<String> asked = controller.given().controllers();
+        boolean isLocal = !bound.isEmpty() && bound.stream().allMatch(one -> ContainerNode.isLoopback(one.host()));
+        boolean isCalledRemotely = !asked.isEmpty() && asked.stream()
+            .allMatch(address -> address.matches("(?!127\\.|0\\.)[0-9.]+:[0-9]+"));
+        if (isLocal && isCalledRemotely && controller.given().launch().isEmpty() && settings.byId().size() > 1) {
+            add("N09", Effect.BROKEN, List.of(controller.id()), "controller " + controller.id() + " listens only on "
+                + KafkaTools.hostAndPort(bound.get(0)) + ", but the nodes look for the quorum at " + English.and(asked),
+                "In listeners, bind the controller listener to an address that the other nodes can reach.");
+        }
     }
 
     /** A container has a file system of its own, so this is only about plain files. */
