@@ -44,8 +44,8 @@ import kraftaudit.replay.nodes.NodeEnd;
 /** Makes the diagnoses and the plan for a report. */
 public final class Diagnoser {
     /** Steps for only a part of what is wrong could do harm. */
-    private static final Action AUDIT_PRESENT = Action.of(Action.Type.CHECK, "Trouble that began after this period is not over. "
-        + "Before you start or change anything, audit the present.").tool("audit", "");
+    private static final Action AUDIT_PRESENT = Action.of(Action.Type.CHECK, "A problem that began after this period is still "
+        + "ongoing. Before you start or change anything, run the audit without a period.").tool("audit", "");
 
     private final AuditReport report;
     private final String folder;

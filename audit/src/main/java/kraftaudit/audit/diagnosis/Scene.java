@@ -133,7 +133,7 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
     Action askPlanner() {
         return Action.of(Type.FOLLOW_UP, "Repeat the audit with the log directory and server.properties of " + votersName()
             + " and of any other controller. To take a voter out, add one or give one another address, `kraft-audit plan "
-            + "--voters` has the safe steps.");
+            + "--voters` shows the safe steps.");
     }
 
     Action onConcerned(Type type, String words) {

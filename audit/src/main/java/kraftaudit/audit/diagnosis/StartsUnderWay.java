@@ -30,7 +30,8 @@ final class StartsUnderWay {
             }
             if (!underWay.get(true).isEmpty()) {
                 steps.add(Action.of(Action.Type.WAIT, underWay.get(true), "Wait for the start to finish, and do not force an "
-                    + "unclean election meanwhile. A restart would begin the start anew, so start Kafka only if it has ended."));
+                    + "unclean election meanwhile. A restart would lose the progress, so start Kafka only if the process has "
+                    + "ended."));
             }
         }
         return steps;

@@ -48,7 +48,7 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
             .filter(group -> group.lead().urgency() == Urgency.ACT_NOW || group.actions().stream()
                 .filter(action -> !route.answers(action))
                 .anyMatch(action -> action.type().holdsBack() || action.type() == Action.Type.KEEP_DOWN))
-            .findFirst().map(group -> "Something else comes first: " + group.lead().summary());
+            .findFirst().map(group -> "Another problem has to be fixed first:  " + group.lead().summary());
     }
 
     private static VoterPlan refusal(ClusterReport cluster, VoterRequest request, String reason) {

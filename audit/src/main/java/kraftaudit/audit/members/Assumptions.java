@@ -26,7 +26,7 @@ record Assumptions(Members members, Route route) {
             text += " Also check that " + members.name(quorum, failed) + Names.verb(failed.size(), "is", "are")
                 + " no longer fetching.";
         }
-        text += " If not, stop here, and ask again with new copies and with --stopped=IDS for any node that is down.";
+        text += " If not, stop here, and run kraft-audit again with new copies and with --stopped=IDS for any node that is down.";
         if (!unseen.isEmpty()) {
             text += " The steps do not rely on " + members.name(quorum, unseen) + ", whose state the files do not show.";
         }
@@ -41,7 +41,8 @@ record Assumptions(Members members, Route route) {
             .filter(voter -> !voter.isAway() && members.mayHideAutoJoin(voter.id())).map(Member::id).sorted().toList();
         if (!mayRejoin.isEmpty()) {
             sentences.add("Check that " + MemberFacts.AUTO_JOIN + " is off on " + members.name(first, mayRejoin)
-                + ", because it would undo the removal. If it is on, stop here and ask again with that server.properties.");
+                + ", because it would undo the removal. If it is on, stop here and run kraft-audit again with that "
+                + "server.properties.");
         }
         List<Integer> blank = route.moves(Kind.REMOVE).stream().map(move -> move.member().id())
             .filter(id -> members.machines().of(id).filter(Machine::isBlank).isPresent()).sorted().toList();

@@ -166,7 +166,7 @@ public final class MemberAdvice {
         }
         route.obstacle().ifPresent(obstacle -> actions.add(Action.of(Action.Type.HOLD, "Do not start any node that is down, and "
             + "change no voter. There is no safe plan, because " + ConcernWords.of(obstacle) + ". Stop the controllers, copy the "
-            + "log directory and server.properties of each, and ask again.").tool("plan", "--stopped")));
+            + "log directory and server.properties of each, and run kraft-audit again.").tool("plan", "--stopped")));
         if (!members.concerned(Concern.Type.UNSAVED).isEmpty()) {
             actions.add(Action.of(Action.Type.FOLLOW_UP, "See which changes the quorum lacks, and repeat those that you "
                 + "still want.").tool("compare", ""));

@@ -149,7 +149,7 @@ final class RouteSteps {
                 + English.and(move.before().voters()) + ", and that " + caughtUp(move) + "."
                 + new Assumptions(members, route).ofVoters(move)));
             case VERIFY_PROCESS -> one(Action.of(Type.CHECK, move.nodes(), "Check that Kafka is running on " + who
-                + ". If not, stop here and ask again with --stopped=IDS."));
+                + ". If not, stop here and run kraft-audit again with --stopped=IDS."));
             case VERIFY_LIST -> one(Action.of(Type.CHECK, move.nodes(), "On " + who + ": Check that the running process has "
                 + Names.nodes("controller", move.list()) + " among its bootstrap servers. Kafka prints " + Addresses.SERVERS
                 + " in server.log when it starts; the file may have changed since. If one is missing, add it and restart that "
@@ -464,7 +464,8 @@ final class RouteSteps {
         String text = "If the old __cluster_metadata-0 of " + name(move, gone) + " can still be found, repeat the audit with it. "
             + "Otherwise " + copy + "recover the quorum. This command changes nothing, and shows what may be lost.";
         if (!voters.containsAll(clones)) {
-            text += " It leaves out the cloned disk of " + name(move, clones) + ", so ask again once the quorum runs.";
+            text += " It leaves out the cloned disk of " + name(move, clones)
+                + ", so run kraft-audit again once the quorum runs.";
         }
         List<String> entries = voters.stream().map(this::forRecovery).toList();
         Purpose.Recovery plain = new Purpose.Recovery(voters);

@@ -89,7 +89,7 @@ final class ContainerChecks {
             boolean isKept = site.volumeOf(directory).filter(own -> own.lasts() || !meant.get().lasts()).isPresent();
             if (directory.matches("/[^$]*") && !isKept) {
                 container.add("N01", Effect.AT_RISK, "keeps data in " + directory + ", outside its volume at "
-                    + meant.get().target() + ", so that data is lost when the container is made anew",
+                    + meant.get().target() + ", so that data is lost when the container is recreated",
                     "Copy any data out of the container, and then put the log directory on a volume.");
             }
         }

@@ -111,7 +111,7 @@ final class RepairDamage {
     private Problem atRisk(BrokerCopy node, List<BrokerCopy> all) {
         String summary = "An earlier repair has left " + nodes.name(all.stream().map(BrokerCopy::id).toList())
             + " without the older leader epochs of the metadata log.";
-        return Problem.of(CrashChecks.RULE, Effect.AT_RISK, node, "an earlier repair has taken its older leader epochs away",
+        return Problem.of(CrashChecks.RULE, Effect.AT_RISK, node, "an earlier repair removed its older leader epochs",
             cure(node)).assessed(own -> Assessment.of(Urgency.AT_RISK, RepairDamage.class, summary).about(own.nodes())
                 .because("Such a controller lets its followers keep metadata records that were never committed. A node that "
                     + "keeps them halts, or misses topics.").needs(own.actions()));
@@ -122,7 +122,7 @@ final class RepairDamage {
             + "never committed";
         Assessment assessment = Assessment.of(Urgency.DOWN, RepairDamage.class, IncidentWords.sentence(what)).about(spliced)
             .as(Role.CAUSE_OF_ALL)
-            .because("An earlier repair took the older leader epochs away from the controllers, so their leader did not notice "
+            .because("An earlier repair removed the older leader epochs from the controllers, so their leader did not notice "
                 + "where these logs had diverged.")
             .because("A controller with such records halts, and a broker misses topics or other changes.")
             .needs(Action.of(Type.STOP, spliced, "Stop Kafka if it is running."))
