@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.drill.CauseJudge.Said;
+import kraftaudit.audit.screen.CampaignScreens;
 
 /**
  * Audits the captures of {@link CauseBenchmark}, with all sources and with fewer, and prints every miss and the totals. It exits
@@ -53,7 +54,8 @@ public final class CauseScore {
         }
         score.totals.forEach((sources, counts) -> System.out.println(sources + " " + counts));
         Set<String> marks = score.totals.getOrDefault(Sources.ALL, Map.of()).keySet();
-        System.exit(marks.isEmpty() || marks.contains("FALSE_ALL_CLEAR") || marks.contains("FALSE_ALARM") ? 1 : 0);
+        System.exit(CampaignScreens.exitCode(marks.isEmpty() || marks.contains("FALSE_ALL_CLEAR")
+            || marks.contains("FALSE_ALARM") ? 1 : 0));
     }
 
     /** A folder with links to some files of a capture. */

@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import kraftaudit.audit.drill.Machines.Layout;
 import kraftaudit.audit.drill.Scenario.Mishap;
+import kraftaudit.audit.screen.CampaignScreens;
 import org.apache.commons.csv.CSVFormat;
 
 /**
@@ -48,7 +49,7 @@ public final class Drill {
             passed &= args[4].equals("paired") ? PairedDrill.play(kafka, work, port, Integer.parseInt(seed))
                 : play(kafka, work, port, args[4].equals("follow"), Integer.parseInt(seed));
         }
-        System.exit(passed ? 0 : 1);
+        System.exit(CampaignScreens.exitCode(passed ? 0 : 1));
     }
 
     private static boolean play(Installation kafka, Path work, int port, boolean follow, int seed) throws Exception {

@@ -26,6 +26,7 @@ import kraftaudit.KraftAudit;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.drill.Machines.Layout;
+import kraftaudit.audit.screen.CampaignScreens;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.state.Kind;
 import org.apache.kafka.common.Uuid;
@@ -87,7 +88,7 @@ public final class ElectionCampaign {
         }
         System.out.println(kafka.version() + ": " + counts + ", " + differences.size() + " differences");
         differences.forEach(difference -> System.out.println("    " + difference));
-        System.exit(differences.isEmpty() ? 0 : 1);
+        System.exit(CampaignScreens.exitCode(differences.isEmpty() ? 0 : 1));
     }
 
     private List<String> run() throws Exception {

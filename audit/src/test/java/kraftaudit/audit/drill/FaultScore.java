@@ -15,6 +15,7 @@ import kraftaudit.audit.drill.Truth.Injected;
 import kraftaudit.audit.faults.Heard;
 import kraftaudit.audit.faults.Heard.Command;
 import kraftaudit.audit.faults.Told;
+import kraftaudit.audit.screen.CampaignScreens;
 import kraftaudit.reader.NothingFound;
 
 /**
@@ -37,7 +38,7 @@ public final class FaultScore {
             score.add(capture, Truth.of(capture));
         }
         score.totals.forEach((row, counts) -> System.out.println(row + " " + counts));
-        System.exit(score.anyWrong || score.totals.isEmpty() ? 1 : 0);
+        System.exit(CampaignScreens.exitCode(score.anyWrong || score.totals.isEmpty() ? 1 : 0));
     }
 
     private void count(String row, String column) {

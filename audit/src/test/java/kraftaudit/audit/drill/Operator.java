@@ -24,6 +24,7 @@ import kraftaudit.audit.cli.Terminal;
 import kraftaudit.audit.drill.Scenario.Mishap;
 import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.audit.recover.PrintedPlan;
+import kraftaudit.audit.screen.CampaignScreens;
 import org.apache.kafka.common.TopicPartition;
 
 /** Asks the product without options, and does what its plan says. */
@@ -62,6 +63,7 @@ final class Operator {
     }
 
     static JsonNode ask(String... arguments) throws IOException {
+        CampaignScreens.check(List.of(arguments));
         return new ObjectMapper().readTree(product(Stream.concat(Stream.of(arguments), Stream.of("--format=json"))));
     }
 

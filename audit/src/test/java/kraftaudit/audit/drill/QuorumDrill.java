@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.recover.KafkaProcess;
+import kraftaudit.audit.screen.CampaignScreens;
 import kraftaudit.written.Samples;
 
 /** Plays an operator who breaks a real quorum and follows the plan. {@code samples/harness/quorum-drill} runs it. */
@@ -71,7 +72,7 @@ final class QuorumDrill {
             }
         }
         System.out.println(verdicts);
-        System.exit(verdicts.keySet().equals(Set.of("SOUND")) ? 0 : 1);
+        System.exit(CampaignScreens.exitCode(verdicts.keySet().equals(Set.of("SOUND")) ? 0 : 1));
     }
 
     /** Kafka 3.6 can only be asked through a broker. */

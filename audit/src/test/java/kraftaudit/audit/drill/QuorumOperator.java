@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.screen.CampaignScreens;
 
 /**
  * Copies the nodes, asks the product, and runs exactly the commands that it prints. Knows which machines run and which are gone.
@@ -88,6 +89,7 @@ final class QuorumOperator {
         if (saysWhoIsDown) {
             all += down.isEmpty() ? " --running" : " --stopped=" + down;
         }
+        CampaignScreens.check(List.of((command + " " + copies + " " + all).split(" +")));
         Files.writeString(Path.of(copies + ".txt"), command + " " + all + "\n" + product(command, all));
         return new ObjectMapper().readTree(product(command, all + " --format=json"));
     }
@@ -156,7 +158,7 @@ final class QuorumOperator {
     private boolean confirms(List<Integer> nodes, String text) throws IOException {
         boolean hasAutoJoin = named(NO_AUTO_JOIN, text).stream()
             .anyMatch(node -> "true".equals(machines.settings(node).get("controller.quorum.auto.join.enable")));
-        boolean isDown = text.contains("If it is down, do not start it yet") && !machines.running().containsAll(nodes);
+        boolean isDown = text.contains("for all nodes that are down, to learn whether") && !machines.running().containsAll(nodes);
         if (hasAutoJoin || isDown || named(NOT_FETCHING, text).stream().anyMatch(node -> view.following().contains(node))) {
             saysWhoIsDown = true;
             return false;

@@ -22,6 +22,7 @@ import kraftaudit.audit.files.TemporaryFolder;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.screen.CampaignScreens;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.nodes.Interval;
 
@@ -88,12 +89,13 @@ public final class VoterScore {
         Map<String, Integer> counts = new TreeMap<>();
         List<String> faults = new ArrayList<>();
         for (String folder : args) {
+            CampaignScreens.check(new VoterScore(Path.of(folder)).nodes, List.of());
             faults.addAll(new VoterScore(Path.of(folder)).faults(what -> counts.merge(what, 1, Integer::sum)));
         }
         faults.forEach(System.out::println);
         counts.forEach((what, count) -> System.out.println(count + " " + what));
         System.out.println(args.length + " histories, " + faults.size() + " wrong lists");
-        System.exit(faults.isEmpty() ? 0 : 1);
+        System.exit(CampaignScreens.exitCode(faults.isEmpty() ? 0 : 1));
     }
 
     /** With all text logs, with every subset of them, and with logs that were cut or rotated; each also with the stale copy. */

@@ -19,6 +19,7 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.screen.CampaignScreens;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.written.Batches;
 import kraftaudit.written.DataValues;
@@ -88,7 +89,7 @@ public final class Campaign {
                 failed += play(jars, Path.of(args[1]).toAbsolutePath(), Integer.parseInt(args[2]), scenarios);
             }
         }
-        System.exit(failed == 0 ? 0 : 1);
+        System.exit(CampaignScreens.exitCode(failed == 0 ? 0 : 1));
     }
 
     private static Named named(String name) {
@@ -401,7 +402,9 @@ public final class Campaign {
         List<String> arguments = new ArrayList<>(List.of("recover", "--voters", voters, "--output", cluster.recovered()
             .toString()));
         arguments.addAll(List.of(options));
-        arguments.add(capture("captured", copied).toString());
+        Path captured = capture("captured", copied);
+        CampaignScreens.check(List.of(captured), List.of());
+        arguments.add(captured.toString());
         StringWriter printed = new StringWriter();
         int code = CommandLineTool.run(arguments.toArray(String[]::new), new PrintWriter(printed), new PrintWriter(printed));
         if (code != 0) {

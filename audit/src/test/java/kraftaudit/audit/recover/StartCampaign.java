@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.recover.Disturbances.Way;
+import kraftaudit.audit.screen.CampaignScreens;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -86,7 +87,7 @@ final class StartCampaign {
             campaign.fixedStarts(upgrades);
         }
         System.out.println(campaign.checks + " checks, " + campaign.wrong + " wrong");
-        System.exit(campaign.wrong == 0 ? 0 : 1);
+        System.exit(CampaignScreens.exitCode(campaign.wrong == 0 ? 0 : 1));
     }
 
     private void check(boolean right, String what) {
@@ -118,6 +119,7 @@ final class StartCampaign {
     }
 
     private JsonNode ask(String... options) throws IOException {
+        CampaignScreens.check(List.of(work), List.of());
         return new ObjectMapper().readTree(product(Stream.concat(Stream.of("partitions", "--format=json", work.toString()),
             Stream.of(options)).toArray(String[]::new))).path("clusters").path(0);
     }

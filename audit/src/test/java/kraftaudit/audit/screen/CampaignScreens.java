@@ -16,13 +16,12 @@ public final class CampaignScreens {
 
     /** Takes the command line with which the campaign calls the product. */
     public static void check(List<String> arguments) {
-        boolean writes = arguments.stream().anyMatch(word -> word.startsWith("--output"));
-        if (writes || !List.of("audit", "plan", "recover").contains(arguments.get(0))) {
-            return;
-        }
         List<Path> copies = arguments.stream().skip(1).filter(word -> word.contains("/")).map(Path::of).filter(Files::exists)
             .toList();
-        List<String> options = arguments.stream().filter(word -> word.matches("--(stopped|running)(=[0-9,]+)?")).toList();
+        check(copies, arguments.stream().filter(word -> word.matches("--(stopped|running)(=[0-9,]+)?")).toList());
+    }
+
+    public static void check(List<Path> copies, List<String> options) {
         try {
             Screen.of(copies, options).stream().flatMap(screen -> ScreenRules.check(screen).stream())
                 .map(violation -> "The screen of " + copies + " " + options + " breaks " + violation)
