@@ -35,7 +35,8 @@ record ConfiguredQuorum(boolean isDynamic, List<Integer> controllers) {
     }
 
     String howToFormat() {
-        String format = "Before its first start, format each node with kafka-storage.sh and the cluster's id.";
+        String format = "A new node must also be formatted with kafka-storage.sh and the cluster's id, unless its container "
+            + "image does that.";
         if (!isDynamic || controllers.isEmpty()) {
             return format;
         }

@@ -45,10 +45,7 @@ final class WithoutDirectories {
         } else {
             page.line(0, 2, "No formatted log directory was found, so nothing else was audited. Host names, ports and "
                 + "certificates were not tested.");
-            // A container image formats its node itself.
-            if (alone.nodes().stream().noneMatch(node -> node.file().value().flatMap(ServerSettings::launch).isPresent())) {
-                alone.quorums().stream().map(ConfiguredQuorum::howToFormat).distinct().forEach(how -> page.line(0, 2, how));
-            }
+            alone.quorums().stream().map(ConfiguredQuorum::howToFormat).distinct().forEach(how -> page.line(0, 2, how));
         }
         return page.toString();
     }

@@ -93,8 +93,8 @@ public final class QuorumSigns {
     }
 
     /**
-     * The last leader of a static quorum, if it was not copied, its election is no longer in the log, and no quorum-state lists it
-     * as a voter. A start rewrites that list from the settings, so it then says nothing about the quorum.
+     * The last leader of a static quorum, if it was not copied, its election is no longer in the log, and no quorum-state lists
+     * it as a voter. A start rewrites that list from the settings, so it then says nothing about the quorum.
      */
     public static Optional<Integer> unlistedLeader(Analysis analysis) {
         Map<Integer, QuorumState> states = states(analysis);

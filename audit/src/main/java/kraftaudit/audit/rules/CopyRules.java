@@ -31,6 +31,7 @@ import kraftaudit.audit.answers.Reformatted;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
+import kraftaudit.audit.start.Joint;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.FileReading;
@@ -237,7 +238,7 @@ final class CopyRules {
             verdict.notApplicable("no voters are proven");
             return;
         }
-        if (input.cluster().series().current().size() == 1 && !recovery.majorityHere() && !recovery.present().isEmpty()) {
+        if (input.cluster().series().current().size() == 1 && !recovery.majorityHere() && mayBeVoter(input, set.get())) {
             // A single voter is usually examined for its own sake, so this is not a finding.
             verdict.undecided("whether records were committed that no copy here holds: " + recovery.present().size() + " of "
                 + set.get().ids().size()
@@ -258,6 +259,11 @@ final class CopyRules {
         } else if (input.cluster().options().stopped()) {
             holdCommitted(input, verdict, recovery, set.get());
         }
+    }
+
+    private static boolean mayBeVoter(ClusterInput input, VoterSet voters) {
+        return input.cluster().copies().stream().anyMatch(copy -> copy.id().nodeId().stream().allMatch(voters::hasId))
+            || Joint.inOtherHistories(input.analysis()).containsAll(voters.ids());
     }
 
     /** Records below a high watermark that somebody noted are committed, so some copy should have them. */

@@ -35,7 +35,7 @@ class FirstScreenTest {
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
         unclean-2-elected | audit | Do not start broker 13 > Save the messages > Start broker 13 | start it.
-        controllers-lost | audit | The audit has no controller's files > kraft-audit recover > Also | No problem
+        controllers-lost | audit | The audit has no controller's files > kraft-audit explain R08 > Also | recover
         scram-on-controllers | audit | DOWN > The quorum has no leader | remove-controller
         reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > If you find no old log | no obstacle
         lost-voter-change | audit | LOST > voter | NOTES ONLY

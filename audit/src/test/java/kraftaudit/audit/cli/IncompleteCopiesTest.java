@@ -60,10 +60,11 @@ class IncompleteCopiesTest {
     }
 
     @Test
-    void oneControllerOfThreeIsToldAboutTheRecovery() throws IOException {
+    void controllersThatWereNotCopiedAreNoReasonForARecovery() throws IOException {
         unpack("lost-quorum", "node2/", "node3/");
         String said = audit();
-        assertTrue(said.contains("Never reformat a controller") && said.contains("--voters 1,2,3 --plan"), said);
+        assertTrue(said.contains("On nodes 2 and 3: Copy the whole log directories") && !said.contains("kraft-audit recover"),
+            said);
     }
 
     /** With the controller, the same broker gets "Do not start": it missed an unclean election. */

@@ -85,7 +85,7 @@ class LoggedTroubleTest {
         WrittenCapture.node(WrittenLog.of("static 1 2 3; lead 2 + kraft 1 + voters 1 2 3; begin + mv 21 + end; broker 1 epoch 6; "
             + "unfence 1 epoch 6; noop 9; fence 1 epoch 6; noop 700"), 2, 2).write(folder.resolve("node2"));
         Ran ran = Ran.run("audit", folder.toString(), FULL_DISK.resolve("logs").toString());
-        assertTrue(ran.flat().startsWith("DOWN Node 1 halted") && ran.flat().contains("[H10 H09]"), ran.out());
+        assertTrue(ran.flat().startsWith("DOWN Node 1 halted") && ran.flat().contains("[H10 H09 H14]"), ran.out());
     }
 
     @Test

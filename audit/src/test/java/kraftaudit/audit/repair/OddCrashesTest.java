@@ -78,10 +78,11 @@ class OddCrashesTest {
     }
 
     @Test
-    void withoutASegmentOnlyTheCheckpointCanBeRecovered() throws Exception {
+    void aMissingSegmentIsCopiedAgainInsteadOfRecovered() throws Exception {
         StringWriter out = new StringWriter();
         CommandLineTool.run(new String[] {"audit", Planned.unpack("no-segment-best-choice", folder).toString()},
             new PrintWriter(out), new PrintWriter(new StringWriter()));
-        assertTrue(out.toString().replaceAll("\\s+", " ").contains("the checkpoint of node 1 at offset 30"), out::toString);
+        assertTrue(out.toString().replaceAll("\\s+", " ").contains("Copy the directory again"), out::toString);
+        assertFalse(out.toString().contains("kraft-audit recover"), out::toString);
     }
 }

@@ -18,7 +18,8 @@ public final class CaptureVariants {
     private static final List<Removal> KINDS = List.of(
         new Removal("text-logs", "(.*/)?(logs/.*|[a-z][^/]*\\.log[^/]*)"),
         new Removal("settings", "(.*/)?(?!meta\\.)[^/]*\\.(properties|ya?ml|env)"),
-        new Removal("partitions", "(.*/)?(?!__cluster_metadata)[^/]+-\\d+/(\\d{20}\\..*|partition.metadata|leader-epoch-checkpoint)"),
+        new Removal("partitions",
+            "(.*/)?(?!__cluster_metadata)[^/]+-\\d+/(\\d{20}\\..*|partition.metadata|leader-epoch-checkpoint)"),
         new Removal("segments", ".*/\\d{20}\\.log"),
         new Removal("checkpoints", ".*\\.checkpoint"),
         new Removal("quorum-state", ".*/quorum-state"));
