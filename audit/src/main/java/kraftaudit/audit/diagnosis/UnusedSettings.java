@@ -47,8 +47,8 @@ public final class UnusedSettings {
         DIFFERS("which differs from another settings file of its node", "which differ from other settings files of their nodes"),
         SAME_ID("which has the node.id of a node with another role", "which have the node.id of a node with another role"),
         UNREADABLE("which could not be read", "which could not be read"),
-        LOOKALIKE("which looks like settings, but is not named like them (give it as a PATH)",
-            "which look like settings, but are not named like them (give them as PATHs)"),
+        LOOKALIKE("which looks like a settings file, but has an unusual name (give it as a PATH)",
+            "which look like settings files, but have unusual names (give them as PATHs)"),
         EMPTY("in which no setting of a node was found", "in which no setting of a node was found"),
         LINK("which is a symbolic link and is not followed (give the file as a PATH)",
             "which are symbolic links and are not followed (give the files as PATHs)");

@@ -189,7 +189,7 @@ class KeptSettingsTest {
         "compose.yml | services:\\n  a: [KAFKA_NODE_ID: CANARY\\n b | malformed YAML in line",
         "play.yml | - env: {KAFKA_NODE_ID: CANARY} | save the node's variables",
         "loop.yml | KAFKA_NODE_ID: &a [*a] | too deep or too large",
-        "server.properties.txt | process.roles=broker | looks like settings"})
+        "server.properties.txt | process.roles=broker | looks like a settings file"})
     void aFormThatIsNotReadIsNamedWithWhatToDo(String name, String text, String words) throws IOException {
         String alone = said(name, text.replace("\\n", "\n"));
         assertTrue(alone.contains(name) && alone.contains(words) && !alone.contains("CANARY"), alone);
