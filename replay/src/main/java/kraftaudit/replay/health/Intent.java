@@ -6,10 +6,12 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogPieces;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Term;
@@ -22,6 +24,8 @@ final class Intent {
     private final Set<Integer> voters;
     private final List<Term> terms;
     private final Notices notices;
+    /** Whether leaders write so often that a pause of two seconds means something. */
+    private final boolean showsShortPauses;
 
     /** @param quorum see {@link QuorumHealth} */
     Intent(CaptureHistory history, List<Episode> quorum, List<Term> terms, Notices notices) {
@@ -32,6 +36,10 @@ final class Intent {
         voters = leaders.stream().flatMap(change -> change.voters().stream()).map(voter -> voter.id())
             .collect(Collectors.toSet());
         this.terms = List.copyOf(terms);
+        List<Run> runs = history.main().stream().flatMap(main -> LogPieces.of(history, main).stream()).map(LogPieces.Piece::run)
+            .toList();
+        long busy = runs.stream().mapToLong(run -> run.lastTimestamp() - run.firstBatch().timestamp() - run.silenceMs()).sum();
+        showsShortPauses = busy <= runs.stream().mapToLong(Run::batches).sum() * Thresholds.SECOND;
     }
 
     private Optional<Event.LeaderChange> leaderOf(int epoch) {
@@ -78,7 +86,11 @@ final class Intent {
 
     /** Finds the stops in a group that were not planned. Each comes with the episodes that it caused. */
     List<EpisodeGroup> abruptIn(EpisodeGroup group) {
-        List<Absence> abrupt = notices.absences(group.episodes()).stream().filter(Absence::isAbrupt).toList();
+        // With rare NoOps, every handover looks slow. In a rolling restart, only a text log can then show that it was none.
+        boolean needsTextLog = !showsShortPauses
+            && isOneAfterAnother(Episode.only(Episode.Type.CONTROLLER_RESTART, group.episodes()));
+        List<Absence> abrupt = notices.absences(group.episodes()).stream()
+            .filter(absence -> absence.isAbrupt() && (absence.ending().isPresent() || !needsTextLog)).toList();
         boolean hasLoneController = hasLoneController(group);
         List<Episode> stops = group.episodes().stream()
             .filter(episode -> notices.absence(episode).filter(abrupt::contains).isPresent()
