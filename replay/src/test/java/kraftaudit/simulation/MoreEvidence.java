@@ -2,10 +2,13 @@ package kraftaudit.simulation;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Event;
@@ -112,11 +115,30 @@ final class MoreEvidence {
         if (part.branches().stream().anyMatch(branch -> branch.proofs().stream().anyMatch(proof -> isWithheld(branch, proof)))) {
             return Optional.of("the stopped copies of the other voters lack the change that its proof takes for committed");
         }
-        if (whole.branches().size() > 1 && assumes(part, Assumption.ONE_BROKER_EPOCH)
-            && history.cluster.counts.containsKey("broker epochs given a second time, by another leader")) {
+        if (assumes(part, Assumption.ONE_BROKER_EPOCH) && branchesRepeatBrokerEpoch()) {
             return Optional.of("another branch gives a broker the same epoch");
         }
+        if (history.cluster.truth.isMisread() && assumes(part, Assumption.STOPPED) && firmEnd(whole) > firmEnd(part)) {
+            return Optional.of("another copy shows a commit by a leader that had missed a voters record");
+        }
         return Optional.empty();
+    }
+
+    /** Across a gap, the files cannot show whether another leader gave the epoch again, or the broker only registered again. */
+    private boolean branchesRepeatBrokerEpoch() {
+        Map<List<Long>, Set<List<Long>>> firstRecords = new HashMap<>();
+        for (Branch branch : whole.branches()) {
+            Map<List<Long>, List<Long>> own = new HashMap<>();
+            branch.state().events().only(Event.RegisterBroker.class).forEach(one -> own.putIfAbsent(
+                List.of((long) one.brokerId(), one.brokerEpoch()), List.of(one.at().offset(), (long) one.at().epoch())));
+            own.forEach((epoch, record) -> firstRecords.computeIfAbsent(epoch, any -> new HashSet<>()).add(record));
+        }
+        return firstRecords.values().stream().anyMatch(records -> records.size() > 1);
+    }
+
+    private static long firmEnd(CaptureHistory copies) {
+        return copies.branches().stream().flatMap(branch -> branch.proofs().stream())
+            .filter(proof -> proof.isFirm() && proof.kind().exposed()).mapToLong(Proof::endOffset).max().orElse(0);
     }
 
     private boolean isWithheld(Branch branch, Proof proof) {
