@@ -34,6 +34,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             MemberRows.table(report.analysis()).rows().forEach(row -> rows.add(new NodeAnswer(row.name(), row.words(), "")));
         }
         if (triage.certain().stream().allMatch(diagnosis -> diagnosis.urgency() == Urgency.OVER)) {
+            ClusterFacts.withoutVersion(report.analysis().whole()).ifPresent(rows::add);
             ClusterFacts.withoutTopics(report.analysis().whole()).ifPresent(rows::add);
             ClusterFacts.open(report.analysis()).stream().map(NodeAnswer::doubt).forEach(rows::add);
         }

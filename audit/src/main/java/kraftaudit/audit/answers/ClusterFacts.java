@@ -73,6 +73,17 @@ final class ClusterFacts {
         return Optional.of(new NodeAnswer("Topics", "This log has never had a topic.", ""));
     }
 
+    /** A cluster that was formatted before Kafka 3.3 keeps working without that record, but only up to 3.9. */
+    static Optional<NodeAnswer> withoutVersion(Analysis analysis) {
+        boolean hasRun = analysis.coverage().isComplete() && analysis.end().filter(end -> !end.isPartial()
+            && end.count(Kind.BROKER) > 0).isPresent();
+        if (!hasRun || analysis.end().orElseThrow().count(Kind.FEATURE) > 0) {
+            return Optional.empty();
+        }
+        return Optional.of(new NodeAnswer("Metadata log", "It has no metadata.version record. Set that version with "
+            + "kafka-features.sh before you upgrade to Kafka 4, which does not start without it.", ""));
+    }
+
     static Optional<NodeAnswer> emptyClusterId(Analysis analysis) {
         return Optional.of(new NodeAnswer("Cluster id", "It is empty in meta.properties. Kafka runs with an empty id.", ""))
             .filter(any -> EmptyClusterId.isInUse(analysis.cluster()));

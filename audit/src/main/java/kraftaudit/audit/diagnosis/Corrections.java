@@ -1,6 +1,7 @@
 package kraftaudit.audit.diagnosis;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.Finding;
@@ -13,6 +14,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.members.Member;
 import kraftaudit.replay.members.Quorum;
 
 /** Finds the later record that has put right what a finding is about. The finding stands, but its trouble is over. */
@@ -51,7 +53,14 @@ final class Corrections {
         };
         return isTransient
             && scene.cluster().flatMap(report -> Members.of(report.analysis()).quorum())
-            .filter(quorum -> quorum.phase() == Quorum.Phase.LED && quorum.working().equals(quorum.voters())).isPresent();
+            .filter(Corrections::followsOneLeader).isPresent();
+    }
+
+    private static boolean followsOneLeader(Quorum quorum) {
+        List<Integer> working = quorum.shownToWork();
+        return quorum.phase() == Quorum.Phase.LED && quorum.missing().isEmpty()
+            && working.size() >= Quorum.majorityOf(quorum.voters())
+            && working.containsAll(quorum.voters(voter -> voter.disk() != Member.Disk.NOT_COPIED));
     }
 
     /** Kafka loads only the newest checkpoint, so wrong voters in an earlier one do no harm once that has the right ones. */

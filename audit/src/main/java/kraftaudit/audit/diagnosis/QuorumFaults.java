@@ -59,7 +59,7 @@ final class QuorumFaults {
             Fault fault = ofElections(scene);
             return Optional.of(Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), fault.what())
                 .about(scene.concerned()).at(finding.where().timestamp().orElse(-1))
-                .because("All voters now follow one leader.").because(fault.reasons(scene))
+                .because("All copied voters now follow one leader.").because(fault.reasons(scene))
                 .needs(RuleId.V22.is(finding.ruleId()) ? fault.steps() : List.of()));
         }
         if (Corrections.isSupersededCheckpoint(scene)) {

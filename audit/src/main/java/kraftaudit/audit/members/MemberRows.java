@@ -44,9 +44,7 @@ public record MemberRows(Members members) implements NodeTable.Membership {
         }
         Quorum quorum = led.get();
         String all = " of its " + quorum.voters().size() + " voters";
-        // A plan relies only on voters whose disks it has seen, but a follower's copy shows that the leader works too.
-        List<Integer> working = Ids.union(quorum.working(),
-            Ids.minus(quorum.voters(voter -> voter.isRunning() && voter.disk() == Disk.NOT_COPIED), quorum.missing()));
+        List<Integer> working = quorum.shownToWork();
         int tolerated = working.size() - Quorum.majorityOf(quorum.voters());
         List<Integer> unseen = Ids.minus(Ids.minus(quorum.voters(), working), quorum.missing());
         if (quorum.toleratedAtBest() <= 0) {

@@ -30,6 +30,8 @@ class ConsistentScreenTest {
         "members/clone-same-node-id | .*server.properties | --running | 1 | have acted as controller 1 | was killed",
         "members/observers-only | .*node2/.* | --running | 0 | controller 2 (registered, but not voting) | recover",
         "voters/static-list-rewritten | nothing | --running | 0 | The voters are unknown | controllers 4 and 5",
+        "causes/shutdown-without-record | nothing | --running | 0 | It has no metadata.version record | the cause",
+        "members/recovered-from-standalone | .*node2/.* | --running | 1 | Controller 2 leading | Stop Kafka",
         "causes/short-campaign | nothing | --stopped | 0 | All nodes are stopped. | What to do",
         "causes/controller-freezes | .*node3/.* | --running | 1 | node 3 does not answer. [H14] | recover"})
     void theScreenFitsWhatHappened(String capture, String without, String option, int code, String said, String unsaid)

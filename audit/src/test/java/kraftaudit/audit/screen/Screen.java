@@ -9,9 +9,11 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.Finding;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.files.ArchiveLimits;
@@ -57,6 +59,12 @@ public record Screen(List<Path> copies, List<String> options, CaptureInput input
         return answers.triage().plan();
     }
 
+    Optional<Analysis> analysisOf(Diagnosis diagnosis) {
+        return report.clusters().stream().filter(cluster -> cluster.clusterId().equals(diagnosis.clusterId()))
+            .filter(cluster -> diagnosis.findings().isEmpty() || cluster.findings().contains(diagnosis.findings().get(0)))
+            .map(ClusterReport::analysis).findFirst();
+    }
+
     /** Whether it says that no problem was found, or that every problem is over. */
     boolean isAllClear() {
         return diagnoses().stream().allMatch(one -> one.urgency() == Urgency.OVER);
@@ -71,6 +79,11 @@ public record Screen(List<Path> copies, List<String> options, CaptureInput input
     boolean recovers() {
         return plan().stream().flatMap(step -> step.commands().stream()).anyMatch(line -> line.startsWith(Action.PROGRAM
             + " recover "));
+    }
+
+    /** Whether the copies contradict each other, which is a reason for a recovery whatever else is missing. */
+    boolean showsSplit() {
+        return report.findings().stream().map(Finding::ruleId).anyMatch(List.of("R01", "R05")::contains);
     }
 
     /** The rows of the nodes. A log that was begun by mistake beside the cluster's own has no steps, and is left out. */

@@ -76,6 +76,10 @@ public final class ScreenRules {
         screen.diagnoses().forEach(rules::diagnosisIsFounded);
         screen.diagnoses().stream().findFirst().ifPresent(rules::knownCauseIsNamed);
         rules.logHasOneEnd();
+        for (Diagnosis diagnosis : screen.diagnoses()) {
+            screen.analysisOf(diagnosis).map(analysis -> new StatedTimes(diagnosis, analysis))
+                .ifPresent(times -> rules.forbid(7, times.hasWrongBound() || times.hasWrongRestart(), name(diagnosis)));
+        }
         rules.recoveryHasReason();
         new FollowedCommands(screen).deadEnd().ifPresent(how -> rules.forbid(9, true, how));
         return rules.violations;
@@ -85,7 +89,8 @@ public final class ScreenRules {
     static List<Violation> check(Screen part, Screen whole) {
         ScreenRules rules = new ScreenRules(part);
         rules.exitCodeStays(whole);
-        rules.forbid(8, part.recovers() && !whole.recovers(), "recover, only for lack of files: " + part.answers().lead());
+        rules.forbid(8, part.recovers() && !whole.recovers() && !part.showsSplit(), "recover, only for lack of files: "
+            + part.answers().lead());
         if (part.calmness() > whole.calmness()) {
             rules.missingEvidenceIsNamed(whole);
         }
@@ -184,7 +189,7 @@ public final class ScreenRules {
             .containsAll(diagnosis.rules())
             && !CauseKind.valueOf(diagnosis.causeKind()).isShown();
         boolean nodeIsDated = screen.nodes().stream().anyMatch(node -> diagnosis.nodes().contains(node.id()) && node.isDown()
-            && node.since() > 0 && node.analysis().cluster().clusterIds().contains(diagnosis.clusterId()));
+            && node.since() > 0 && screen.analysisOf(diagnosis).equals(Optional.of(node.analysis())));
         boolean isDated = diagnosis.findings().stream().limit(1).anyMatch(finding -> finding.where().timestamp().orElse(-1) > 0);
         forbid(4, diagnosis.evidence().isEmpty(), "no evidence: " + name(diagnosis));
         forbid(4, diagnosis.time().isEmpty() && (isDated || isOutage && nodeIsDated), "no time: " + name(diagnosis));
@@ -241,7 +246,8 @@ public final class ScreenRules {
     private void logHasOneEnd() {
         Set<List<Object>> seen = new HashSet<>();
         for (NodeLog log : screen.input().textLogs().nodes()) {
-            log.files().forEach(file -> forbid(6, !seen.add(List.of(file, log.nodeId())), file + " ends several times"));
+            log.files().forEach(file -> forbid(6, log.current().isPresent() && !seen.add(List.of(file, log.nodeId())), file
+                + " ends several times"));
             forbid(6, log.processes().stream().limit(Math.max(0, log.processes().size() - 1))
                 .anyMatch(process -> process.ending().isEmpty()), "an earlier process still runs in " + log.files());
         }

@@ -102,6 +102,11 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
         return voters(voter -> voter.counts() && !isOut(voter));
     }
 
+    /** A plan relies only on voters whose disks it has seen, but a follower's copy shows that the leader works too. */
+    public List<Integer> shownToWork() {
+        return Ids.union(working(), voters(voter -> voter.isRunning() && voter.disk() == Disk.NOT_COPIED && !isOut(voter)));
+    }
+
     /** The voters that are shown not to work. */
     public List<Integer> missing() {
         return voters(Quorum::isOut);

@@ -29,6 +29,7 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
                        Set<Integer> otherDisk, Set<Integer> otherSide, Set<Integer> leftEpoch, Set<Integer> cutShort) {
     /** A node fetches twice a second, and a starting broker logs every two seconds. */
     private static final long STALE_MS = 30_000;
+    private static final long FOLLOWS_MS = 5_000;
     /** No time zone is further behind UTC. */
     private static final long WESTERNMOST_MS = 12 * 3_600_000L;
 
@@ -69,7 +70,10 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
         if (fault.isPresent() && (condition.state() == State.DOWN || condition.state() == State.UNHEARD)) {
             condition = new Condition(condition.state(), fault.get().from());
         }
-        if (condition.state() == State.DOWN) {
+        boolean isOnlyFenced = !cause.isShown() && newest.flatMap(KafkaProcess::ending).isEmpty() && node.unanswered().isEmpty();
+        if (condition.state() == State.DOWN && isOnlyFenced && signs.isPresent() && fetchesSince(signs.get(), outOfService)) {
+            condition = new Condition(State.UP, -1);
+        } else if (condition.state() == State.DOWN) {
             condition = condition.notBefore(lastSignOfLife(signs, newest, cause));
         }
         return new NodeEnd(node.id(), condition.state(), condition.since(), condition.state() == State.UP ? CauseKind.NOT_SHOWN
@@ -83,6 +87,13 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
             return lastRecord;
         }
         return Math.max(lastRecord, newest.get().last().utc().orElse(-1));
+    }
+
+    /** Whether a node has followed the metadata log to its end, well after its broker went out of service. */
+    private boolean fetchesSince(NodeSigns copy, long outOfService) {
+        boolean hasStopped = copy.has(Sign.SAID_STOPPED) || copy.has(Sign.SOME_DISK_CLOSED);
+        return !hasStopped && outOfService > 0 && copy.lastRecord() - outOfService > FOLLOWS_MS
+            && endTime - copy.lastRecord() < FOLLOWS_MS;
     }
 
     /** Empty if the node's own metadata log goes on long after its text log, which then shows an earlier time. */
