@@ -42,6 +42,9 @@ final class ChangesAnswer {
         if (more > 0) {
             sentences.add(Names.count(more, "other change") + Names.verb(more, "was", "were") + " undone");
         }
+        if (!changes.retention().isEmpty()) {
+            sentences.add(retention(changes.retention()));
+        }
         if (!changes.repeatedStops().isEmpty()) {
             sentences.add(stopped(changes.repeatedStops()));
         }
@@ -88,6 +91,14 @@ final class ChangesAnswer {
     private static String named(UndoneChange change) {
         boolean isOwner = change.kind() == Subject.QUOTA && change.how() != Reversal.SET_BACK;
         return "the " + noun(change.kind()) + (isOwner ? " of " : " ") + change.name();
+    }
+
+    /** Kafka obeys a mistyped retention without any error, so the newest values are shown. */
+    private static String retention(List<ChangeSummary.RetentionChange> all) {
+        int earlier = Math.max(0, all.size() - MOST_NOTES);
+        return "retention was changed: " + English.and(all.stream().skip(earlier).map(one -> one.name() + " to " + one.value())
+            .toList())
+            + (earlier == 0 ? "" : ", after " + Names.count(earlier, "other such change"));
     }
 
     private static String stopped(List<RepeatedStops> all) {

@@ -96,7 +96,7 @@ public final class Diagnoser {
         clusters.forEach((id, cluster) -> plan(cluster, clusters.size() > 1, actions(cluster, groups.stream()
             .filter(group -> group.cluster().map(ClusterReport::clusterId).orElse(first).equals(id)).toList(), groups)));
         List<Diagnosis> diagnoses = groups.stream().map(group -> group.diagnosis(ids -> group.cluster()
-            .map(cluster -> Nodes.of(cluster.analysis()).name(ids)).orElseGet(() -> Names.nodes("node", ids)))).toList();
+            .map(cluster -> Nodes.of(cluster.analysis()).name(ids)).orElseGet(() -> Names.nodes("node", ids)), groups)).toList();
         List<Examined> examined = report.clusters().stream()
             .flatMap(cluster -> Sources.of(cluster, groups).stream()).toList();
         Optional<Diagnosis> question = IntStream.range(0, groups.size())

@@ -18,6 +18,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.advice.RootCause.Shared;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.meaning.RuleId;
@@ -167,8 +168,11 @@ final class Group {
             .filter(seen::add).toList();
     }
 
-    /** @param names names some nodes of the cluster */
-    Diagnosis diagnosis(Function<List<Integer>, String> names) {
+    /**
+     * @param names  names some nodes of the cluster
+     * @param groups all of the report
+     */
+    Diagnosis diagnosis(Function<List<Integer>, String> names, List<Group> groups) {
         List<Member> ranked = ranked();
         Assessment lead = ranked.get(0).assessment();
         List<Assessment> all = ranked.stream().map(Member::assessment).toList();
@@ -176,13 +180,30 @@ final class Group {
         List<String> partitions = all.stream().filter(one -> one.urgency() == lead.urgency())
             .flatMap(one -> one.partitions().stream()).distinct().toList();
         Blame blame = blame();
+        Optional<String> suspect = suspectedSetting(groups).map(Assessment::summary);
         return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), Reasons.of(ranked), time(),
             nodes(), partitions, evidence(blame), findings,
-            incident(), blame.kind().name(), blame.nodes(), Reasons.inShort(ranked), Reasons.related(ranked));
+            incident(), blame.kind().name(), blame.nodes(),
+                suspect.map(found -> List.of("This mistake in the settings may be the cause: " + found))
+                .orElseGet(() -> Reasons.inShort(ranked)),
+            Reasons.related(ranked).stream().filter(other -> !suspect.equals(Optional.of(other))).toList());
     }
 
     private Optional<Grounds> grounds() {
         return cluster.map(report -> new Grounds(report.analysis().whole(), nodes()));
+    }
+
+    /** A wrong setting on the nodes of an ongoing problem that has no known cause of its own. */
+    private Optional<Assessment> suspectedSetting(List<Group> groups) {
+        Assessment lead = lead();
+        boolean isOutage = lead.rootCause() instanceof RootCause.OfIncident || lead.rootCause() == Shared.NODES_DOWN;
+        if (!lead.urgency().isPressing() || !isOutage || lead.blame().isPresent() || ownBlame().kind().isShown()) {
+            return Optional.empty();
+        }
+        return Stream.concat(Stream.of(this), groups.stream()).filter(group -> group.clusterId().equals(clusterId()))
+            .flatMap(group -> group.ranked().stream()).map(Member::assessment)
+            .filter(other -> other.urgency().isPressing() && !Collections.disjoint(other.nodes(), nodes()))
+            .filter(other -> other.blame().filter(blame -> blame.kind() == CauseKind.SETTING).isPresent()).findFirst();
     }
 
     private List<String> evidence(Blame blame) {
@@ -218,17 +239,29 @@ final class Group {
         if (cluster.isEmpty()) {
             return stated;
         }
-        Histories histories = Histories.of(cluster.get().analysis());
-        List<Integer> down = all.stream().filter(one -> one.rootCauses().contains(Shared.NODES_DOWN))
-            .flatMap(one -> one.nodes().stream()).distinct().toList();
-        Blame own = down.isEmpty() ? incident().map(histories::blame).orElse(Blame.NONE)
-            : histories.blame(new AwayAtEnd(cluster.get().analysis()).inLoss(down));
+        Blame own = ownBlame();
         if (!named.isEmpty()) {
             return stated.with(own);
         }
         boolean aboutMessages = all.get(0).urgency() == Urgency.ACT_NOW || all.get(0).urgency() == Urgency.LOST
             || all.get(0).rootCause() instanceof RootCause.LossIn;
-        return aboutMessages && down.isEmpty() ? histories.election(all.get(0).partitions()).orElse(own) : own;
+        if (aboutMessages && down().isEmpty()) {
+            return Histories.of(cluster.get().analysis()).election(all.get(0).partitions()).orElse(own);
+        }
+        return own;
+    }
+
+    private List<Integer> down() {
+        return ranked().stream().map(Member::assessment).filter(one -> one.rootCauses().contains(Shared.NODES_DOWN))
+            .flatMap(one -> one.nodes().stream()).distinct().toList();
+    }
+
+    /** What the histories of its nodes show, without its rules. */
+    private Blame ownBlame() {
+        Analysis analysis = cluster.orElseThrow().analysis();
+        Histories histories = Histories.of(analysis);
+        return down().isEmpty() ? incident().map(histories::blame).orElse(Blame.NONE)
+            : histories.blame(new AwayAtEnd(analysis).inLoss(down()));
     }
 
     /** So that the summary alone shows how far the trouble goes: its other nodes, or how often the rule is broken. */

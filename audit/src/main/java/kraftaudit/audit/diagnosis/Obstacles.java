@@ -27,7 +27,7 @@ public record Obstacles(List<Diagnosis> diagnoses, List<Action> actions) {
         List<Diagnosis> diagnoses = new ArrayList<>();
         List<Action> actions = new ArrayList<>();
         for (Group group : new Grouping(report).ranked()) {
-            Diagnosis diagnosis = group.diagnosis(Nodes.of(cluster.analysis())::name);
+            Diagnosis diagnosis = group.diagnosis(Nodes.of(cluster.analysis())::name, List.of());
             boolean aboutNextStart = diagnosis.findings().stream().anyMatch(finding -> finding.rule().family() == Family.N);
             List<Action> needed = group.actions().stream().filter(action -> isNeeded(action, aboutNextStart)).toList();
             if (group.cluster().orElse(cluster) == cluster && !needed.isEmpty()) {

@@ -292,7 +292,12 @@ public final class Sources {
             .collect(Collectors.partitioningBy(one -> one.extent() == Extent.NOT_EXAMINED
                 && one.source() != Source.METADATA_LOG));
         absent.get(false).forEach(one -> add(lines, "Not examined", one.missing()));
-        add(lines, "Not examined", English.list(absent.get(true).stream().map(Examined::missing).toList()));
+        List<String> others = new ArrayList<>(absent.get(true).stream().map(Examined::missing).toList());
+        // Only the end of a partition's log is read, so a damaged batch before it goes unnoticed.
+        if (absent.get(false).stream().anyMatch(one -> one.source() == Source.PARTITION_FOLDERS)) {
+            others.add("checksums of older messages");
+        }
+        add(lines, "Not examined", English.list(others));
         examined.stream().map(Examined::toAdd).filter(words -> !words.isEmpty()).findFirst()
             .ifPresent(words -> add(lines, "To learn more", "add " + words + " to the audit"));
         return lines;

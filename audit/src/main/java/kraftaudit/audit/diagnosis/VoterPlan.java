@@ -26,7 +26,8 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
         Optional<String> obstacle = request.obstacle().map(IncidentWords::sentence)
             .or(() -> comesFirst(report, new RoutePlaces(request.actions())));
         if (obstacle.isPresent()) {
-            return refusal(cluster, request, obstacle.get());
+            return refusal(cluster, request,
+                hold(request, obstacle.get() + " This command says what can be done now.").tool("plan", ""));
         }
         Optional<String> limit = request.limit();
         if (limit.isPresent()) {
@@ -36,7 +37,11 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
         }
         Plan plan = plan(cluster, Repairs.of(cluster.analysis(), request.actions()).actions());
         if (!plan.tasks().isEmpty() || plan.actions().stream().anyMatch(action -> action.type().holdsBack())) {
-            return refusal(cluster, request, "Starting the nodes as they are could lose messages.");
+            // The plain plan need not start the nodes, so referring to it could lead back here.
+            return refusal(cluster, request, hold(request,
+                "Starting the nodes as they are could lose messages or metadata. Get the quorum "
+                + "running first, with the steps of `kraft-audit plan --stopped=IDS` for the nodes that are down. Then plan "
+                + "this change from new copies."));
         }
         return new VoterPlan(true, Stream.concat(request.warning().stream(), request.outlook().stream()).toList(),
             plan.steps());
@@ -51,9 +56,11 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
             .findFirst().map(group -> "Another problem has to be fixed first:  " + group.lead().summary());
     }
 
-    private static VoterPlan refusal(ClusterReport cluster, VoterRequest request, String reason) {
-        Action hold = Action.of(Action.Type.HOLD, request.warning().map(text -> text + " ").orElse("") + "Change no voter. "
-            + reason + " This command says what can be done now.").tool("plan", "");
+    private static Action hold(VoterRequest request, String reason) {
+        return Action.of(Action.Type.HOLD, request.warning().map(text -> text + " ").orElse("") + "Change no voter. " + reason);
+    }
+
+    private static VoterPlan refusal(ClusterReport cluster, VoterRequest request, Action hold) {
         return new VoterPlan(false, List.of("There is no safe plan " + request.change() + " yet."),
             plan(cluster, List.of(hold)).steps());
     }

@@ -7,14 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.audit.history.ChangeSummary.ChangeCount;
+import kraftaudit.audit.history.ChangeSummary.RetentionChange;
 import kraftaudit.audit.history.ChangeSummary.Reversal;
 import kraftaudit.audit.history.ChangeSummary.Subject;
 import kraftaudit.audit.history.ChangeSummary.UndoneChange;
 import kraftaudit.audit.upgrades.Import;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Value;
@@ -24,6 +27,9 @@ final class ChangeCounter {
     private static final Map<Kind, Subject> SUBJECTS = Map.of(Kind.TOPIC, Subject.TOPIC, Kind.ACL, Subject.ACL,
         Kind.USER, Subject.USER, Kind.QUOTA, Subject.QUOTA, Kind.CONFIG, Subject.SETTING);
 
+    private static final Pattern RETENTION = Pattern.compile("(log\\.)?(retention\\.(ms|bytes)|cleanup\\.policy)");
+
+    private final Map<String, RetentionChange> retention = new LinkedHashMap<>();
     private final Map<Subject, Map<Action, Integer>> counts = new EnumMap<>(Subject.class);
     /** By name, or by the fields of an ACL, because a topic or an ACL that comes back has a new id. */
     private final Map<Subject, Map<Object, Track>> tracks = new EnumMap<>(Subject.class);
@@ -75,8 +81,13 @@ final class ChangeCounter {
             track.wasCreated |= action == Action.CREATED;
             track.isDeleted = action == Action.DELETED;
         } else if (isSetting || subject == Subject.QUOTA) {
-            change.differences().forEach(difference -> addValue(subject, change.entity().name(), difference));
+            change.differences().forEach(difference -> addValue(subject, owner(change), difference));
         }
+    }
+
+    private static String owner(Change change) {
+        return change.entity().resource().equals(Optional.of(ConfigResource.ALL_BROKERS)) ? "all brokers" : change.entity()
+            .name();
     }
 
     private void addValue(Subject subject, String name, Difference difference) {
@@ -90,6 +101,10 @@ final class ChangeCounter {
             && track.open.before().equals(difference.after()) && track.open.after().equals(difference.before());
         track.setBack += undoes ? 1 : 0;
         track.open = undoes ? null : difference;
+        retention.remove(value);
+        if (!undoes && RETENTION.matcher(difference.attribute()).matches() && difference.after() instanceof Value.Text) {
+            retention.put(value, new RetentionChange(value, difference.after().toString()));
+        }
     }
 
     private Track track(Subject subject, Object key, String name) {
@@ -101,6 +116,10 @@ final class ChangeCounter {
         counts.forEach((subject, of) -> all.add(new ChangeCount(subject, of.getOrDefault(Action.CREATED, 0),
             of.getOrDefault(Action.CHANGED, 0), of.getOrDefault(Action.DELETED, 0))));
         return all;
+    }
+
+    List<RetentionChange> retention() {
+        return List.copyOf(retention.values());
     }
 
     /** A topic that is created and later deleted is too common to point out. */

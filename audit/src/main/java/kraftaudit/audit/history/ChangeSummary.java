@@ -10,14 +10,17 @@ import kraftaudit.audit.upgrades.Import;
  * @param counts        one for each kind of thing that changed
  * @param undone        by kind
  * @param repeatedStops by node id
+ * @param retention     the last change of each setting that decides when Kafka deletes messages, the oldest first
  */
-public record ChangeSummary(List<ChangeCount> counts, List<UndoneChange> undone, List<RepeatedStops> repeatedStops) {
-    public static final ChangeSummary NONE = new ChangeSummary(List.of(), List.of(), List.of());
+public record ChangeSummary(List<ChangeCount> counts, List<UndoneChange> undone, List<RepeatedStops> repeatedStops,
+                            List<RetentionChange> retention) {
+    public static final ChangeSummary NONE = new ChangeSummary(List.of(), List.of(), List.of(), List.of());
 
     public ChangeSummary {
         counts = List.copyOf(counts);
         undone = List.copyOf(undone);
         repeatedStops = List.copyOf(repeatedStops);
+        retention = List.copyOf(retention);
     }
 
     /** What is counted. */
@@ -34,11 +37,16 @@ public record ChangeSummary(List<ChangeCount> counts, List<UndoneChange> undone,
     public record UndoneChange(Subject kind, String name, Reversal how, int times) {
     }
 
+    /** @param name such as {@code retention.ms of topic orders} */
+    public record RetentionChange(String name, String value) {
+    }
+
     /** Worked out once for each period, from the journal that the walk has kept anyway. */
     public static ChangeSummary of(Analysis analysis) {
         return analysis.derivedForPeriod(ChangeSummary.class, period -> {
             ChangeCounter counter = new ChangeCounter(period.journal().changes(), Import.of(period.cluster()));
-            return new ChangeSummary(counter.counts(), counter.undone(), RepeatedStops.in(period.incidents()));
+            return new ChangeSummary(counter.counts(), counter.undone(), RepeatedStops.in(period.incidents()),
+                counter.retention());
         });
     }
 }

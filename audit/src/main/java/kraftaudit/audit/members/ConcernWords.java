@@ -81,7 +81,8 @@ final class ConcernWords {
                 "In Kafka 4.4, --no-initial-controllers writes kraft.version 1 to the disk.");
             case OTHER_ID -> new Told(quorum.member(first).isRunning() ? Urgency.AT_RISK : Urgency.DOWN, CauseKind.SETTING,
                 members.name(List.of(first)) + " refuses to start: its settings have the node id "
-                    + machine(first).otherId().orElseThrow() + ", but meta.properties has " + first);
+                    + machine(first).otherId().orElseThrow() + ", but meta.properties has " + first,
+                "The audit names a node by the id on its disk, so this is the copy " + machine(first).label() + ".");
             case NEW_DISK -> newDisk(ids);
             case EMPTY_VOTER -> emptyVoter(ids);
             case LOOPBACK -> new Told(ifNeeded(ids), CauseKind.SETTING, verb(ids, "advertises ", "advertise ")

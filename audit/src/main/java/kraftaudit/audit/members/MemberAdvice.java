@@ -114,7 +114,8 @@ public final class MemberAdvice {
             // The sentence on what an election needs has named the missing voters already.
             boolean isSaid = concern.type() == Concern.Type.NO_MAJORITY
                 && concerns.get(0).type() == Concern.Type.REMOVAL_TOOK_MAJORITY;
-            if (named.addAll(concern.nodes()) && !isSaid) {
+            boolean isEffect = concern.type() == Concern.Type.WRONG_ADDRESSES && !members.withExchangedDisks().isEmpty();
+            if (named.addAll(concern.nodes()) && !isSaid && !isEffect) {
                 further.add(IncidentWords.sentence(words.of(concern).what()));
             }
         }
@@ -150,6 +151,11 @@ public final class MemberAdvice {
     }
 
     private static List<Action> actions(Members members, Quorum quorum, Route route) {
+        List<Integer> exchanged = members.withExchangedDisks();
+        if (!exchanged.isEmpty()) {
+            return List.of(Action.of(Action.Type.HOLD, exchanged, "These machines have each other's disks or settings. With "
+                + "Kafka stopped, give each machine its own again, and repeat the audit. Do not edit meta.properties."));
+        }
         PlannedAddresses addresses = new PlannedAddresses(members.addresses(), Map.of());
         RouteSteps steps = new RouteSteps(members, route, addresses);
         Limits limits = new Limits(members, route);

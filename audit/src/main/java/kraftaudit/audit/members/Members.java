@@ -98,6 +98,12 @@ public final class Members {
             Ids.those(concerned(Concern.Type.EMPTY_VOTER), this::lostOnlyMetadataDisk));
     }
 
+    /** The nodes whose settings have another id than their disks, if the disk with that id has the same fault. */
+    List<Integer> withExchangedDisks() {
+        List<Integer> mismatched = concerned(Concern.Type.OTHER_ID);
+        return Ids.those(mismatched, id -> machines.of(id).flatMap(Machine::otherId).filter(mismatched::contains).isPresent());
+    }
+
     boolean lostOnlyMetadataDisk(int id) {
         return machines.of(id).filter(machine -> machine.isBlank() && machine.copy().hasFolders()).isPresent();
     }

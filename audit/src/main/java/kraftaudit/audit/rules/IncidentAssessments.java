@@ -19,6 +19,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.members.Members;
+import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.tools.KafkaTools;
@@ -27,6 +28,7 @@ import kraftaudit.audit.words.CauseWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -35,6 +37,7 @@ import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ConfigResource;
@@ -167,6 +170,12 @@ final class IncidentAssessments {
 
     /** A headline, and the sentences that go with it. */
     private List<String> story() {
+        List<Integer> fenced = onlyFenced();
+        if (!fenced.isEmpty() && fenced.equals(nodes(lasting(Episode.Type.BROKER_DOWN)))) {
+            String outage = incident.outageLasts() ? " " + IncidentWords.sentence(IncidentWords.outage(incident)) : "";
+            return List.of(IncidentWords.sentence(name(fenced) + Names.verb(fenced.size(), "is", "are")
+                + " running, but fenced") + outage);
+        }
         List<Absence> replaced = incident.absences().stream().filter(absence -> !absence.isStall() && !absence.lasts())
             .filter(absence -> absence.notice().type() != Notice.Type.DIRECTORY_FAILED).toList();
         List<Episode> silences = incident.of(Episode.Type.NO_QUORUM_LEADER);
@@ -224,6 +233,13 @@ final class IncidentAssessments {
     private boolean isLeftDown() {
         List<Integer> down = nodes(lasting(Episode.Type.BROKER_DOWN));
         return !down.isEmpty() && Nodes.of(analysis).othersServe(down);
+    }
+
+    /** The brokers that are out of service at the end, although their nodes still fetch the metadata log. */
+    private List<Integer> onlyFenced() {
+        return nodes(lasting(Episode.Type.BROKER_DOWN)).stream()
+            .filter(id -> ClusterEnd.of(analysis).nodes().stream().anyMatch(node -> node.id() == id
+                && node.state() == NodeEnd.State.UP && node.broker() == Broker.Phase.FENCED)).toList();
     }
 
     private List<Episode> lasting(Episode.Type type) {
@@ -341,12 +357,14 @@ final class IncidentAssessments {
             return actions;
         }
         List<Absence> away = incident.absences().stream().filter(Absence::lasts).toList();
-        findCauses(actions, nodes(down.stream().filter(Episode::isFailure).toList()), away);
+        findCauses(actions, nodes(down.stream().filter(Episode::isFailure)
+            .filter(failure -> !onlyFenced().contains(failure.node())).toList()), away);
+        add(actions, Type.CHECK, onlyFenced(), "Search server.log for failed heartbeats to the controller.");
         List<Integer> running = away.stream().filter(Absence::isUnheard).map(Absence::node).toList();
         List<Integer> voters = nodes(incident.of(Episode.Type.VOTER_DOWN));
         List<Integer> needed = Stream.of(nodes(down).stream(), awaited(), voters.stream()).flatMap(ids -> ids).distinct()
             .toList();
-        List<Integer> stopped = needed.stream().filter(node -> !running.contains(node)).toList();
+        List<Integer> stopped = needed.stream().filter(node -> !running.contains(node) && !onlyFenced().contains(node)).toList();
         add(actions, Type.START, stopped, lasting(Episode.Type.OFFLINE).isEmpty() ? ""
             : "Kafka then elects a leader for each offline partition by itself, so do not force an unclean election.");
         List<Integer> withoutDirectory = incident.episodes().stream()

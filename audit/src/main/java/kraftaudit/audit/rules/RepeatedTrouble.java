@@ -226,7 +226,7 @@ final class RepeatedTrouble {
             case CUT_OFF -> was + " cut off from the other nodes";
             case SLOW_NETWORK -> "had timeouts on requests to the active controller";
             case OUT_OF_MEMORY -> "ran out of memory";
-            default -> "froze or " + was + " cut off";
+            default -> "lost contact with the quorum";
         };
     }
 

@@ -111,7 +111,7 @@ final class ConnectionChecks {
         if (node.given().isController() && quorum.voters().size() > 1 && new Logins(node).usesScram()) {
             addOfQuorum(node, "the controllers cannot elect a leader, because they log in to each other with " + mechanism.get()
                 + ". They cannot read SCRAM credentials until they have a leader", "Use PLAIN, GSSAPI or TLS certificates on the "
-                + "controller listener of all nodes (" + Logins.MECHANISM + "), and restart.");
+                + "controller listener of all nodes (" + Logins.MECHANISM + ").");
             return;
         }
         // Among several controllers, another one may answer.
@@ -126,14 +126,13 @@ final class ConnectionChecks {
                 add(alone, node, Clause.it("connects to the controllers with " + protocol.get() + ", but controller "
                     + controller.id() + " listens with " + English.and(offered)), "Give the controller listener the same "
                     + "protocol on all nodes in "
-                    + "listener.security.protocol.map, and restart.");
+                    + "listener.security.protocol.map.");
                 return;
             }
             if (mechanism.isPresent() && listeners.stream().allMatch(name -> lacks(controller, name, mechanism.get()))) {
                 add(alone, node, Clause.it("logs in to the controllers with " + mechanism.get() + ", which controller "
                     + controller.id() + " has not enabled"), "Set " + Logins.MECHANISM + " to one of the controllers' "
-                    + "sasl.enabled.mechanisms, "
-                    + "and restart.");
+                    + "sasl.enabled.mechanisms.");
                 return;
             }
         }
@@ -169,7 +168,7 @@ final class ConnectionChecks {
         Optional<String> mechanism = node.text(BROKER_MECHANISM).filter(any -> usesSasl(protocol));
         Optional<Endpoint> address = node.address(name).filter(own -> !own.host().isEmpty() && !isTemplate(node))
             .filter(own -> analysis.last().offset() >= 0 || !AdvertisedAddresses.covers(node, own));
-        String same = "Give all brokers the same inter-broker listener, protocol and SASL mechanism, and restart.";
+        String same = "Give all brokers the same inter-broker listener, protocol and SASL mechanism.";
         for (NodeSettings other : settings.brokers()) {
             if (other == node) {
                 continue;
@@ -181,7 +180,7 @@ final class ConnectionChecks {
                 return;
             } else if (address.isPresent() && other.address(name).equals(address)) {
                 add(node, Clause.it("advertises " + address.get() + " to other brokers, and so does " + peer), "Give each "
-                    + "broker its own address in advertised.listeners, one that the other brokers can reach, and restart.");
+                    + "broker its own address in advertised.listeners, one that the other brokers can reach.");
                 return;
             } else if (protocol.isPresent() && other.protocol(name).isPresent() && !other.protocol(name).equals(protocol)) {
                 add(node, Clause.its("listener " + name + " uses " + protocol.get() + ", but that of " + peer + " uses "
@@ -275,7 +274,7 @@ final class ConnectionChecks {
     private void authorizer(NodeSettings node) {
         Logins logins = new Logins(node);
         List<String> joined = logins.superUsers().stream().flatMap(Set::stream).filter(Logins::joinsTwo).toList();
-        String separate = "Separate the principals in super.users with semicolons, and restart.";
+        String separate = "Separate the principals in super.users with semicolons.";
         if (!joined.isEmpty()) {
             found.add(problem(Effect.AT_RISK, node, Clause.onNode("super.users has a comma between two principals, so Kafka "
                 + "takes them for one name and neither is a super user"), separate));

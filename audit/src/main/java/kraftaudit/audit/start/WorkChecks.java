@@ -183,7 +183,7 @@ final class WorkChecks {
             List<NodeSettings> slow = where(settings.brokers(), node -> node.number(interval).orElse(-1L) >= shortest);
             add(Effect.BROKEN, slow, "the controller fences " + Names.nodes("broker", ids(slow)) + " between two heartbeats, "
                 + "because " + interval + " is not below the controller's " + timeout + " of " + shortest,
-                "Set " + interval + " to at most half of " + shortest + ", and restart.");
+                "Set " + interval + " to at most half of " + shortest + ".");
         });
     }
 
@@ -237,12 +237,12 @@ final class WorkChecks {
                 : "so ACLs cannot be created or deleted";
             add(Effect.AT_RISK, without, Names.nodes("node", ids(without)) + Names.verb(without.size(), "has", "have")
                 + " no authorizer, unlike " + Names.nodes("node", ids(with)) + ", " + effect, "Set " + AUTHORIZER
-                + " and super.users as on node " + with.get(0).id() + ", and restart.");
+                + " and super.users as on node " + with.get(0).id() + ".");
         }
         if (settings.brokers().stream().anyMatch(node -> node.flag(TIERING).orElse(false))) {
             List<NodeSettings> off = where(settings.controllers(), node -> node.flag(TIERING).equals(Optional.of(false)));
             add(Effect.AT_RISK, off, "no topic can use tiered storage, because " + TIERING + " is on for brokers but off for "
-                + Names.nodes("controller", ids(off)), "Set " + TIERING + "=true, and restart.");
+                + Names.nodes("controller", ids(off)), "Set " + TIERING + "=true.");
         }
     }
 }

@@ -160,7 +160,7 @@ public final class AbsenceWords {
             case DISK_FULL -> "Check the free disk space, because the disk filled up.";
             case SLOW_NETWORK -> "Check the network latency, because requests to the controllers timed out.";
             case OUT_OF_MEMORY -> "Find out why Kafka ran out of memory.";
-            default -> "Find out why Kafka stopped responding, in the logs of the machine or container.";
+            default -> "Find out why the quorum did not hear from this node in time.";
         };
     }
 

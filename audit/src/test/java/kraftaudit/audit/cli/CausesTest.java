@@ -72,7 +72,7 @@ class CausesTest {
         String nodes = input("controller-freezes");
         JsonNode audit = audit(nodes + "/node1/data", nodes + "/node2/data", nodes + "/node3/data");
         assertEquals(List.of("UNCERTAIN NOT_SHOWN [1,2,3]"), typedDiagnoses(audit));
-        assertHas(first(audit, "summary"), "active controller froze or was cut off 3 times");
+        assertHas(first(audit, "summary"), "active controller lost contact with the quorum 3 times");
     }
 
     @Test

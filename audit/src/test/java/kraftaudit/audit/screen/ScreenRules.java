@@ -2,6 +2,7 @@ package kraftaudit.audit.screen;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import kraftaudit.audit.members.MemberRows;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Coverage.Extent;
@@ -138,8 +140,9 @@ public final class ScreenRules {
                 && Broker.Phase.valueOf(node.row().broker()) != Broker.Phase.ONLINE;
             forbid(2, isCurrent && outlivedBroker, node + " follows the log to its end");
         }
+        boolean isFetching = node.leadsOrFollows() || Broker.Phase.valueOf(node.row().broker()) == Broker.Phase.FENCED;
         boolean isStartedFirst = startsAndStops(node).stream().limit(1).anyMatch(ScreenRules::starts);
-        forbid(2, node.is(State.UP) && node.leadsOrFollows() && isStartedFirst, "a step starts " + node);
+        forbid(2, node.is(State.UP) && isFetching && isStartedFirst, "a step starts " + node);
     }
 
     /** Rule 2: every voter whose row says that it leads or follows counts as working. */
@@ -238,6 +241,10 @@ public final class ScreenRules {
         for (Diagnosis other : screen.diagnoses()) {
             boolean explains = other.urgency().isPressing() && other.causeKind().equals(CauseKind.SETTING.name())
                 && other.causeNodes().equals(first.nodes());
+            boolean isOnSameNode = other.urgency().isPressing() && other.causeKind().equals(CauseKind.SETTING.name())
+                && !Collections.disjoint(other.nodes(), first.nodes());
+            forbid(5, first.urgency().isPressing() && isOnSameNode && first.shortWhy().stream().anyMatch(NO_CAUSE.asPredicate()),
+                "the cause is denied above " + name(other));
             forbid(5, isBareException && explains, name(first) + " stands above " + name(other));
         }
     }
@@ -265,12 +272,12 @@ public final class ScreenRules {
         boolean wasGiven = Stream.of(Source.METADATA_LOG, Source.PARTITION_FOLDERS).allMatch(source -> examined(screen, source)
             .allMatch(one -> one.extent() == Extent.COMPLETE && one.nodes().contains(node.id())));
         forbid(8, isAsked && wasGiven, "a step asks for the files of " + node);
-        Optional<ServerSettings> settings = Optional.ofNullable(node.analysis().settings().get(node.id()))
-            .filter(own -> own.form() != ServerSettings.Form.TEXT_LOG);
+        List<ServerSettings> files = node.analysis().copiesOfNodes().stream().filter(copy -> copy.id() == node.id())
+            .flatMap(copy -> copy.settingsFile().flatMap(FileReading::value).stream()).toList();
         for (PlanStep first : node.steps(Type.CHANGE_SETTING).stream().limit(1).toList()) {
             List<Matcher> lines = first.commands().stream().map(SETTING::matcher).filter(Matcher::matches).toList();
-            boolean isInPlace = lines.stream()
-                .allMatch(line -> settings.flatMap(own -> own.value(line.group(1))).equals(Optional.of(line.group(2))));
+            boolean isInPlace = !files.isEmpty() && files.stream().allMatch(file -> lines.stream()
+                .allMatch(line -> file.value(line.group(1)).equals(Optional.of(line.group(2)))));
             forbid(8, !lines.isEmpty() && isInPlace, node + " already has " + first.commands());
         }
     }

@@ -18,6 +18,7 @@ import kraftaudit.replay.cluster.Startup;
 
 /** Collects the lines of one process, and decides how it ended. */
 final class OpenProcess {
+    private static final int RETRIES_A_SECOND = 5;
     /** Other threads can still log while one halts the process. A later line shows that it did not end. */
     private static final long HALT_TAKES = 5_000;
     /** The same for an orderly exit, unless the log shows that the shutdown finished. */
@@ -156,13 +157,20 @@ final class OpenProcess {
 
     private Optional<LogEvent> explanation(LogEvent stated) {
         for (String id : stated.known().orElseThrow().after()) {
-            Optional<LogEvent> earlier = lastOf(event -> event.is(id) && event.first().compareTo(stated.first()) <= 0
+            Optional<LogEvent> earlier = lastOf(event -> event.is(id) && !isNoise(event)
+                && event.first().compareTo(stated.first()) <= 0
                 && stated.first().millis() - event.last().millis() <= Burst.GAP);
             if (earlier.isPresent()) {
                 return earlier;
             }
         }
         return Optional.empty();
+    }
+
+    /** Health checks and scanners send invalid requests too, but only another node retries many times a second. */
+    private static boolean isNoise(LogEvent event) {
+        long seconds = (event.last().millis() - event.first().millis()) / 1000 + 1;
+        return event.is("WRONG_PROTOCOL") && event.count() < RETRIES_A_SECOND * seconds;
     }
 
     private Optional<LogEvent> firstOf(String id) {

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -56,7 +57,7 @@ final class Owners {
         List<Run> ofProcesses = runs.stream().filter(run -> run.origin != Entry.Origin.SYSTEM && !run.ambiguous).toList();
         for (List<Run> ofFile : grouped(ofProcesses, run -> new Scope(run.line.file(), run.writer))) {
             adoptMistakenStarts(ofFile);
-            adoptRetriedStarts(ofFile);
+            adoptRetriedStarts(ofFile, folders.nodeOf(ofFile.get(0).line.file()).map(NodeFolders.Node::id));
         }
         inherit(ofProcesses, run -> new Scope(run.line.file(), run.writer), false);
         inherit(ofProcesses, run -> new Scope(folder(run) + family(run), run.writer), false);
@@ -88,8 +89,11 @@ final class Owners {
         }
     }
 
-    /** In a file that several nodes share, a start without a node id between two starts of one node is that node's too. */
-    private static void adoptRetriedStarts(List<Run> ofFile) {
+    /**
+     * In a file that has several node ids, a start without one between two starts of one node is that node's too. So is one
+     * before a start of the node whose folder the file is in, because that machine can have had another id.
+     */
+    private static void adoptRetriedStarts(List<Run> ofFile, Optional<Integer> ofFolder) {
         int previous = Context.NO_NODE;
         List<Run> between = new ArrayList<>();
         for (Run start : ofFile.stream().filter(run -> run.hasStart).toList()) {
@@ -97,7 +101,7 @@ final class Owners {
                 between.add(start);
                 continue;
             }
-            if (start.node == previous) {
+            if (start.node == previous || previous != Context.NO_NODE && ofFolder.equals(Optional.of(start.node))) {
                 between.forEach(run -> run.node = start.node);
             }
             between.clear();
