@@ -49,7 +49,7 @@ final class Peers {
             timed.addAll(command);
             int code = new ProcessBuilder(timed).redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start().waitFor();
-            boolean findings = code == 1 && command.contains("audit");
+            boolean findings = code == 1 && (command.contains("audit") || command.contains("check"));
             if (code != 0 && !findings) {
                 throw new IOException(command + " ended with " + code);
             }
