@@ -39,7 +39,7 @@ final class ClusterLogs {
             if (owner.isPresent()) {
                 ofOthers.addAll(log.files());
                 owner.filter(one -> one == cluster).ifPresent(any -> nodes.add(log));
-            } else if (endsWithFailure(log) && cluster == all.get(0)) {
+            } else if (log.clusterId().isEmpty() && endsWithFailure(log) && cluster == all.get(0)) {
                 nodes.add(ofUnknownNode(log));
             }
         }

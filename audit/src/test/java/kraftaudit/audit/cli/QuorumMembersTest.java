@@ -103,7 +103,7 @@ class QuorumMembersTest {
             cure("lists-one-differs --running", "AT_RISK", "other --initial-controllers", "remove3 add3"),
             cure("static-add", "AT_RISK", "the quorum is static", "kraft.version=1 RESTART2 add2"),
             cure("static-half-rolled --running", "AT_RISK", "not finished", "voters2 RESTART2 voters1 RESTART1"),
-            cure("broker-lacks-the-leader", "AT_RISK", "not finished", "voters11 RESTART11 voters3 START3 voters1 RESTART1"),
+            cure("broker-lacks-the-leader", "DOWN", "not finished", "voters11 RESTART11 voters3 START3 voters1 RESTART1"),
             cure("static-grow-old-node-down --stopped=1", "ACT_NOW", "own history is on controller 1",
             "SHUT_DOWN23 voters1 START1 "
                 + "voters2 format2 START2 voters1 RESTART1 format3 START3 voters2 RESTART2 voters1 RESTART1"),
