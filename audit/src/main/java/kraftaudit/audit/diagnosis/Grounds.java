@@ -9,7 +9,6 @@ import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.nodes.NodeEnd;
 
 /** The evidence and the time of a diagnosis that follows from the state of some nodes, and not from one record or line. */
@@ -26,7 +25,7 @@ record Grounds(Analysis analysis, List<Integer> nodes) {
             } else {
                 places.add(endOfLog(copy));
                 analysis.textLogs().ofNode(copy.id()).stream().flatMap(log -> log.current().stream())
-                    .forEach(process -> places.add(process.ending().map(Ending::line).orElse(process.line()).toString()));
+                    .forEach(process -> places.add(process.line().file()));
             }
         }
         return places.stream().distinct().toList();
