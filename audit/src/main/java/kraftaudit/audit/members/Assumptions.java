@@ -26,7 +26,8 @@ record Assumptions(Members members, Route route) {
             text += " Also check that " + members.name(quorum, failed) + Names.verb(failed.size(), "is", "are")
                 + " no longer fetching.";
         }
-        text += " If not, stop here, and run kraft-audit again with new copies and with --stopped=IDS for any node that is down.";
+        text += " If any of this is not true, stop here, and run kraft-audit again with new copies and with --stopped=IDS for "
+            + "any node that is down.";
         if (!unseen.isEmpty()) {
             text += " The steps do not rely on " + members.name(quorum, unseen) + ", whose state the files do not show.";
         }

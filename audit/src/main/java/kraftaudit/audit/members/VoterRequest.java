@@ -82,7 +82,8 @@ public final class VoterRequest {
             throw new Refused("node " + id + " is only a broker; a new controller needs an id of its own");
         }
         if (member.isEmpty() && address.isEmpty()) {
-            throw new Refused("no copy is of controller " + id + "; add its files, or write a new one as " + id + "=host:port");
+            throw new Refused("controller " + id + " is not in the copies; add its files or, if it is new, give it as " + id
+                + "=host:port");
         }
         // A voter that is gone, and is named with an address, gets a new machine.
         boolean isGone = member.filter(known -> known.disk() == Disk.NOT_COPIED && known.isAway()).isPresent();

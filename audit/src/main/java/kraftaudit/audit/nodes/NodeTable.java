@@ -89,7 +89,7 @@ public final class NodeTable {
                 node.startup().map(Startup::phase), reservations(node), membership.note(node.id())),
                 any -> new ArrayList<>()).add(node));
         Optional<Row> quorum = quorum().map(words -> new Row("Quorum", isSeenRunning || isLeaderless ? words
-            : words + "; nothing shows whether it is still running"));
+            : words + "; the files do not show whether the cluster is running"));
         return Stream.concat(quorum.stream(), alike.values().stream().map(this::row)).toList();
     }
 

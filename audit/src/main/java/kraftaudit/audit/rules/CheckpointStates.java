@@ -125,9 +125,9 @@ final class CheckpointStates {
             .needs(ids.stream().map(id -> Action.of(Action.Type.SHUT_DOWN, List.of(id), "")).toList())
             .needs(Action.of(Action.Type.REPAIR_FILES, ids, "While Kafka is stopped, back up the __cluster_metadata-0 folder. "
                 + "Move its *.checkpoint files out of the log directory, except for 00000000000000000000-0000000000.checkpoint. "
-                + "Then copy " + source + " into it."))
+                + "Then copy " + source + " into __cluster_metadata-0."))
             .needs(Action.of(Action.Type.RESTART, ids, "Start Kafka again. Audit the brokers' metadata logs too, because they "
-                + "can have fetched the wrong checkpoint."));
+                + "may have fetched the wrong checkpoint."));
     }
 
     // ---- with each other ----

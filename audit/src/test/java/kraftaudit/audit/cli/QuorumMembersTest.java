@@ -267,7 +267,7 @@ class QuorumMembersTest {
     @CsvSource(delimiter = '|', textBlock = """
         1,1                | listed twice
         one                | expected a node id
-        1,9                | no copy is of controller 9
+        1,9                | controller 9 is not in the copies
         1,6                | node 6 is only a broker
         1,9=kafka-1:25093  | would both be at
         1,9=kafka-6:25092  | broker 6 already listens
