@@ -181,12 +181,11 @@ final class Group {
             .flatMap(one -> one.partitions().stream()).distinct().toList();
         Blame blame = blame();
         Optional<String> suspect = suspectedSetting(groups).map(Assessment::summary);
+        List<String> shortWhy = suspect.map(found -> List.of("This mistake in the settings may be the cause: " + found))
+            .orElseGet(() -> Reasons.inShort(ranked));
+        List<String> related = Reasons.related(ranked).stream().filter(other -> !suspect.equals(Optional.of(other))).toList();
         return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), Reasons.of(ranked), time(),
-            nodes(), partitions, evidence(blame), findings,
-            incident(), blame.kind().name(), blame.nodes(),
-                suspect.map(found -> List.of("This mistake in the settings may be the cause: " + found))
-                .orElseGet(() -> Reasons.inShort(ranked)),
-            Reasons.related(ranked).stream().filter(other -> !suspect.equals(Optional.of(other))).toList());
+            nodes(), partitions, evidence(blame), findings, incident(), blame.kind().name(), blame.nodes(), shortWhy, related);
     }
 
     private Optional<Grounds> grounds() {
@@ -219,9 +218,8 @@ final class Group {
 
     /** An outage begins with its first node, but a quorum is lost with its last. */
     private OptionalLong time() {
-        OptionalLong stated = LongStream.concat(lead().time().stream(),
-            findings().stream().limit(1).flatMapToLong(first -> first.where().timestamp().stream()).filter(TimeWords::isTime))
-                .findFirst();
+        LongStream ofFinding = findings().stream().limit(1).flatMapToLong(first -> first.where().timestamp().stream());
+        OptionalLong stated = LongStream.concat(lead().time().stream(), ofFinding.filter(TimeWords::isTime)).findFirst();
         if (stated.isPresent() || lead().urgency() != Urgency.DOWN) {
             return stated;
         }
