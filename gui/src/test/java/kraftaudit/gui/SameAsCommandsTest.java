@@ -51,7 +51,7 @@ class SameAsCommandsTest {
             List<String> packed = files.map(Path::toString).filter(name -> name.endsWith(".tar.xz"))
                 .filter(name -> !name.contains("resources")).sorted().toList();
             return Stream.concat(Stream.of("../samples/voter-changes.tar.xz", "../samples/lost-voter-change"),
-                Sweep.of(packed.stream())).distinct();
+                Sweep.ofSlow(packed.stream())).distinct();
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 /** Long sweeps take a fifth of their inputs, and all of them in the Maven profile {@code sweeps} or with {@code -Dsweep}. */
 public final class Sweep {
     private static final int STRIDE = System.getProperty("sweep") == null ? 5 : 1;
+    private static final int SLOW_STRIDE = 20;
 
     private Sweep() {
     }
@@ -28,6 +29,15 @@ public final class Sweep {
 
     /** Which of these captures to take. A new one does not change the choice of the others. */
     public static Stream<String> of(Stream<String> namesOrPaths) {
-        return namesOrPaths.filter(name -> name.replaceFirst(".*[/\\\\]", "").hashCode() % STRIDE == 0);
+        return every(STRIDE, namesOrPaths);
+    }
+
+    /** For a sweep that takes about a second for each capture: a twentieth of them. */
+    public static Stream<String> ofSlow(Stream<String> namesOrPaths) {
+        return every(takesAll() ? 1 : SLOW_STRIDE, namesOrPaths);
+    }
+
+    private static Stream<String> every(int stride, Stream<String> namesOrPaths) {
+        return namesOrPaths.filter(name -> name.replaceFirst(".*[/\\\\]", "").hashCode() % stride == 0);
     }
 }

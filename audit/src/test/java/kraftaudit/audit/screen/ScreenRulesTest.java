@@ -37,7 +37,7 @@ class ScreenRulesTest {
             2)) {
             List<String> packed = Stream.concat(tests, samples).map(path -> ROOT.relativize(path).toString())
                 .filter(name -> name.endsWith(".tar.xz") && !name.contains("resources")).sorted().toList();
-            return Sweep.of(packed.stream());
+            return Sweep.ofSlow(packed.stream());
         }
     }
 
