@@ -99,7 +99,7 @@ class StateAtEndTest {
     @Test
     void aCleanScreenSaysThatTheNodesMayHaveStoppedSince() throws Exception {
         auditOf(TWO_BROKERS + "noop 10");
-        assertHas(Ran.run("audit", folder.toString()).flat(), "No problem found", "whether it is still running");
+        assertHas(Ran.run("audit", folder.toString()).flat(), "No problem found", "whether the cluster is running");
     }
 
     @ParameterizedTest
