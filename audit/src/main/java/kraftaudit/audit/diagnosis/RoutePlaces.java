@@ -7,6 +7,8 @@ import java.util.Set;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Purpose;
+import kraftaudit.replay.members.Member;
+import kraftaudit.replay.members.Move;
 
 /**
  * Fits the steps that change the quorum's members into a plan. Their order is part of their safety, so none is merged or moved.
@@ -38,10 +40,20 @@ final class RoutePlaces {
         return in(Type.START).stream().flatMap(action -> action.nodes().stream()).toList();
     }
 
-    /** Whether no other step may start a node, because the route starts it itself or stops it. */
+    /** Whether no other step may start a node, because the route starts it itself, stops it or retires it. */
     boolean reserves(int node) {
-        return !electors().contains(node) && !isCountedOn(node) && route.stream().anyMatch(action -> action.nodes().contains(node)
+        if (electors().contains(node) || isCountedOn(node)) {
+            return false;
+        }
+        return retiresStopped(node) || route.stream().anyMatch(action -> action.nodes().contains(node)
             && (Set.of(Type.START, Type.START_LAST, Type.SHUT_DOWN).contains(action.type()) || reconnects(action, node)));
+    }
+
+    /** The route has no step that stops a leaving controller which is already down. */
+    private boolean retiresStopped(int node) {
+        List<Move> moves = route.stream().flatMap(action -> action.move().stream()).toList();
+        return !moves.isEmpty() && !moves.get(moves.size() - 1).after().voters().contains(node) && moves.get(0).before()
+            .voters(voter -> voter.role() == Member.Role.CONTROLLER && voter.process() == Member.Process.DOWN).contains(node);
     }
 
     /** A broker that cannot find the leader looks down to the other diagnoses, but needs a restart and no start. */

@@ -88,6 +88,12 @@ class VoterPlansTest {
     }
 
     @Test
+    void aStoppedQuorumStartsWithoutTheControllerThatLeaves() {
+        assertInOrder(Ran.run("plan", Samples.all().resolve("lost-voter-change").toString(), "--stopped", "--voters=1,3"),
+            "Start controllers 1 and 3", "Remove controller 2", "Unregister controller 2");
+    }
+
+    @Test
     void aVoterThatWasCopiedEarlierLeavesLast() throws Exception {
         given("copies-apart");
 
