@@ -9,10 +9,12 @@ import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.members.PrintedSteps;
 import kraftaudit.audit.members.VoterRequest;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.replay.crash.Repair;
 
 /**
  * The plan that leads to other voters. Its starts pass the same gate as those of any plan.
@@ -27,7 +29,7 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
             .or(() -> comesFirst(report, new RoutePlaces(request.actions())));
         if (obstacle.isPresent()) {
             return refusal(cluster, request,
-                hold(request, obstacle.get() + " This command says what can be done now.").tool("plan", ""));
+                hold(request, obstacle.get() + " This command gives the steps for any present problem.").tool("plan", ""));
         }
         Optional<String> limit = request.limit();
         if (limit.isPresent()) {
@@ -35,16 +37,25 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
             return new VoterPlan(false, List.of("The change " + request.change() + " can only be outlined."),
                 plan(cluster, List.of(outline)).steps());
         }
-        Plan plan = plan(cluster, Repairs.of(cluster.analysis(), request.actions()).actions());
+        Repairs repairs = Repairs.of(cluster.analysis(), request.actions());
+        Plan plan = plan(cluster, repairs.actions());
         if (!plan.tasks().isEmpty() || plan.actions().stream().anyMatch(action -> action.type().holdsBack())) {
             // The plain plan need not start the nodes, so referring to it could lead back here.
-            return refusal(cluster, request, hold(request,
-                "Starting the nodes as they are could lose messages or metadata. Get the quorum "
-                + "running first, with the steps of `kraft-audit plan --stopped=IDS` for the nodes that are down. Then plan "
-                + "this change from new copies."));
+            return refusal(cluster, request, hold(request, whyStartFirst(cluster.analysis(), repairs)
+                + " Then plan this change from new copies."));
         }
         return new VoterPlan(true, Stream.concat(request.warning().stream(), request.outlook().stream()).toList(),
             plan.steps());
+    }
+
+    /** A plan that starts the quorum also starts the stopped brokers, which the route takes to be down throughout. */
+    private static String whyStartFirst(Analysis analysis, Repairs repairs) {
+        return PrintedSteps.check(Optional.empty(), Planner.ordered(Nodes.of(analysis), repairs.actions())).objection()
+            .filter(any -> repairs.repair().equals(Repair.NONE))
+            .map(objection -> "One plan cannot both start this cluster and change its voters, because " + objection
+                + ". Follow any steps of `kraft-audit plan --stopped=IDS`, and start the cluster with its present voters.")
+            .orElse("Starting the nodes as they are could lose messages or metadata. Get the quorum running first, with the "
+                + "steps of `kraft-audit plan --stopped=IDS` for the nodes that are down.");
     }
 
     /** Another diagnosis that forbids a start, or that needs the files of a node repaired. */
@@ -53,7 +64,7 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
             .filter(group -> group.lead().urgency() == Urgency.ACT_NOW || group.actions().stream()
                 .filter(action -> !route.answers(action))
                 .anyMatch(action -> action.type().holdsBack() || action.type() == Action.Type.KEEP_DOWN))
-            .findFirst().map(group -> "Another problem has to be fixed first:  " + group.lead().summary());
+            .findFirst().map(group -> "Another problem has to be fixed first: " + group.lead().summary());
     }
 
     private static Action hold(VoterRequest request, String reason) {

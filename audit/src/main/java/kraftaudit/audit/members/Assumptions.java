@@ -49,7 +49,7 @@ record Assumptions(Members members, Route route) {
             .filter(id -> members.machines().of(id).filter(Machine::isBlank).isPresent()).sorted().toList();
         if (!blank.isEmpty()) {
             sentences.add("Check that the metadata disk of " + members.name(first, blank) + " is really new. If the old one is "
-                + "only not mounted, mount it and repeat the audit.");
+                + "just not mounted, mount it and repeat the audit.");
         }
         List<Integer> newcomers = first.ids(member -> member.has(Trait.NEW_MACHINE) && !member.has(Trait.UNAUTHORIZED));
         if (!newcomers.isEmpty() && !route.recovers() && new Credentials(members).mayRefuse()) {

@@ -203,8 +203,8 @@ public final class MemberAdvice {
         if (!wanted.equals(quorum.voters()) && !wanted.equals(quorum.committed())) {
             RouteSummary summary = new RouteSummary(members, route);
             String cost = summary.restartsAny() ? " " + summary.restarts() + " " + summary.outages() : "";
-            return Optional.of(offer("The next steps change the voters to " + English.and(wanted) + "." + cost + " To keep "
-                + English.and(quorum.voters()) + " instead, run this command.", quorum.voters()));
+            return Optional.of(offer("Decide which voters you want. For " + English.and(wanted) + ", go to the next step." + cost
+                + " To keep " + English.and(quorum.voters()) + ", follow this command's plan instead.", quorum.voters()));
         }
         List<Integer> away = quorum.voters(voter -> voter.isAway() && quorum.phase() == Phase.LED);
         List<Integer> spares = Ids.minus(quorum.spares(), wanted).stream().limit(away.size()).toList();
@@ -212,8 +212,9 @@ public final class MemberAdvice {
             return Optional.empty();
         }
         List<Integer> replaced = away.subList(0, spares.size());
-        return Optional.of(offer("The next steps bring " + members.name(replaced) + " back. If " + members.name(spares)
-            + " should vote instead, run this command.", Ids.union(Ids.minus(wanted, replaced), spares)));
+        return Optional.of(offer("Decide which voters you want. To bring " + members.name(replaced) + " back, go to the next "
+            + "step. To let " + members.name(spares) + " take over, follow this command's plan instead.",
+            Ids.union(Ids.minus(wanted, replaced), spares)));
     }
 
     private static Action offer(String text, List<Integer> voters) {

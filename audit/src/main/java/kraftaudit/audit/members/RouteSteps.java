@@ -309,8 +309,8 @@ final class RouteSteps {
         String first = isDown ? "Do not start Kafka yet."
             : "If Kafka is frozen or cut off, bring it back. If it is down, do not start it yet.";
         return Action.of(Type.CHECK, move.nodes(), "On " + name(move, move.nodes()) + ": " + first
-            + " Run kraft-audit again with --stopped=IDS for all nodes that are down, to learn whether a start keeps every "
-            + "message.");
+            + " Run kraft-audit again on new copies, with --stopped=IDS for all nodes that are down, to learn whether a start "
+            + "keeps every message.");
     }
 
     private Action stopTwin(int id, Machine twin) {
@@ -384,7 +384,7 @@ final class RouteSteps {
             command = command.then("--no-initial-controllers");
         }
         if (members.machines().of(move.member().id()).filter(Machine::isBlank).isPresent()) {
-            text = "If its disk is only not mounted, mount it and repeat the audit. Otherwise format the log directory.";
+            text = "If its disk is just not mounted, mount it and repeat the audit. Otherwise format the log directory.";
         }
         return new Step(Action.of(Type.REPAIR_FILES, move.nodes(), "On " + name(move, move.nodes()) + ": " + text), command);
     }
@@ -402,7 +402,10 @@ final class RouteSteps {
 
     private Step restart(Move move, Member member) {
         String who = name(move, move.nodes()) + (move.nodes().size() > 1 ? ", one at a time" : "");
-        String more = inSync(move) + (move.interrupts() ? Action.OUTAGE : "");
+        boolean hasNewDisk = member.has(Trait.HAS_REPLICAS) && !member.has(Trait.NEEDS_RESTART) && route.moves(Kind.FORMAT)
+            .stream().anyMatch(format -> format.nodes().equals(move.nodes()));
+        String why = hasNewDisk ? " After a format, an offline partition only gets its leader at the second start." : "";
+        String more = why + inSync(move) + (move.interrupts() ? Action.OUTAGE : "");
         if (!move.before().refusesStoredVoters(member)) {
             return new Step(Action.of(Type.RESTART, "Restart " + who + "." + more));
         }

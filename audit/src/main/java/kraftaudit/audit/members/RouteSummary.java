@@ -52,7 +52,7 @@ record RouteSummary(Members members, Route route) {
         }
         int ofBrokers = restartedBrokers().size();
         return "Restarts: " + nodes.size() + ", on " + Names.nodes("node", Ids.union(nodes, List.of())) + " ("
-            + (ofBrokers == 0 ? "none" : ofBrokers) + " with a broker).";
+            + (ofBrokers == 0 ? "no broker restarts" : Names.count(ofBrokers, "broker restart")) + ").";
     }
 
     String outages() {
@@ -74,7 +74,7 @@ record RouteSummary(Members members, Route route) {
         long unreplicated = restartedPartitions(1);
         if (unreplicated > 0) {
             sentences.add(Names.count(unreplicated, "partition") + " with only one replica in sync will be offline while that "
-                + "broker restarts.");
+                + "replica's broker restarts.");
         }
         long atMinimum = restartedPartitions(2);
         if (atMinimum > 0) {

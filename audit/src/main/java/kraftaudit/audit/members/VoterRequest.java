@@ -54,7 +54,7 @@ public final class VoterRequest {
     public VoterRequest(Members members, SortedMap<Integer, List<Endpoint>> wanted, boolean dynamic) throws Refused {
         this.members = members;
         Quorum asked = members.quorum().orElseThrow(() -> new Refused("these files do not show today's voters; add the log "
-            + "directory of a controller"));
+            + "directory of every controller, or run `kraft-audit audit` if the quorum has never had a leader"));
         PlannedAddresses planned = new PlannedAddresses(members.addresses(), Map.of());
         for (int id : wanted.keySet()) {
             asked = with(asked, id, address(id, wanted.get(id)));
@@ -240,6 +240,10 @@ public final class VoterRequest {
         List<String> sentences = new ArrayList<>(List.of(IncidentWords.sentence(change())));
         if (route.recovers()) {
             sentences.addAll(List.of("That takes a recovery, because Kafka changes no voter without a leader.", words.needs()));
+            List<Integer> unseen = Ids.minus(quorum.voters(voter -> voter.disk() == Disk.NOT_COPIED), quorum.missing());
+            if (!unseen.isEmpty()) {
+                sentences.add("The copies lack " + members.name(unseen) + ", with whose files a recovery may not be needed.");
+            }
             return List.of(String.join(" ", sentences));
         }
         List<Integer> missing = members.quorum().orElseThrow().missing();
@@ -248,18 +252,14 @@ public final class VoterRequest {
             sentences.add("Do not remove " + members.name(live) + " early: " + words.states(missing) + ", and Kafka accepts a "
                 + "removal even if it takes the majority away.");
         }
-        List<Integer> brokers = Ids.minus(quorum.voters(voter -> voter.role() == Role.COMBINED), wanted);
-        if (!brokers.isEmpty()) {
-            sentences.add("The steps move no partitions, so " + members.name(brokers)
-                + Names.verb(brokers.size(), "is still needed as a broker.", "are still needed as brokers."));
-        }
-
+        sentences.addAll(onLeavingBrokers());
         if (wanted.size() <= 2) {
             sentences.add("The new quorum cannot lose any voter.");
         }
         if (!quorum.isDynamic() && !route.target().becomesDynamic() && warning().isEmpty()) {
-            sentences.add((quorum.can(Ability.BECOMES_DYNAMIC) ? "With" : "After an upgrade to Kafka 4.1 or later, and with")
-                + " --dynamic, the quorum is made dynamic first, which saves restarts and cannot be undone.");
+            sentences.add((quorum.can(Ability.BECOMES_DYNAMIC) ? "You"
+                : "After an upgrade to Kafka 4.1 or later, including its metadata.version, you")
+                + " could add --dynamic to make the quorum dynamic first. That saves restarts, but cannot be undone.");
         }
         RouteSummary summary = new RouteSummary(members, route);
         List<String> paragraphs = new ArrayList<>(List.of(String.join(" ", sentences), summary.restarts(), summary.outages()));
@@ -268,5 +268,22 @@ public final class VoterRequest {
                 ? " With an authorizer, the client needs the permission Alter on the cluster." : ""));
         }
         return paragraphs;
+    }
+
+    private List<String> onLeavingBrokers() {
+        List<Integer> leaving = Ids.minus(quorum.voters(voter -> voter.role() == Role.COMBINED), route.target().voters());
+        List<Integer> leftOut = Ids.common(leaving,
+            route.moves(Kind.LEAVE_OUT).stream().flatMap(move -> move.nodes().stream()).toList());
+        List<Integer> brokers = Ids.minus(leaving, leftOut);
+        List<String> sentences = new ArrayList<>();
+        if (!brokers.isEmpty()) {
+            sentences.add("The steps move no partitions, so " + members.name(brokers)
+                + Names.verb(brokers.size(), "is still needed as a broker.", "are still needed as brokers."));
+        }
+        if (!leftOut.isEmpty()) {
+            sentences.add("The steps leave " + members.name(leftOut) + " stopped, so the replicas there stay offline. To get "
+                + "them back, first follow `kraft-audit plan` without --voters.");
+        }
+        return sentences;
     }
 }

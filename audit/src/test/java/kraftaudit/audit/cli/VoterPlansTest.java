@@ -94,6 +94,18 @@ class VoterPlansTest {
     }
 
     @Test
+    void aRefusalForAStoppedClusterGivesItsRealReason() {
+        assertInOrder(Ran.run("plan", Samples.all().resolve("reconfiguration").toString(), "--stopped", "--voters=1,3"),
+            "no safe plan", "broker could no longer find the leader", "start the cluster with its present voters");
+    }
+
+    @Test
+    void aRecoveryNamesTheVotersThatWereNotCopied() {
+        assertInOrder(Ran.run("plan", "src/test/voters/stale-checkpoint-proven.tar.xz", "--stopped", "--voters=1,3"),
+            "takes a recovery", "The copies lack controllers 1, 2 and 4");
+    }
+
+    @Test
     void aVoterThatWasCopiedEarlierLeavesLast() throws Exception {
         given("copies-apart");
 
@@ -110,6 +122,9 @@ class VoterPlansTest {
         replacement-observer              | --voters=1,2,4 --running     | controller 3 is no longer fetching
         static-combined                   | --voters=1,2,3,4=new:9093    | one at a time, and the current leader last
         static-combined                   | --voters=1,2                 | After an upgrade to Kafka 4.1
+        second-listener                   | --voters=1,2 --stopped=3     | leave node 3 stopped, so the replicas there stay
+        metadata-disk-lost                | --stopped=3                  | Restart node 3. After a format
+        tls-without-settings              | --format=text                | 1. Decide which voters you want. For 1, 2 and 4, go to
         retired-controller-blocks-upgrade | --format=text                | has to name today's voters and itself
         """)
     void thePlanSaysWhatKafkaNeeded(String capture, String options, String words) throws Exception {

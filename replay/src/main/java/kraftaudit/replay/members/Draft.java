@@ -247,7 +247,10 @@ final class Draft {
         take(Kind.REWRITE_STATE, among(nodes, member -> member.process() == Process.DOWN && quorum.refusesStoredVoters(member)));
     }
 
-    /** A broker whose static list lacks the leader gets fenced, although it runs. */
+    /**
+     * A broker that started with a static list without the leader gets fenced, although it runs. Unlike
+     * {@link Quorum#isLockedOut}, this goes by the process, so it also holds once the file has been corrected.
+     */
     private boolean isSilentForItsList(Member member) {
         return !quorum.isDynamic() && member.process() == Process.SILENT
             && !quorum.leader().stream().allMatch(member.inForce()::contains);
