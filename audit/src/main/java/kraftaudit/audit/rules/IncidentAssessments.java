@@ -357,14 +357,15 @@ final class IncidentAssessments {
             return actions;
         }
         List<Absence> away = incident.absences().stream().filter(Absence::lasts).toList();
+        List<Integer> fenced = onlyFenced();
         findCauses(actions, nodes(down.stream().filter(Episode::isFailure)
-            .filter(failure -> !onlyFenced().contains(failure.node())).toList()), away);
-        add(actions, Type.CHECK, onlyFenced(), "Search server.log for failed heartbeats to the controller.");
+            .filter(failure -> !fenced.contains(failure.node())).toList()), away);
+        add(actions, Type.CHECK, fenced, "Search server.log for failed heartbeats to the controller.");
         List<Integer> running = away.stream().filter(Absence::isUnheard).map(Absence::node).toList();
         List<Integer> voters = nodes(incident.of(Episode.Type.VOTER_DOWN));
         List<Integer> needed = Stream.of(nodes(down).stream(), awaited(), voters.stream()).flatMap(ids -> ids).distinct()
             .toList();
-        List<Integer> stopped = needed.stream().filter(node -> !running.contains(node) && !onlyFenced().contains(node)).toList();
+        List<Integer> stopped = needed.stream().filter(node -> !running.contains(node) && !fenced.contains(node)).toList();
         add(actions, Type.START, stopped, lasting(Episode.Type.OFFLINE).isEmpty() ? ""
             : "Kafka then elects a leader for each offline partition by itself, so do not force an unclean election.");
         List<Integer> withoutDirectory = incident.episodes().stream()

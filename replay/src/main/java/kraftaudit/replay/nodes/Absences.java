@@ -18,6 +18,8 @@ import kraftaudit.replay.state.Origin;
 public final class Absences {
     /** How far the clocks of two nodes may differ, and how long the controller may take to miss a broker. */
     public static final long SLACK_MS = 60_000;
+    /** No time zone is further behind UTC. */
+    public static final long WESTERNMOST_MS = 12 * 3_600_000L;
 
     /** A silent broker is fenced within this time: its session of 9 s, or 18 s with Strimzi, and perhaps an election. */
     public static final long FENCED_WITHIN_MS = 25_000;

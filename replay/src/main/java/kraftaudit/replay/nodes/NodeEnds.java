@@ -30,8 +30,6 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
     /** A node fetches twice a second, and a starting broker logs every two seconds. */
     private static final long STALE_MS = 30_000;
     private static final long FOLLOWS_MS = 5_000;
-    /** No time zone is further behind UTC. */
-    private static final long WESTERNMOST_MS = 12 * 3_600_000L;
 
     private record Condition(State state, long since) {
         /** A broker can be out of service long before its last process ends. */
@@ -105,7 +103,7 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
 
     /** The latest time that a line can have been written at. One without a timestamp can be of any time. */
     private static long latest(LogTime time) {
-        return time.utc().orElse(time.written() > 0 ? time.written() + WESTERNMOST_MS : Long.MAX_VALUE);
+        return time.utc().orElse(time.written() > 0 ? time.written() + Absences.WESTERNMOST_MS : Long.MAX_VALUE);
     }
 
     /** A node whose log goes on under another cluster id is down in this cluster, unless other files show that it is back. */

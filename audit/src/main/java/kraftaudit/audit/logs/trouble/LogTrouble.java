@@ -1,6 +1,5 @@
 package kraftaudit.audit.logs.trouble;
 
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -42,9 +41,6 @@ import kraftaudit.replay.nodes.Standstill;
  */
 public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events, Blame blame,
                          Optional<Remedy> ended, Optional<Missing> missing, Optional<FailedCalls> calls) {
-    /** No time zone is further behind UTC. */
-    private static final long WESTERNMOST = Duration.ofHours(12).toMillis();
-
     public LogTrouble {
         endings = List.copyOf(endings);
         events = List.copyOf(events);
@@ -190,7 +186,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
      */
     public static boolean isOutdated(CaptureHistory cluster, NodeLog log) {
         LogTime last = log.last();
-        long end = last.utc().orElse(last.written() + WESTERNMOST) + Absences.SLACK_MS;
+        long end = last.utc().orElse(last.written() + Absences.WESTERNMOST_MS) + Absences.SLACK_MS;
         List<EpochSpan> own = cluster.copies().stream()
             .filter(copy -> log.nodeId().isPresent() && copy.id().nodeId().equals(log.nodeId()))
             .flatMap(copy -> copy.epochs().stream()).toList();
