@@ -120,7 +120,7 @@ class LoggedCausesTest {
     @Test
     void theLongestPauseIsNamed() throws Exception {
         String text = Ran.run("logs", input("gc-pause-understated")).flat();
-        assertHas(text, "up to 30000 ms. Node 1 logged this 4 times");
+        assertHas(text, "up to 30000 ms. Node 1 logged messages like this 4 times");
         assertFalse(text.contains("up to 1200 ms"), text);
     }
 

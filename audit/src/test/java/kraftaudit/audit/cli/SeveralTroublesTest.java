@@ -65,4 +65,17 @@ class SeveralTroublesTest {
         assertHas(Ran.run("logs", log.toString()).flat(),
             "Node " + broker + " cannot log in to " + peer + ": invalid credentials");
     }
+
+    @ParameterizedTest
+    @CsvSource({"wrong password, nodes 2 and 3", "unknown mechanism, node 2"})
+    void failedLoginsToTwoNodesAreNotCountedForOne(String secondReason, String peers, @TempDir Path folder) throws Exception {
+        String started = "[2026-12-28 17:15:40,000] INFO [KafkaRaftServer nodeId=1] Kafka Server started "
+            + "(kafka.server.KafkaRaftServer)\n";
+        String failed = "[2026-12-28 17:15:49,907] ERROR [AddPartitionsToTxnManager broker=1]Connection to node %s "
+            + "(localhost/127.0.0.1:28063) failed authentication due to: %s (org.apache.kafka.clients.NetworkClient)\n";
+        Path log = Files.writeString(folder.resolve("server.log"),
+            started + failed.formatted(2, "wrong password").repeat(5) + failed.formatted(3, secondReason).repeat(6));
+        assertHas(Ran.run("logs", log.toString()).flat(),
+            "Node 1 cannot log in to " + peers + ": wrong password. Node 1 logged messages like this 11 times");
+    }
 }

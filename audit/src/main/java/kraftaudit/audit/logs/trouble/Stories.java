@@ -105,10 +105,11 @@ public final class Stories {
         if (!event.kind().equals("LOGIN_FAILED") || event.peer().isEmpty()) {
             return Optional.empty();
         }
-        String id = LogWords.value(event, Field.NODE);
-        boolean itself = trouble.node().nodeId().stream().mapToObj(Integer::toString).anyMatch(id::equals);
-        String peer = itself ? "its own listener" : "node " + id;
-        return Optional.of(Tale.of(whoCannot + " log in to " + peer + when + ": " + LogWords.value(event, Field.TEXT)));
+        List<String> ids = trouble.events().stream().filter(other -> other.field(Field.TEXT).equals(event.field(Field.TEXT)))
+            .filter(other -> other.peer().isPresent()).map(other -> LogWords.value(other, Field.NODE)).distinct().toList();
+        boolean itself = ids.equals(trouble.node().nodeId().stream().mapToObj(Integer::toString).toList());
+        String peers = itself ? "its own listener" : (ids.size() == 1 ? "node " : "nodes ") + English.and(ids);
+        return Optional.of(Tale.of(whoCannot + " log in to " + peers + when + ": " + LogWords.value(event, Field.TEXT)));
     }
 
     private static Tale tailsCut(List<LogEvent> events, String node) {
@@ -321,7 +322,9 @@ public final class Stories {
         LogTime first = events.get(0).first();
         LogTime last = events.stream().map(LogEvent::last).max(LogTime::compareTo).orElseThrow();
         String often = count(events) == 1 ? "" : " " + times(count(events));
-        return Optional.of(node + " logged this" + often + (time(first).equals(time(last)) ? " at " + time(first)
+        long variants = events.stream().filter(event -> event.message().isPresent()).map(LogWords::message).distinct().count();
+        String what = variants > 1 ? "messages like this" : "this";
+        return Optional.of(node + " logged " + what + often + (time(first).equals(time(last)) ? " at " + time(first)
             : " from " + time(first) + " to " + time(last, first))).filter(any -> first.isKnown());
     }
 
