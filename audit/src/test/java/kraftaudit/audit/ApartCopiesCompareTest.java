@@ -87,7 +87,7 @@ class ApartCopiesCompareTest {
         assertFalse(comparison.recovery().best().orElseThrow().holdsProven());
         assertEquals(40, ranked(comparison, "node3").lacksProven());
         assertEquals(OptionalLong.of(30), ranked(comparison, "node3").provenFrom());
-        assertTrue(text(comparison).contains("No copy holds every record that is proven committed"));
+        assertTrue(text(comparison).contains("No copy holds every record known to be committed"));
     }
 
     /** As after a download: node1 has a checkpoint ahead of its log, in an epoch that no record here has. */

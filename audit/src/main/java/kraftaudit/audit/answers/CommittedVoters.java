@@ -2,6 +2,7 @@ package kraftaudit.audit.answers;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kraftaudit.audit.English;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -67,9 +68,19 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             .filter(set -> !set.ids().equals(voters.get().ids()))
             .map(set -> "; a change to " + English.list(List.copyOf(set.ids())) + " is undecided").orElse("");
         return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, firstOfSame(main, span.get()), brief)
-            + pending + settings
+            + sideOfSplit(history, firstOfSame(main, span.get())) + pending + settings
             + (BeyondCopies.of(history, recovery).isPresent() ? ", but the end of the log is missing and may contain a change"
             : ""));
+    }
+
+    /** After a split, the answer is that of the main branch. The other side shares it only up to the fork. */
+    private static String sideOfSplit(CaptureHistory history, VoterSpan span) {
+        OptionalLong fork = history.branches().stream()
+            .flatMapToLong(branch -> branch.forkOffset().stream().filter(offset -> offset < branch.provenEnd())).min();
+        if (!history.conflict() || fork.isEmpty() || span.record().isEmpty()) {
+            return "";
+        }
+        return span.from() <= fork.getAsLong() ? ", before the split" : ", on one side of the split";
     }
 
     /** A record that repeats the voters changes nothing. */

@@ -22,11 +22,11 @@ import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
+import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.record.Profile;
-import kraftaudit.replay.Assumption;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /** The central table of one cluster, summed up in a sentence for each question of an auditor. */
@@ -163,7 +163,7 @@ public final class QuorumSentences {
     }
 
     private static String assuming(VoterAnswer answer, long highWatermark) {
-        List<String> assumed = answer.assumptions(highWatermark).stream().map(Assumption::text).toList();
+        List<String> assumed = answer.assumptions(highWatermark).stream().map(ProofNames::of).toList();
         return assumed.isEmpty() ? "" : ", provided that " + English.and(assumed);
     }
 

@@ -28,14 +28,16 @@ public final class CheckText {
             List<Compliance.Control> controls = cluster.compliance().controls();
             page.table(2, controls.stream()
                 .map(one -> List.of(ComplianceWords.word(one.result()), one.title(), one.details())).toList());
-            List<List<String>> evidence = controls.stream()
-                .filter(one -> one.result() == Result.FAIL && !one.evidence().isEmpty())
-                .map(one -> List.of(one.id(), one.evidence())).toList();
-            if (!evidence.isEmpty()) {
-                page.heading("Evidence").table(2, evidence);
-            }
+            controls.stream().filter(one -> one.result() == Result.FAIL && !one.evidence().isEmpty()).forEach(this::evidence);
         }
         return page.blank().line(0, 2, "--history shows the voters over time, with every change and gap.").toString();
+    }
+
+    private void evidence(Compliance.Control failed) {
+        page.heading("Evidence for the failed control \"" + failed.title() + "\"");
+        for (String clause : failed.evidence().split("; ")) {
+            page.line(2, 4, "- " + clause);
+        }
     }
 
     public String history(List<Checked> clusters) {

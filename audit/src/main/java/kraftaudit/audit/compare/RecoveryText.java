@@ -29,11 +29,11 @@ final class RecoveryText {
         Recovery.Ranked best = recovery.best().get();
         page.line(best.holdsProven() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 4,
             recommended(recovery, best, comparison.cluster().series()));
-        proven(page, recovery, best);
+        proven(page, recovery, best, comparison.cluster().conflict());
         voters(page, recovery);
         if (comparison.cluster().conflict()) {
-            page.line(Page.Mark.BAD, "CONFLICT", 2, 4, ": Conflicting branches are both proven, so every choice loses committed "
-                + "records. The quorum was split, or files were edited or formatted again.");
+            page.line(Page.Mark.BAD, "CONFLICT", 2, 4, ": Both branches have committed records, so every choice loses some "
+                + "of them. The quorum was split, or files were edited or formatted again.");
         }
         recovery.rest().ifPresent(rest -> rest(page, rest));
         givenUp(page, comparison, best);
@@ -53,7 +53,7 @@ final class RecoveryText {
         } else {
             text += ahead.copy() + " goes on to offset " + ahead.endOffset() + " in epoch " + ahead.lastEpoch() + ", but "
                 + (!series.isCurrent(ahead.copy()) ? "is from an earlier capture."
-                    : ahead.holdsProven() ? "its node is not a voter." : "lacks proven records.");
+                    : ahead.holdsProven() ? "its node is not a voter." : "lacks committed records.");
         }
         if (best.role() == Recovery.Role.OBSERVER) {
             text += " Its node is not a controller, but `kraft-audit recover` writes log directories for controllers from it.";
@@ -63,14 +63,15 @@ final class RecoveryText {
             : " are") + " equally good.";
     }
 
-    private static void proven(Page page, Recovery recovery, Recovery.Ranked best) {
+    private static void proven(Page page, Recovery recovery, Recovery.Ranked best, boolean conflict) {
         if (recovery.provenEnd() == 0) {
-            page.line(2, 4, "No record is proven committed, so it is not known whether any copy holds all that was committed.");
+            page.line(2, 4, "The files do not show which records were committed, so every copy may lack some.");
         } else if (best.holdsProven()) {
-            page.line(2, 4, "It holds every record that is proven committed, up to high watermark " + recovery.provenEnd() + "."
+            page.line(2, 4, "It holds every record known to be committed" + (conflict ? " on the main branch" : "")
+                + ", up to high watermark " + recovery.provenEnd() + "."
                 + (best.dead() > 0 ? " It diverges from the main branch at offset " + best.deadFrom().orElse(0) + "." : ""));
         } else {
-            page.line(Page.Mark.BAD, "INCOMPLETE", 2, 4, ": No copy holds every record that is proven committed. This one lacks "
+            page.line(Page.Mark.BAD, "INCOMPLETE", 2, 4, ": No copy holds every record known to be committed. This one lacks "
                 + lacks(best) + ".");
         }
     }
@@ -84,7 +85,7 @@ final class RecoveryText {
         String here = recovery.missing().isEmpty() ? "Each has a copy here."
             : "There are copies of " + recovery.present().size() + " of the " + set.get().voters().size() + " (missing: "
                 + ids(recovery.missing()) + "), and a majority is " + set.get().majority() + ".";
-        page.line(2, 4, "Last proven voters: " + Words.ids(set.get()) + ". " + here
+        page.line(2, 4, "Last committed voters: " + Words.ids(set.get()) + ". " + here
             + (recovery.majorityHere() ? "" : " A voter that was not copied may hold committed records that no copy has."));
     }
 
@@ -97,7 +98,7 @@ final class RecoveryText {
         page.line(Page.Mark.ODD, "ONLY HOLDER", 2, 4, ": No voter's copy has offsets " + rest.from() + " to " + (rest.to() - 1)
             + (rest.epoch().isPresent() ? " (up to epoch " + rest.epoch().getAsInt() + ")" : "") + ". They are only in "
             + English.and(rest.copies()) + ", which no voters record here names. " + (rest.provenEnd() > rest.from()
-                ? "Those below " + rest.provenEnd() + " are proven committed, so the voters lost them."
+                ? "Those below " + rest.provenEnd() + " were committed, so the voters lost them."
                 : "The end of an observer's log does not prove that they were committed."));
     }
 
@@ -119,9 +120,9 @@ final class RecoveryText {
         return switch (content.status()) {
             case LOST -> "That branch is lost: the quorum committed other records in its place.";
             case UNPROVEN -> content.proven() == 0 ? "It is not known whether that branch was committed."
-                : "That branch is proven committed up to high watermark " + (content.from() + content.proven())
+                : "That branch was committed up to high watermark " + (content.from() + content.proven())
                     + ", and the rest of it may be committed too.";
-            case PROVEN -> "That branch is proven committed.";
+            case PROVEN -> "That branch was committed.";
         };
     }
 
@@ -154,17 +155,17 @@ final class RecoveryText {
             parts.add(lacks(copy));
         }
         if (copy.lacksUnproven() > 0) {
-            parts.add(English.count(copy.lacksUnproven(), "unproven record"));
+            parts.add(English.count(copy.lacksUnproven(), "possibly committed record"));
         }
         if (conflict && copy.dead() == 0) {
-            parts.add("the other history");
+            parts.add("what the other branch committed");
         }
         if (parts.isEmpty()) {
             parts.add("nothing that another copy holds");
         }
         String remarks = "";
         if (copy.dead() > 0) {
-            remarks += ". It would bring back " + English.count(copy.dead(), "record") + " of another branch";
+            remarks += ". It would keep " + English.count(copy.dead(), "record") + " that the main branch does not have";
         }
         if (copy.brokenAt().isPresent()) {
             remarks += ". Its log is broken at " + copy.brokenAt().getAsLong() + ", and a restart would drop what follows";
@@ -175,8 +176,8 @@ final class RecoveryText {
     private static String lacks(Recovery.Ranked copy) {
         List<String> parts = new ArrayList<>();
         if (copy.lacksProven() > 0) {
-            parts.add((copy.atLeast() ? "at least " : "") + English.count(copy.lacksProven(), "proven record") + " from "
-                + copy.provenFrom().orElse(0) + " on");
+            parts.add((copy.atLeast() ? "at least " : "") + English.count(copy.lacksProven(), "committed record")
+                + " from offset " + copy.provenFrom().orElse(0) + " on");
         }
         if (copy.missingStart().isPresent()) {
             parts.add("the state below its log start, from " + copy.missingStart().getAsLong() + " on");

@@ -81,7 +81,7 @@ final class RuleControls {
 
     private static String evidence(Finding finding) {
         Where where = finding.where();
-        return finding.ruleId() + where.place().map(place -> " in " + place.file()).orElse("")
+        return "rule " + finding.ruleId() + " found a problem" + where.place().map(place -> " in " + place.file()).orElse("")
             + (where.offset().isPresent() ? " at offset " + where.offset().getAsLong() : "");
     }
 }

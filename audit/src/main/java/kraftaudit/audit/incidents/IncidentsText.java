@@ -59,8 +59,8 @@ public final class IncidentsText {
         StatedCause.facts(incident, named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
         List<CourseWords.Step> steps = details ? CourseWords.of(incident) : List.of();
         for (int i = 0; i < steps.size(); i++) {
-            fact(page, i == 0 ? "Course" : "", TimeWords.second(steps.get(i).at().timestamp(), incident.from().timestamp()) + "  "
-                + steps.get(i).words());
+            fact(page, i == 0 ? "Timeline" : "", TimeWords.second(steps.get(i).at().timestamp(), incident.from().timestamp())
+                + "  " + steps.get(i).words());
         }
     }
 

@@ -108,7 +108,8 @@ public final class LogsText {
                 + (other.mayBeForged() && other.severity() != Severity.NOTE ? " A client could have forged this." : "")));
         }
         if (others.size() > MOST_TROUBLE) {
-            page.line(2, 4, "And " + (others.size() - MOST_TROUBLE) + " more below.");
+            page.line(2, 4, "See each node's events below for " + English.count(others.size() - MOST_TROUBLE, "more problem")
+                + ".");
         }
         List<Integer> affected = bySymptom.get(true).stream().flatMap(symptom -> symptom.node().nodeId().stream().boxed())
             .distinct().sorted().toList();

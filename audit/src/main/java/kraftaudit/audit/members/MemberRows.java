@@ -40,7 +40,7 @@ public record MemberRows(Members members) implements NodeTable.Membership {
         }
         Optional<Quorum> led = members.quorum().filter(quorum -> quorum.phase() == Phase.LED);
         if (led.isEmpty()) {
-            return "not shown to have a leader";
+            return "not known to have a leader";
         }
         Quorum quorum = led.get();
         String all = " of its " + quorum.voters().size() + " voters";

@@ -34,7 +34,7 @@ public final class NodeWords {
             case FAILED_START -> "down" + since + ", after a failed start";
             case HALTED -> "down" + since + ", after a fatal error";
             case DOWN -> down(node) + since;
-            case NOT_SHOWN -> asMember.isEmpty() ? "not shown by these files" : asMember;
+            case NOT_SHOWN -> asMember.isEmpty() ? "state unknown" : asMember;
         };
     }
 
@@ -58,7 +58,7 @@ public final class NodeWords {
         return switch (node.vote()) {
             case LEADS -> "leading" + leadsSince;
             case FOLLOWS -> "following";
-            case NOT_SHOWN -> "not shown to be following";
+            case NOT_SHOWN -> "unknown whether it follows the leader";
             case NO_LEADER -> "without a leader";
             case STUCK -> "running, but the metadata log does not grow";
             case OTHER_DISK -> "unable to vote with a new disk";

@@ -82,10 +82,11 @@ public final class QuorumWords {
         Stream<Assumption> ofCount = answer.branch().proofsOf(Math.max(0, highWatermark - 1)).stream()
             .filter(proof -> answer.isOnlyDurable())
             .flatMap(proof -> proof.assumptions().stream()).filter(Assumption.NO_WIPED_VOTER::equals).distinct();
-        List<String> assumptions = Stream.concat(answer.assumptions(highWatermark).stream(), ofCount).map(Assumption::text)
+        List<String> assumptions = Stream.concat(answer.assumptions(highWatermark).stream(), ofCount).map(ProofNames::of)
             .toList();
         return assumptions.isEmpty() ? Optional.empty()
-            : Optional.of("the proof of high watermark " + highWatermark + " assumes that " + English.and(assumptions));
+            : Optional.of("the proof of high watermark " + highWatermark + " assumes that "
+                + String.join(", and that ", assumptions));
     }
 
     private static String whyVotersAreOpen(VoterAnswer answer) {
@@ -123,7 +124,8 @@ public final class QuorumWords {
         return (isFinalButNotReached(answer) ? Standing.COMMITTED : Standing.UNDECIDED).word();
     }
 
-    private static boolean isFinalButNotReached(VoterAnswer answer) {
+    /** Whether the voters can no longer be lost, although no file shows that the high watermark got this far. */
+    public static boolean isFinalButNotReached(VoterAnswer answer) {
         return answer.isOnlyDurable() && answer.standing() == Standing.COMMITTED;
     }
 
@@ -290,10 +292,11 @@ public final class QuorumWords {
         Set<Optional<VoterSet>> lastSets = main.spans().stream().filter(span -> span.to() >= main.provenEnd())
             .map(VoterSpan::voters).collect(Collectors.toSet());
         if (whole && open > 0 && lastSets.size() == 1 && !lastSets.contains(Optional.<VoterSet>empty())) {
-            return open == 1 ? "Only the last record is not proven, and it does not change the voters."
-                : "The last " + Names.count(open, "record") + " are not proven, and they do not change the voters.";
+            return "The files do not show whether the last " + (open == 1 ? "record was committed, but it does"
+                : Names.count(open, "record") + " were committed, but they do") + " not change the voters.";
         }
-        return "The log is proven up to " + (open == 0 ? "its end" : "high watermark " + Names.number(main.provenEnd()))
+        return "The log is committed, or can no longer be lost, up to "
+            + (open == 0 ? "its end" : "high watermark " + Names.number(main.provenEnd()))
             + (open > 0 ? " of " + Names.number(main.held().endOffset()) : "")
             + (whole ? "" : ", except for " + Undecided.beforeGaps(main)) + ".";
     }

@@ -74,6 +74,6 @@ final class Grounds {
 
     private static String assumes(Collection<Assumption> assumptions) {
         return assumptions.isEmpty() ? ""
-            : "; this assumes " + English.and(assumptions.stream().map(one -> "that " + one.text()).toList());
+            : "; this assumes " + English.and(assumptions.stream().map(one -> "that " + ProofNames.of(one)).toList());
     }
 }

@@ -2,7 +2,6 @@ package kraftaudit.audit.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -20,6 +19,7 @@ import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
@@ -157,6 +157,10 @@ public final class DescribeText {
         String condition = described.ofTime() ? " (at most)" : " (if it was reached)";
         field(page, "HighWatermark", text(answer.answered()) + (open ? condition : "")
             + (inferred ? " (at least; Kafka does not store the exact value)" : ""));
+        if (inferred && part == Part.BOTH && answer.bounds().durableEnd() > answer.highWatermark()) {
+            page.line(NAME, NAME, "(it may have reached " + answer.bounds().durableEnd()
+                + ": the records below that can no longer be lost)");
+        }
         boolean idsOnly = part == Part.BOTH;
         if (!idsOnly) {
             field(page, "MaxFollowerLag", text(answer.maxFollowerLag()));
@@ -283,7 +287,7 @@ public final class DescribeText {
         }
         for (Transition change : answer.pending()) {
             page.line(2, 6, "Later change at offset " + Names.number(change.offset()) + ": "
-                + VoterChangesText.what(change.change()) + " (" + change.status().name().toLowerCase(Locale.ROOT) + ")");
+                + VoterChangesText.what(change.change()) + " (" + outcome(change.status()).word() + ")");
         }
         ProofText.assumptions(page, 2, atEnd ? shown(answer) : shownFor(answer), described.strains());
         described.stopped().filter(any -> atEnd || !answer.exposed())
@@ -291,9 +295,17 @@ public final class DescribeText {
         notes(page, answer, part);
     }
 
+    private static Standing outcome(Status status) {
+        return switch (status) {
+            case PROVEN -> Standing.COMMITTED;
+            case UNPROVEN -> Standing.UNDECIDED;
+            case LOST -> Standing.LOST;
+        };
+    }
+
     private static void bounds(Page page, AnswerThen then) {
         page.line(2, 6, QuorumWords.bounds(then));
-        then.assumptions().forEach(one -> page.line(2, 6, "The proof for that time assumes that " + one.text() + "."));
+        then.assumptions().forEach(one -> page.line(2, 6, "The proof for that time assumes that " + ProofNames.of(one) + "."));
     }
 
     private static void highWatermark(Page page, Description answer) {
@@ -339,7 +351,7 @@ public final class DescribeText {
         Description.Bounds bounds = answer.bounds();
         if (bounds.durableEnd() > Math.max(bounds.exposedEnd(), answer.highWatermark())) {
             page.line(2, 6, "The records below " + Names.number(bounds.durableEnd()) + " can no longer be lost."
-                + bounds.durableVoters().map(span -> " The voters there are " + QuorumWords.voters(span) + ".").orElse(""));
+                + bounds.durableVoters().map(span -> " By then, the voters are " + QuorumWords.voters(span) + ".").orElse(""));
             bounds.durableProofs().stream().filter(p -> !shownFor(answer).contains(p))
                 .forEach(proof -> evidence(page, proof));
         }

@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.answers.Strain;
+import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.reader.event.Place;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Evidence;
@@ -89,7 +90,12 @@ public final class ProofText {
 
     /** The assumptions of some proofs, and how this capture weakens them. */
     static void assumptions(Page page, int indent, List<Proof> proofs, List<Strain> strains) {
-        assumptions(proofs, List.of(), strains).forEach(line -> page.line(indent, indent + 4, line + "."));
+        List<Assumption> taken = proofs.stream().flatMap(proof -> proof.assumptions().stream()).distinct().sorted().toList();
+        if (!taken.isEmpty()) {
+            page.line(indent, indent + 4, "The proofs assume that:");
+            taken.forEach(one -> page.line(indent + 4, indent + 6, "- " + ProofNames.of(one)));
+            doubts(proofs, strains).forEach(line -> page.line(indent, indent + 4, line + "."));
+        }
     }
 
     /** The assumptions of proofs and voter sets on one line, then a line for each way in which this capture weakens them. */
@@ -101,18 +107,24 @@ public final class ProofText {
             return List.of();
         }
         List<String> lines = new ArrayList<>();
-        lines.add("This assumes that " + taken.stream().sorted().map(Assumption::text).collect(Collectors.joining("; ")));
+        lines.add("This assumes that " + taken.stream().sorted().map(ProofNames::of).collect(Collectors.joining("; ")));
+        lines.addAll(doubts(proofs, strains));
+        return lines;
+    }
+
+    private static List<String> doubts(List<Proof> proofs, List<Strain> strains) {
+        List<String> lines = new ArrayList<>();
         Map<String, Set<String>> strained = new LinkedHashMap<>();
         for (Strain strain : strains) {
             boolean used = proofs.stream().anyMatch(proof -> !Strain.of(proof, List.of(strain)).isEmpty());
             if (used) {
                 strained.computeIfAbsent((strain.copy().isEmpty() ? "" : strain.copy() + ": ") + strain.why(),
                     key -> new LinkedHashSet<>())
-                    .add(strain.assumption().text());
+                    .add(ProofNames.of(strain.assumption()));
             }
         }
-        strained.forEach((why, assumptions) -> lines.add("It is less certain here that " + String.join(", and that ", assumptions)
-            + " (" + why + ")"));
+        strained.forEach((why, assumptions) -> lines.add("These copies cannot confirm that "
+            + String.join(", or that ", assumptions) + " (" + why + ")"));
         return lines;
     }
 }

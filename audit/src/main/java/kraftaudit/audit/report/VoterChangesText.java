@@ -11,6 +11,7 @@ import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
+import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -41,7 +42,7 @@ public final class VoterChangesText {
         all.stream().filter(change -> change.status() == Status.LOST).findFirst().ifPresent(lost -> page.line(2, 6,
             "LOST assumes that " + Stream.concat(Stream.of(Assumption.FSYNC, Assumption.NO_WIPED_VOTER),
                 lost.proofs().stream().limit(1).flatMap(proof -> proof.assumptions().stream())).distinct().sorted()
-                .map(Assumption::text).collect(Collectors.joining("; ")) + "."));
+                .map(ProofNames::of).collect(Collectors.joining("; ")) + "."));
     }
 
     /** Such as {@code branch of node1, node4, which parts at offset 52}. */

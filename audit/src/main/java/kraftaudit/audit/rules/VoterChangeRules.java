@@ -20,6 +20,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.answers.VoterDifference;
+import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -147,8 +148,7 @@ final class VoterChangeRules {
         String what = voters.difference().map(VoterDifference::text).orElse("voters " + VoterSets.ids(voters.after()));
         Optional<Proof> proof = transition.proofs().stream().findFirst();
         String to = proof.map(p -> "; lost to " + (p.epoch().isPresent() ? "epoch " + p.epoch().getAsInt() : "another branch")
-            + ", proven by "
-            + p.kind() + shownAt(p)).orElse("");
+            + ", as shown by " + ProofNames.of(p.kind()) + shownAt(p)).orElse("");
         return "was lost: " + what + "; only on " + String.join(", ", transition.holders()) + to;
     }
 

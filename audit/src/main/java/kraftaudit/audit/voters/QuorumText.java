@@ -29,6 +29,7 @@ import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -177,8 +178,14 @@ public final class QuorumText {
             page.line(0, 2, "The static voters of the next election are unknown, because " + fixed.source() + "."));
         // The answer at the top rests on the proof of the last committed voters.
         long asked = at.orElseGet(() -> table.committed().stream().mapToLong(CommittedSpan::first).max().orElse(0));
+        if (askedFor.then().isEmpty() && Watermarks.at(cluster, asked).stream().filter(one -> one.span().record().isPresent())
+            .anyMatch(QuorumWords::isFinalButNotReached)) {
+            page.line(0, 2, "\"Committed\" means that the record of these voters can no longer be lost. They would be \"proven\" "
+                + "if a file showed that the high watermark reached " + Names.number(asked) + ".");
+        }
         Stream<String> ofTime = askedFor.then().stream()
-            .flatMap(then -> then.assumptions().stream().map(one -> "the proof for that time assumes that " + one.text()));
+            .flatMap(then -> then.assumptions().stream())
+            .map(one -> "the proof for that time assumes that " + ProofNames.of(one));
         Stream.concat(ofTime, Watermarks.at(cluster, asked).stream().flatMap(one -> QuorumWords.assumes(one, asked).stream()))
             .distinct()
             .forEach(clause -> page.line(0, 2, English.sentences(List.of(clause)) + "."));

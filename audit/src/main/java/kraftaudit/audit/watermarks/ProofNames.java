@@ -1,8 +1,9 @@
 package kraftaudit.audit.watermarks;
 
+import kraftaudit.replay.Assumption;
 import kraftaudit.replay.ProofKind;
 
-/** Names the evidence behind each kind of proof, for sentences that end in "proven by ...". */
+/** Names the evidence and the assumptions of proofs in ordinary words. */
 public final class ProofNames {
     private ProofNames() {
     }
@@ -20,5 +21,20 @@ public final class ProofNames {
             case OPERATOR -> "the high watermark that you supplied";
         };
         return evidence + " [" + kind + "]";
+    }
+
+    /** A clause to follow "assumes that". JSON identifies an assumption by {@link Assumption#text}, so that cannot change. */
+    public static String of(Assumption assumption) {
+        return switch (assumption) {
+            case NOT_EDITED -> "nobody edited, restored or reformatted the log directories";
+            case FSYNC -> "each voter had flushed the records that it acknowledged";
+            case OVERLAP -> "the majorities before and after each voter change overlap";
+            case QUORUM_STATE_KEPT -> "no quorum-state file was lost";
+            case LOG_BEFORE_QUORUM_STATE -> "each running node's log was copied before its quorum-state file";
+            case NO_QUEUED_CHANGE -> "the leader handled only one voter change at a time";
+            case LATEST_VOTERS -> "no node overlooked a voter change in its own log";
+            case ONE_LEVEL_RECORD -> "no other leader had raised metadata.version in a log of its own";
+            default -> assumption.text();
+        };
     }
 }

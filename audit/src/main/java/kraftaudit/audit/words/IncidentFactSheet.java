@@ -29,13 +29,13 @@ public final class IncidentFactSheet {
         Reach returned = incident.reach(Episode.Type.LAST_LEADER_RETURNED);
         if (!returned.isEmpty()) {
             facts.add(List.of("Last leader", "returned for " + Names.count(returned.partitions(), "partition")
-                + ". Kafka marks that as unclean; only what the crash kept from reaching the disk can be lost"));
+                + ". Kafka calls that an unclean election, but only messages that were not yet on disk can be lost"));
         }
         String lasted = TimeWords.lasted(incident.lasted()) + (IncidentParts.isIntermittent(incident) ? " (on and off)" : "");
         // A single record, such as a new registration, does not show how long the node was away.
         String after = incident.lasted() == 0 ? ""
             : ", after " + (IncidentWords.mayBeLonger(incident) ? "at least " : "") + lasted;
-        facts.add(incident.lasts() ? List.of("Not over", "it had lasted " + lasted + " by the end of the log")
+        facts.add(incident.lasts() ? List.of("Ongoing", "it had lasted " + lasted + " by the end of the log")
             : List.of("Ended", TimeWords.second(incident.until().timestamp(), from.timestamp()) + after + ": "
             + IncidentWords.end(incident)));
         List<String> before = new ArrayList<>(IncidentWords.before(incident, most));
@@ -43,17 +43,17 @@ public final class IncidentFactSheet {
             before.add("and " + Names.count(incident.before().size() - most, "more change"));
         }
         for (int i = 0; i < before.size(); i++) {
-            facts.add(List.of(i == 0 ? "Changed" : "", before.get(i)));
+            facts.add(List.of(i == 0 ? "Changed before" : "", before.get(i)));
         }
         return facts;
     }
 
     private static String began(Incident incident) {
         Origin from = incident.from();
-        String record = "offset " + (from.offset() + (from.checkpoint() ? 1 : 0)) + ", " + switch (incident.status()) {
-            case PROVEN -> "proven committed";
-            case UNPROVEN -> "not all of it proven committed";
-            case LOST -> "LOST";
+        String record = "metadata offset " + (from.offset() + (from.checkpoint() ? 1 : 0)) + switch (incident.status()) {
+            case PROVEN -> "";
+            case UNPROVEN -> "; its last records may be uncommitted";
+            case LOST -> ", in records that the quorum discarded";
         };
         String time = TimeWords.second(incident.began());
         String before = incident.beganEarlier() ? "at or before " : "";

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a report says to do next works when it is pasted into a shell. */
 class AdviceTest {
     private static final String LOST_CHANGE = "the voter change at offset 54 was lost: adds 4; only on node1, node4; lost to "
-        + "epoch 3, proven by EPOCH_DATA at node3:offset=53. [V10";
+        + "epoch 3, as shown by a leader's later write [EPOCH_DATA] at node3:offset=53. [V10";
 
     @TempDir
     Path folder;
@@ -73,7 +73,8 @@ class AdviceTest {
 
     /** "What happened at 02:13?" The voter change was written at 20:06:59.341, on a branch that was lost. */
     @ParameterizedTest
-    @CsvSource({"timeline, '" + LOST_CHANGE + "'", "audit, The change that added controller 4 as a voter was lost",
+    @CsvSource(quoteCharacter = '`', value = {"timeline, `" + LOST_CHANGE + "`",
+        "audit, The change that added controller 4 as a voter was lost",
         "dump, 54 @4651+221 KRAFT_VOTERS"})
     void whatHappenedAtATime(String command, String expected) {
         String sample = Samples.folder("lost-voter-change").toString();

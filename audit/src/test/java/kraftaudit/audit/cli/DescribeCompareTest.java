@@ -141,7 +141,7 @@ class DescribeCompareTest {
         write("node2", log.node("id", 2, 1));
         write("node3", log.node("id", 3, 1).without("__cluster_metadata-0/quorum-state"));
         Ran ran = run("describe", folder);
-        assertTrue(ran.flat().contains("no quorum-state was lost (node3: its quorum-state is missing)"),
+        assertTrue(ran.flat().contains("no quorum-state file was lost (node3: its quorum-state is missing)"),
             ran.out());
         assertFalse(run("describe", "--stopped", folder).flat().contains("the nodes may have been running"));
     }
@@ -154,7 +154,7 @@ class DescribeCompareTest {
         segment[segment.length - log.batches().get(log.batches().size() - 1).bytes().length + 15] = 1;
         write("node1", log.node("id", 1, 2).segment(0, segment));
         Ran ran = run("describe", folder);
-        assertTrue(ran.flat().contains("is broken there: ") && ran.flat().contains("files were not edited"), ran.out());
+        assertTrue(ran.flat().contains("is broken there: ") && ran.flat().contains("nobody edited"), ran.out());
     }
 
     /** {@code voters} doubts what {@code describe} doubts, and says what {@code --stopped} would decide. */
@@ -164,7 +164,7 @@ class DescribeCompareTest {
         write("node1", log.node("id", 1, 1)
             .checkpoint(12, 1, Checkpoints.dynamic(1, WrittenLog.START, WrittenLog.START, WrittenVoter.upTo(2),
             DataValues.metadataVersion(19))));
-        String strained = "formatted again (node1: rule C04 is broken there: level 19)";
+        String strained = "reformatted the log directories (node1: rule C04 is broken there: level 19)";
         assertTrue(run("describe", folder).flat().contains(strained), run("describe", folder).out());
         assertTrue(run("voters", "--details", folder).flat().contains(strained));
         assertTrue(run("voters", folder).flat().contains("`audit` reports C03 and C04"), run("voters", folder).out());
@@ -193,9 +193,9 @@ class DescribeCompareTest {
         String out = run("compare", folder).flat();
         assertTrue(out.contains("WRONG CHOICE: node1 has a longer log (28), but its epoch 1 is older than epoch 2"), out);
         assertTrue(out.contains("discards 20 records of node1, from offset 8 on. That branch is lost"), out);
-        assertTrue(out.contains("4 proven records from 8 on")
-            && out.contains("would bring back 20 records of another branch"), out);
-        assertTrue(out.contains("Last proven voters: 1, 2, 3. Each has a copy here"), out);
+        assertTrue(out.contains("4 committed records from offset 8 on")
+            && out.contains("would keep 20 records that the main branch does not have"), out);
+        assertTrue(out.contains("Last committed voters: 1, 2, 3. Each has a copy here"), out);
         for (String dangerous : List.of("kafka-storage", "rm ", "format ", "--standalone")) {
             assertFalse(out.contains(dangerous), "no command is suggested: " + dangerous);
         }
@@ -225,7 +225,7 @@ class DescribeCompareTest {
         assertTrue(text.flat().matches(".*DIVERGED at offset 100: node0 continues .* node1 and node2 continue .*"), text.out());
         assertTrue(text.flat().contains("id AAAAAAAAAAEAAAAAAAAACw at offset 163, epoch 3 on node1"), text.out());
         assertTrue(text.flat().contains("id AAAAAAAAAAEAAAAAAAAACg at offset 163, epoch 2 on node0"), text.out());
-        assertTrue(text.flat().contains("CONFLICT: Conflicting branches are both proven"), text.out());
+        assertTrue(text.flat().contains("CONFLICT: Both branches have committed records"), text.out());
         List<CSVRecord> clash = run("compare", "--format", "csv", folder).csv().stream()
             .filter(r -> r.get("kind").equals("CLASH")).toList();
         assertEquals(2, clash.size());

@@ -209,7 +209,7 @@ class IncompleteCapturesTest {
         String compared = flat("compare", folder);
         assertTrue(compared.contains("2 copies, one history") && compared.contains("node1 and node2 hold checkpoints and no log"),
             compared);
-        assertTrue(compared.contains("node1 voter 1 40 28 proven records from 40 on"), compared);
+        assertTrue(compared.contains("node1 voter 1 40 28 committed records from offset 40 on"), compared);
         assertFalse(compared.contains("DIVERGED") || compared.contains("0 records"), compared);
         String voters = flat("voters", "--details", folder);
         assertTrue(voters.contains("everything below offset 68, beyond every log here, is proven below 68, shown by the "
@@ -241,9 +241,9 @@ class IncompleteCapturesTest {
             + "later epoch in node1/"), text);
         String section = text.substring(text.indexOf("below 10, shown by logs"),
             text.indexOf("copy directory id", text.indexOf("below 10, shown by logs")));
-        for (String assumption : List.of("what a voter acknowledged had reached its disk",
-            "neighbouring voter sets have overlapping majorities", "no quorum-state was lost",
-            "no second voter change was queued behind the first")) {
+        for (String assumption : List.of("each voter had flushed the records that it acknowledged",
+            "the majorities before and after each voter change overlap", "no quorum-state file was lost",
+            "the leader handled only one voter change at a time")) {
             assertTrue(section.contains(assumption), section);
         }
     }

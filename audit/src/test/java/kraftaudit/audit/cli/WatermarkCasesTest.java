@@ -60,6 +60,12 @@ class WatermarkCasesTest {
         }
     }
 
+    @Test
+    void theVotersOfASplitQuorumAreThoseFromBeforeTheSplit() {
+        String text = Ran.run("audit", Samples.folder("split-quorum").toString()).flat();
+        assertTrue(text.contains("1, 2, 3, 4, 5 (proven, last set at 2026-12-17 07:48:14Z, before the split)"), text);
+    }
+
     private Path stalledRemoval(String capture) throws Exception {
         Captures.unpack(STALLED_REMOVAL, folder);
         return folder.resolve(capture);

@@ -171,8 +171,8 @@ class VoterCasesTest {
             WrittenCapture.node(dead, 4, 1)).audit(folder);
         Finding lost = finding(report, "V10");
         assertEquals(Severity.NOTE, lost.severity());
-        assertEquals("the voter change at offset 11 was lost: adds 4; only on node1, node4; lost to epoch 3, proven by "
-            + "EPOCH_DATA at node2:offset=11", message(lost));
+        assertEquals("the voter change at offset 11 was lost: adds 4; only on node1, node4; lost to epoch 3, as shown by "
+            + "a leader's later write [EPOCH_DATA] at node2:offset=11", message(lost));
         assertEquals("node1", lost.where().copy());
         assertEquals(11, lost.where().offset().orElseThrow());
         String text = kraftaudit.audit.report.AuditText.render(report, "COPIES", kraftaudit.audit.report.Style.PLAIN);
