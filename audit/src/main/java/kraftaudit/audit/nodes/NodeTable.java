@@ -85,9 +85,7 @@ public final class NodeTable {
         Map<List<Object>, List<NodeEnd>> alike = new LinkedHashMap<>();
         end.nodes().stream().sorted(Comparator.comparing((NodeEnd node) -> node.vote() == NodeEnd.Vote.NONE)
                 .thenComparing(node -> node.vote() != NodeEnd.Vote.LEADS))
-            .forEach(node -> alike.computeIfAbsent(List.of(node.state(), withShutdown(node).cause(), node.vote(), node.broker(),
-                node.startup().map(Startup::phase), reservations(node), membership.note(node.id())),
-                any -> new ArrayList<>()).add(node));
+            .forEach(node -> alike.computeIfAbsent(rowKey(node), any -> new ArrayList<>()).add(node));
         Optional<Row> quorum = quorum().map(words -> new Row("Quorum", isSeenRunning || isLeaderless ? words
             : words + "; the files do not show whether the cluster is running"));
         return Stream.concat(quorum.stream(), alike.values().stream().map(this::row)).toList();
@@ -100,8 +98,17 @@ public final class NodeTable {
             words(List.of(node)))).toList();
     }
 
+    /** Nodes with equal keys share a row. All nodes that are perhaps down get the same words, whatever they did before. */
+    private List<Object> rowKey(NodeEnd node) {
+        if (node.state() == NodeEnd.State.PERHAPS_DOWN) {
+            return List.of(node.state());
+        }
+        return List.of(node.state(), withShutdown(node).cause(), node.vote(), node.broker(), node.startup().map(Startup::phase),
+            reservations(node), membership.note(node.id()));
+    }
+
     private Row row(List<NodeEnd> alike) {
-        List<Integer> ids = alike.stream().map(NodeEnd::id).toList();
+        List<Integer> ids = alike.stream().map(NodeEnd::id).sorted().toList();
         String name = nodes.name(ids);
         if (name.length() <= LONGEST_NAME) {
             return new Row(English.sentences(List.of(name)), words(alike));

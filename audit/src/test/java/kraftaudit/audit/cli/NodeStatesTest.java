@@ -230,6 +230,12 @@ class NodeStatesTest {
         assertEquals(code, Ran.run("audit", archive(SLOW), "--fail-on", urgency).code());
     }
 
+    @Test
+    void nodesThatMayHaveCrashedShareOneRow() {
+        CausesTest.assertHas(Ran.run("audit", "../samples/emergencies/power-loss.tar.xz").flat(),
+            "Nodes 1, 2 and 3 perhaps down after a crash");
+    }
+
     /** On the real node, creating the user failed until the level was 3.5-IV2. */
     @Test
     void scramUserWaitsForAHigherMetadataVersion() throws Exception {
