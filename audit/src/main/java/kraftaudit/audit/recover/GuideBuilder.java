@@ -58,10 +58,10 @@ final class GuideBuilder {
     private List<Part> before() {
         List<Part> before = new ArrayList<>(firstThought());
         before.add(words("A recovery repairs the cluster by editing Kafka's metadata log. " + RepairSteps.TRIED));
-        before.add(words("The steps need these variables on each node. `CONFIG` is the path of server.properties, exactly as "
-            + "the node's start command gives it, and `OLD` is a new folder outside the log directories. If a service runs "
-            + "Kafka, also set `START` and `STOP` to its commands. With TLS or SASL, set `CLIENT` to a file with the client "
-            + "settings."));
+        before.add(words("Set these variables on each node. `KAFKA` is where Kafka is installed. `CONFIG` is the path of "
+            + "server.properties, exactly as in the node's start command. `OLD` is a new folder for backups, outside the log "
+            + "directories. If Kafka runs as a service, set `START` and `STOP` to the commands that start and stop it. With TLS "
+            + "or SASL, set `CLIENT` to a file with the client settings."));
         before.add(part(Kind.COMMANDS, List.of("export KAFKA=/opt/kafka CONFIG=/etc/kafka/server.properties",
             "export RECOVERED=/tmp/recovered OLD=/var/lib/kafka-before-recovery")));
         return before;
@@ -162,7 +162,7 @@ final class GuideBuilder {
 
     private List<Part> back() {
         return List.of(words("Going back is safe only until a client writes, and only if a majority of the old controllers can "
-            + "start from their old logs. After that, copy all nodes and run `recover` again with `--from` an old controller. "
+            + "start from their old logs. Otherwise, copy all nodes and run `recover` again with `--from` an old controller. "
             + "The first command stops a node and checks that it has accepted no messages; continue only if it has passed on "
             + "every node (ACCEPT_LOSS=yes skips the check). Before the last command, restore each node's settings from OLD. Run "
             + "that command on the controllers first."),

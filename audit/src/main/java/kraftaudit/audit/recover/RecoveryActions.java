@@ -156,10 +156,10 @@ final class RecoveryActions {
             String listeners = Quote.property(endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(",")));
             lines.add("controller.listener.names="
                 + Quote.property(endpoints.stream().map(Endpoint::name).collect(Collectors.joining(","))));
-            String is = voter.alsoBroker() ? "# %s: those for clients stay as they are; the others are " : "%s=";
+            String is = voter.alsoBroker() ? "# %s: keep the broker's entries, and set the controller's to " : "%s=";
             lines.add(is.formatted("listeners") + listeners);
             // Before 3.9, Kafka refuses to advertise a controller's listener.
-            lines.add((recovery.dynamic() ? is : "# %s: only if it names the controller's listeners, they are ")
+            lines.add((recovery.dynamic() ? is : "# %s: if it has entries for the controller, set them to ")
                 .formatted("advertised.listeners") + listeners);
         }
         lines.add(quorumSetting());

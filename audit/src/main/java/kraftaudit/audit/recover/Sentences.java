@@ -44,8 +44,8 @@ public final class Sentences {
         RecoveryPlan.Addition addition = plan.addition();
         long ahead = addition.votersOffset() - addition.seenEnd();
         return ahead <= 0 || !plan.dynamic() ? Optional.empty() : Optional.of("""
-            The new voters are at offset %s. The log is padded up to there, to get ahead of nodes that were not copied.
-            The margin is %s records and %s elections.""".replace('\n', ' ')
+            Metadata offsets will jump to %s. The new log is padded by %s records and skips %s epochs, to get ahead of
+            nodes that were not copied.""".replace('\n', ' ')
             .formatted(addition.votersOffset(), ahead, addition.epoch() - addition.seenEpoch()));
     }
 
@@ -57,7 +57,7 @@ public final class Sentences {
         }
         // Voters in the log came with 3.9, whose level is 21.
         String release = MetadataVersions.name(plan.dynamic() ? Math.max(level, DYNAMIC) : level).replaceFirst("-.*", "");
-        return "This needs Kafka %s or later%s (metadata.version is %s).".formatted(release,
+        return "This needs Kafka %s or later%s, and metadata.version is %s.".formatted(release,
             level < MetadataVersions.LEAST_READ ? ", below 4.0" : "", MetadataVersions.shown(level));
     }
 
@@ -133,10 +133,10 @@ public final class Sentences {
         if (!loss.unseen().isEmpty()) {
             boolean one = loss.unseen().size() == 1;
             lines.add("""
-                MAY BE LOST: what was changed after %s. There is no intact copy of %s %s, and without %s nobody can say
-                whether more was committed. If a disk of %s can still be read, copy it and run `recover` again.""".formatted(
+                MAY BE LOST: any metadata change after %s. There is no intact copy of %s %s, which may have newer
+                committed records. If %s can still be read, copy it and run `recover` again.""".formatted(
                 Times.local(source.timestamp()).orElse("offset " + source.endOffset()), one ? "controller" : "controllers",
-                ids(loss.unseen().stream().map(Voter::id).toList()), one ? "it" : "them", one ? "it" : "theirs"));
+                ids(loss.unseen().stream().map(Voter::id).toList()), one ? "its disk" : "one of their disks"));
         }
         if (lines.size() == before) {
             lines.add("""
@@ -159,13 +159,13 @@ public final class Sentences {
         }
         Corrections corrections = plan.preparation().corrections();
         String raised = corrections.raises().isEmpty() ? ""
-            : " It also raises the leader epochs of " + English.count(corrections.raises().size(), "partition")
-                + " above those on the disks.";
-        String skipped = corrections.nextProducerId().isEmpty() ? ""
-            : " The new log skips all producer ids that the old quorum may have assigned." + raised;
-        return Stream.concat(Stream.of("Settings are rolled back too: if a lost change raised a retention limit, brokers apply "
-            + "the old limit again. A broker renames the folders of lost topics to `*-stray`; up to Kafka "
-            + Behaviour.DELETES_STRAY_FOLDERS.last() + " it deletes them." + skipped), repair.stream()).toList();
+            : " It also raises the leader epoch of " + English.count(corrections.raises().size(), "partition")
+                + ", so that no epoch on a broker's disk is reused.";
+        List<String> skipped = corrections.nextProducerId().isEmpty() ? List.of()
+            : List.of("The new log skips all producer ids that the old quorum may have assigned." + raised);
+        return Stream.of(List.of("If a lost change raised a retention limit, the brokers apply the old, lower limit again. "
+            + "A broker renames the folders of lost topics to `*-stray`; up to Kafka "
+            + Behaviour.DELETES_STRAY_FOLDERS.last() + " it deletes them."), skipped, repair).flatMap(List::stream).toList();
     }
 
     /** What stands before all else, a paragraph each: that no recovery is needed, and what a start would destroy. */

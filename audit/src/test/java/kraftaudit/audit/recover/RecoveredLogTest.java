@@ -273,7 +273,7 @@ final class RecoveredLogTest {
     @Test
     void thePlanExplainsTheMarginForNodesThatNobodyCopied() throws Exception {
         String text = PlanText.markdown(plan(Samples.folder("reconfiguration"), "1=new:9093", 100)).replaceAll("\\s+", " ");
-        assertTrue(text.contains("The new voters are at offset 218."), text);
-        assertTrue(text.contains("The margin is 100 records and 1000 elections."), text);
+        assertTrue(text.contains("Metadata offsets will jump to 218."), text);
+        assertTrue(text.contains("padded by 100 records and skips 1000 epochs"), text);
     }
 }
