@@ -84,7 +84,7 @@ public final class NodeWords {
             case DISK_REPLACED -> "down with an empty disk";
             default -> switch (node.broker()) {
                 case SHUT_DOWN, SHUTTING_DOWN -> "stopped";
-                case FENCED -> "down or unreachable";
+                case FENCED -> "out of contact with the quorum";
                 default -> "down";
             };
         };

@@ -68,7 +68,8 @@ public final class ProofText {
 
     private static String ends(Proof proof) {
         return proof.evidence().stream().filter(e -> e.offset().isPresent())
-            .map(e -> e.copy() + " to " + (e.offset().getAsLong() + 1)).distinct().sorted().collect(Collectors.joining(", "));
+            .map(e -> e.copy() + " up to offset " + (e.offset().getAsLong() + 1)).distinct().sorted()
+            .collect(Collectors.joining(", "));
     }
 
     /** Only the first place: the others are the same bytes on other copies, or files whose names explain them. */

@@ -94,8 +94,9 @@ public final class KafkaTools {
         UnaryOperator<KafkaCommand> ofPartition = command -> command.with("--topic", Variable.TOPIC)
             .with("--partition", Variable.PARTITION);
         return Action.of(Action.Type.FOLLOW_UP, "Once the cluster runs, look for hanging transactions on each broker. The first "
-            + "command only lists those that are older than 15 minutes, and misses one that the coordinator is trying in vain "
-            + "to end. If a consumer still gets nothing, look for one from before the crash with the second. The third ends one.")
+            + "command lists those older than 15 minutes, unless their coordinator is still trying to end them. If a consumer "
+            + "is still stuck, use the second command to find a transaction that has been open since before the crash. The third "
+            + "command aborts a transaction.")
             .run(List.of(tool.then("find-hanging").with("--broker-id", Variable.BROKER_ID),
                 ofPartition.apply(tool.then("describe-producers")),
                 ofPartition.apply(tool.then("abort")).with("--start-offset", Variable.OFFSET)));

@@ -28,7 +28,7 @@ public final class IncidentFactSheet {
         reach(facts, "Moving", incident.reach(Episode.Type.REASSIGNMENT), most);
         Reach returned = incident.reach(Episode.Type.LAST_LEADER_RETURNED);
         if (!returned.isEmpty()) {
-            facts.add(List.of("Last leader", "returned for " + Names.count(returned.partitions(), "partition")
+            facts.add(List.of("Re-elected", "the previous leader of " + Names.count(returned.partitions(), "partition")
                 + ". Kafka calls that an unclean election, but only messages that were not yet on disk can be lost"));
         }
         String lasted = TimeWords.lasted(incident.lasted()) + (IncidentParts.isIntermittent(incident) ? " (on and off)" : "");
@@ -78,7 +78,7 @@ public final class IncidentFactSheet {
     private static void reach(List<List<String>> facts, String name, Reach reach, String length, int most) {
         if (!reach.isEmpty()) {
             facts.add(List.of(name, Names.count(reach.partitions(), "partition") + length
-                + (reach.lasting() == 0 ? "" : ", " + Names.number(reach.lasting()) + " still at the end") + ": "
+                + (reach.lasting() == 0 ? "" : ", " + Names.number(reach.lasting()) + " ongoing when the log ends") + ": "
                 + Names.byTopic(reach, most)));
         }
     }

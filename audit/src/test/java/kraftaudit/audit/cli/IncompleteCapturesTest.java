@@ -237,8 +237,8 @@ class IncompleteCapturesTest {
         String text = flat("audit", "--details", folder);
         assertTrue(text.contains("everything below offset 10 of 10 is proven (below 3 a leader had reported the records as "
             + "committed; the later ones can no longer be lost)"), text);
-        assertTrue(text.contains("below 10, shown by logs of a majority of the voters, node1 to 10, node2 to 10, with no "
-            + "later epoch in node1/"), text);
+        assertTrue(text.contains("below 10, shown by logs of a majority of the voters, node1 up to offset 10, "
+            + "node2 up to offset 10, with no later epoch in node1/"), text);
         String section = text.substring(text.indexOf("below 10, shown by logs"),
             text.indexOf("copy directory id", text.indexOf("below 10, shown by logs")));
         for (String assumption : List.of("each voter had flushed the records that it acknowledged",
