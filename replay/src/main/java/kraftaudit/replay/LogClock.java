@@ -11,6 +11,8 @@ public final class LogClock {
     /** Timestamps outside the years 2000 to 2199 mean nothing. */
     private static final long FIRST = 946_684_800_000L;
     private static final long LAST = 7_258_118_399_999L;
+    /** This many offsets are quicker to read than to bisect. */
+    private static final int FEW_OFFSETS = 4096;
 
     private final List<LogPieces.Piece> pieces;
 
@@ -53,6 +55,9 @@ public final class LogClock {
             Run run = piece.run();
             if (piece.to() > offset && (run.lastTimestamp() > time || run.backMs() > 0)) {
                 Batches batches = Batches.open(piece.scan(), Math.max(offset, piece.from()), piece.to());
+                if (run.backMs() == 0 && offset <= piece.from()) {
+                    batches.seek(List.of(run), shortlyBefore(time, batches, piece), piece.to());
+                }
                 while (batches.nextBatch()) {
                     if (batches.maxTimestamp() > time && isTime(batches.maxTimestamp())) {
                         return OptionalLong.of(Math.max(batches.baseOffset(), piece.from()));
@@ -61,6 +66,22 @@ public final class LogClock {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** Bisects a piece whose times never go back. No batch below the result was written after the time. */
+    private static long shortlyBefore(long time, Batches batches, LogPieces.Piece piece) throws IOException {
+        long low = piece.from();
+        long high = piece.to();
+        while (high - low > FEW_OFFSETS) {
+            long middle = low + (high - low) / 2;
+            batches.seek(List.of(piece.run()), middle, middle + 1);
+            if (batches.nextBatch() && isTime(batches.maxTimestamp()) && batches.maxTimestamp() <= time) {
+                low = middle;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     private static boolean isTime(long timestamp) {
