@@ -115,6 +115,11 @@ final class Exploration {
         return excerpt.getReadOnlyProperty();
     }
 
+    /** Whether the excerpt is still that of an earlier scope. Showing it again would only delay the new one. */
+    boolean awaitsExcerpt() {
+        return !excerpt.get().scope().equals(scope.get());
+    }
+
     ReadOnlyObjectProperty<Story> story() {
         return story.getReadOnlyProperty();
     }
@@ -181,8 +186,8 @@ final class Exploration {
 
     /** Shows the whole history of a scope. */
     void choose(Scope wanted) {
-        showAll();
         narrow(wanted);
+        showAll();
     }
 
     /** Changes the scope, and leaves the view and the selection as they are. */

@@ -11,12 +11,14 @@ import javafx.scene.layout.VBox;
 /** The details of what is selected, with a link to each of their sections above them. */
 final class SummaryPane extends VBox {
     private final Summaries summaries;
+    private final Exploration exploration;
     private final FlowPane sections = new FlowPane(9, 0);
     private final ScrollPane scroll = new ScrollPane();
     private final Soon refill = new Soon(this::fill);
 
     SummaryPane(Summaries summaries, Exploration exploration) {
         this.summaries = summaries;
+        this.exploration = exploration;
         setId("summary");
         getStyleClass().add("summary-pane");
         setMinHeight(80);
@@ -36,10 +38,14 @@ final class SummaryPane extends VBox {
                 refill.ask();
             }
         });
+        exploration.scope().addListener((of, old, now) -> refill.ask());
         refill.ask();
     }
 
     private void fill() {
+        if (exploration.awaitsExcerpt()) {
+            return;
+        }
         boolean hadFocus = scroll.isFocusWithin();
         Paragraphs content = summaries.write();
         content.getStyleClass().add("summary");

@@ -103,7 +103,7 @@ final class Tables {
         Viewport viewport = exploration.model().viewport().get();
         Span span = Span.of(exploration.model().whole(), viewport);
         Asked now = new Asked(excerpt, story, span);
-        if (asked.filter(now::isSame).isPresent()) {
+        if (exploration.awaitsExcerpt() || asked.filter(now::isSame).isPresent()) {
             return;
         }
         asked = Optional.of(now);

@@ -177,7 +177,7 @@ public final class AnswerBenchmark {
 
     private boolean hasAnswered() {
         Exploration exploration = view.exploration();
-        return exploration.excerpt().get().scope().equals(exploration.scope().get()) && window.tools().searchField().isCurrent()
+        return !exploration.awaitsExcerpt() && window.tools().searchField().isCurrent()
             && view.model().askedTime().get().stream()
                 .allMatch(time -> exploration.then().get().filter(then -> then.time() == time).isPresent())
             && Stream.of(view.tables().partitions(), view.tables().changes())
