@@ -89,7 +89,7 @@ class CompleteHistoryTest {
     void aCheckpointIsNoChangeEvenWithoutTheLineThatLoadsIt() throws Exception {
         Path copy = Path.of(capture("lost-stays-undecided/node2"));
         Path log = copy.resolve("logs/server.log");
-        Files.writeString(log, Files.readString(log).replaceAll(".*Loading snapshot .*offset=451.*\\n", ""));
+        Files.writeString(log, Files.readString(log).replaceAll("(?m)^.*Loading snapshot .*offset=451.*\\n", ""));
         assertEquals("", changesAt(copy.toString(), "450"));
     }
 
@@ -128,7 +128,7 @@ class CompleteHistoryTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         (?s)^.*?\\n(\\[2026-12-30 09:44:2[4-9]) | a change that was truncated or aborted may not show
-        ().*transition to Leader.*epoch=2.*\\n  | lacks the lines around the election at 2026-12-30 09:44:18Z
+        (?m)^().*transition to Leader.*epoch=2.*\\n | lacks the lines around the election at 2026-12-30 09:44:18Z
         (?m)^(.{1000}).+                      | about the voters that could not be read
         """)
     void rotatedAndCutTextLogsAreNamed(String cut, String warning) throws Exception {

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import kraftaudit.audit.Locator;
@@ -42,6 +44,7 @@ class LaneTest {
             Random random = new Random(seed);
             List<Item> items = random(random, 1 + random.nextInt(300), 500);
             Lane lane = lane(items);
+            Map<Item, String> texts = new IdentityHashMap<>();
             for (int query = 0; query < 20; query++) {
                 Axis axis = random.nextBoolean() ? Axis.OFFSET : Axis.TIME;
                 double from = axis == Axis.OFFSET ? random.nextInt(520) - 10 : 1_700_000_000_000L + random.nextInt(60_000);
@@ -56,7 +59,7 @@ class LaneTest {
                 for (int i = 1; i < found.size(); i++) {
                     assertTrue(lane.from(found.get(i - 1), axis) <= lane.from(found.get(i), axis), "seed " + seed);
                 }
-                Comparator<Item> order = Comparator.comparing(Item::toString);
+                Comparator<Item> order = Comparator.comparing(item -> texts.computeIfAbsent(item, Item::toString));
                 expected.sort(order);
                 found.sort(order);
                 assertEquals(expected, found, "seed " + seed);
