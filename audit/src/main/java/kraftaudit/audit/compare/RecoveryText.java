@@ -143,7 +143,7 @@ final class RecoveryText {
     private static String role(Recovery.Role role) {
         return switch (role) {
             case VOTER -> "voter";
-            case OTHER_VOTER -> "former or unproven voter";
+            case OTHER_VOTER -> "former or proposed voter";
             case OBSERVER -> "observer";
             case UNKNOWN -> "unknown";
         };

@@ -341,7 +341,7 @@ final class RouteSteps {
             .noneMatch(later -> later.starts() && !Collections.disjoint(later.nodes(), move.nodes()));
         SettingsEdit edit = new SettingLines(members, move, member, planned).configured();
         if (edit.template().isPresent()) {
-            return setting(move, member, "Create server.properties, with the lines below.", edit);
+            return setting(move, member, "Create server.properties.", edit);
         }
         boolean isFirst = route.moves().stream().takeWhile(other -> other.before() != move.before())
             .noneMatch(earlier -> earlier.kind() == Kind.CONFIGURE && earlier.nodes().contains(member.id()));
@@ -350,7 +350,7 @@ final class RouteSteps {
                 + ": Keep server.properties as it is. It already names these controllers.");
         }
         String text = edit.values().isEmpty() ? "Edit server.properties" : "Put this into server.properties";
-        return setting(move, member, text + (isLast ? ", for the next start." : "."), edit);
+        return setting(move, member, text + (isLast ? ", for the next start (no restart is needed now)." : "."), edit);
     }
 
     private Action setting(Move move, Member member, String text, SettingsEdit edit) {

@@ -110,7 +110,7 @@ final class SettingLines {
     /** Every key that names the other node has to be set or removed. */
     private void newMachine() {
         remarks.add("Begin with a copy of the settings of " + template.map(id -> members.name(move.before(), List.of(id)))
-            .orElse("another controller") + ", and with empty log directories.");
+            .orElse("another controller") + ", and set the lines below in it. Its log directories must be empty.");
         remarks.addAll(new Credentials(members).ofNewMachine());
         values.put(ROLES, member.role() == Role.COMBINED ? "broker,controller" : "controller");
         values.put("node.id", Integer.toString(member.id()));

@@ -11,11 +11,11 @@ public enum Behaviour {
     HAS_DIRECTORY_IDS("3.7", "", "Each log directory has an id in `meta.properties`, and controllers register in the metadata "
         + "log."),
     CHECKS_LEVEL_FOR_JBOD("3.8", "", "A broker with several log directories logs a fault if `metadata.version` is below "
-        + "3.7-IV2. That began with 3.7.1."),
+        + "3.7-IV2. So does 3.7.1, but not 3.7.0."),
     HAS_TIERED_STORAGE("3.6", "", "A broker with tiered storage needs `remote.log.storage.manager.class.name`."),
     TIERS_ONE_DIRECTORY_ONLY("3.6", "3.7", "Tiered storage is refused together with several log directories."),
     PROMOTES_FUTURE_FOLDERS("3.7", "", "At the start, a `*-future` folder replaces the current one if the metadata already names "
-        + "its directory. That began with 3.7.1."),
+        + "its directory. Kafka 3.7.0 does not do that yet."),
     SHARES_PORT_OF_IP_VERSIONS("3.6", "", "Two listeners may have the same port if one has an IPv4 and the other an IPv6 "
         + "address."),
     HAS_DYNAMIC_QUORUM("3.9", "", "`controller.quorum.bootstrap.servers` can replace `controller.quorum.voters`, and a "

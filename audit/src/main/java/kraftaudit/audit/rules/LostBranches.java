@@ -175,7 +175,8 @@ final class LostBranches {
             .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
                 + owner + "."))
-            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the old metadata log of " + owner + ".")
+            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the old metadata log of " + owner
+                + ". This command shows the steps, and changes nothing yet.")
                 .tool("recover", "--from=" + Quote.shell(oldCopy) + " --voters " + voters + " --plan"));
     }
 
