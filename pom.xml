@@ -74,7 +74,8 @@
     <junit.version>5.14.5</junit.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>
-    <checkstyle.skip>false</checkstyle.skip>
+    <!-- The profile sweeps, which CI runs, turns it on. -->
+    <checkstyle.skip>true</checkstyle.skip>
     <checkstyle.version>12.3.1</checkstyle.version>
     <testfx.version>4.0.18</testfx.version>
     <monocle.version>17.0.10</monocle.version>
@@ -422,8 +423,11 @@
 
   <profiles>
     <profile>
-      <!-- The long sweeps with all their captures and seeds: mvn -B -Psweeps verify -->
+      <!-- Checkstyle, and the long sweeps with all their captures and seeds: mvn -B -Psweeps verify -->
       <id>sweeps</id>
+      <properties>
+        <checkstyle.skip>false</checkstyle.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
