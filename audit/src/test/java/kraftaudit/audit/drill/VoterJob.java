@@ -58,6 +58,7 @@ record VoterJob(Kind kind, String release, ClusterShape shape, List<Integer> fir
         return hasBroker ? Stream.concat(first.stream(), Stream.of(BROKER)).toList() : first;
     }
 
+    /** Formats all nodes, and starts the first voters. */
     void install(QuorumMachines machines) throws Exception {
         for (int node : nodes()) {
             machines.provide(node);
@@ -66,6 +67,8 @@ record VoterJob(Kind kind, String release, ClusterShape shape, List<Integer> fir
         for (int node : nodes()) {
             boolean isFirstVoter = shape.has(Feature.DYNAMIC) && node != BROKER;
             machines.format(node, isFirstVoter ? formatOption(machines, node) : "");
+        }
+        for (int node : first) {
             machines.start(node);
         }
     }

@@ -60,9 +60,12 @@ final class VoterJobDrill {
             }
         }
         require(QuorumView.within(PATIENCE_SECONDS, () -> view.voters(job.first()).equals(job.first())), "voters are missing");
+        // A broker that starts earlier can truncate the first voters record. It then misses the next one, and never registers.
+        int broker = machines.present().get(machines.present().size() - 1);
+        machines.start(broker);
         // A new broker on the second listener halts if it asks a controller that knows only the leader's first.
         for (int tries = 0; tries < 8 && !view.catchUp(machines.present(), 15); tries++) {
-            machines.start(machines.present().get(machines.present().size() - 1));
+            machines.start(broker);
         }
         require(view.catchUp(machines.present(), 15) && brokersServe(), "the brokers did not come up");
         require(createsTopic(Traffic.TOPIC), "no topic was created");
