@@ -63,8 +63,8 @@ final class Delta {
         return delta.position() <= limit ? Optional.of(delta.flip()) : Optional.empty();
     }
 
-    /** Rebuilds the file that a delta describes. */
-    static ByteBuffer apply(ByteBuffer base, ByteBuffer delta, int fileLength) {
+    /** Rebuilds the file that a delta describes. Most ranges are short, and much slower to copy from a mapped file. */
+    static ByteBuffer apply(byte[] base, ByteBuffer delta, int fileLength) {
         byte[] file = new byte[fileLength];
         int shift = 0;
         int at = 0;
@@ -75,7 +75,7 @@ final class Delta {
             delta.get(file, at, added);
             at += added;
             if (length > 0) {
-                base.get(at + shift, file, at, length);
+                System.arraycopy(base, at + shift, file, at, length);
             }
             at += length;
         }

@@ -33,7 +33,7 @@ final class SharedStore {
     /** Each thread unpacks the checkpoints of one node and day, which are most like each other. */
     private final Map<Thread, Base> bases = new ConcurrentHashMap<>();
 
-    private record Base(Path file, int length, Delta delta) {
+    private record Base(Path file, Delta delta) {
     }
 
     /** A file that only grows, so that each of its beginnings stays valid. */
@@ -92,12 +92,11 @@ final class SharedStore {
         Optional<ByteBuffer> delta = earlier.flatMap(known -> known.delta().describe(bytes, length / LEAST_SAVING));
         Path file = write(delta.orElse(ByteBuffer.wrap(bytes)));
         if (delta.isEmpty()) {
-            bases.put(Thread.currentThread(), new Base(file, length, new Delta(bytes)));
+            bases.put(Thread.currentThread(), new Base(file, new Delta(bytes)));
             return () -> map(file, length);
         }
         Path baseFile = earlier.get().file();
-        int baseLength = earlier.get().length();
-        return () -> Delta.apply(map(baseFile, baseLength), ByteBuffer.wrap(Files.readAllBytes(file)), length);
+        return () -> Delta.apply(Files.readAllBytes(baseFile), ByteBuffer.wrap(Files.readAllBytes(file)), length);
     }
 
     private Path write(ByteBuffer bytes) throws IOException {

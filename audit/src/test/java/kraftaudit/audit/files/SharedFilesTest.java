@@ -40,7 +40,7 @@ class SharedFilesTest {
             byte[] base = bytes(random, 1 + random.nextInt(1 << random.nextInt(19)));
             byte[] file = round % 10 == 0 ? bytes(random, base.length) : edited(base, random);
             ByteBuffer delta = new Delta(base).describe(file, 2 * file.length + 15).orElseThrow();
-            assertEquals(ByteBuffer.wrap(file), Delta.apply(ByteBuffer.wrap(base), delta, file.length), "round " + round);
+            assertEquals(ByteBuffer.wrap(file), Delta.apply(base, delta, file.length), "round " + round);
         }
     }
 
