@@ -156,10 +156,10 @@ public final class AnswerBenchmark {
             Collections.max(all));
     }
 
-    /** Processor time of the window's thread and of the thread for queries, in nanoseconds. */
+    /** Processor time of the window's thread and of the threads for queries, in nanoseconds. */
     private static long processorTime() {
         return Thread.getAllStackTraces().keySet().stream()
-            .filter(thread -> thread.getName().equals("query") || thread.getName().startsWith("JavaFX Application"))
+            .filter(thread -> thread.getName().matches("query|JavaFX Application.*|ForkJoinPool.commonPool.*"))
             .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId())).sum();
     }
 

@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
@@ -140,8 +142,8 @@ public final class ChangeIndex {
         }
         int[] listed = lists.of(scope);
         Wanted wanted = scope.wanted();
-        List<ChangeEntry> entries = new ArrayList<>();
-        Map<Map<PartitionSentences.Event, Integer>, String> summaries = new HashMap<>();
+        Map<Map<PartitionSentences.Event, Integer>, String> summaries = new ConcurrentHashMap<>();
+        List<Supplier<ChangeEntry>> entries = new ArrayList<>();
         int next = 0;
         for (Decision decision : decisions) {
             int from = next;
@@ -150,10 +152,11 @@ public final class ChangeIndex {
             }
             int[] chosen = from == next ? NONE : among(decision, Arrays.copyOfRange(listed, from, next), scope);
             if (chosen.length > 0 || wantsOthers(wanted, decision)) {
-                entries.add(part(decision, chosen, summaries));
+                entries.add(() -> part(decision, chosen, summaries));
             }
         }
-        return entries;
+        // A broker has thousands of entries, and writing their sentences takes most of the time.
+        return entries.parallelStream().map(Supplier::get).toList();
     }
 
     private static boolean wantsOthers(Wanted wanted, Decision decision) {
