@@ -60,7 +60,7 @@ class OneValueTest {
                 files.map(Path::toString).filter(name -> name.endsWith(".tar.xz")).sorted().forEach(captures::add);
             }
         }
-        return Sweep.of(captures.stream());
+        return Sweep.ofSlow(captures.stream());
     }
 
     private static JsonNode ask(String command, String capture) throws Exception {

@@ -121,7 +121,7 @@ class DumpFormatsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#swept")
     void linesFitTheirSchema(String name) throws IOException {
         Path sample = Samples.folder(name);
         JsonSchema schema = schema();

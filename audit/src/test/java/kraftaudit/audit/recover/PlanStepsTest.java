@@ -138,8 +138,12 @@ final class PlanStepsTest {
         assertEquals(before, files("the nodes"));
     }
 
+    static List<String> shells() {
+        return Sweep.of(List.of("sh", "bash"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"sh", "bash"})
+    @MethodSource("shells")
     void aCombinedNodeGoesForwardAndBack(String name) throws Exception {
         shell = name;
         recover("combined-node", "1");

@@ -18,15 +18,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The catalogue's text against the constants in Kafka's own classes. The build copies the jars, and names their folder. */
 @EnabledIfSystemProperty(named = "kafka.jars", matches = ".+")
 class CatalogueJarsTest {
+    static List<String> releases() {
+        return Sweep.of(List.of("4.4", "3.9", "3.6"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"3.6", "3.9", "4.4"})
+    @MethodSource("releases")
     void everyTemplateIsInTheReleasesThatItClaims(String release) throws IOException {
         Collection<StringBuilder> classes = classes(release);
         List<String> missing = new ArrayList<>();
