@@ -354,7 +354,7 @@
             <!-- Two processes keep two cores busy. Most tests are over before the second compiler would pay off. -->
             <forkCount>2</forkCount>
             <runOrder>${test.order}</runOrder>
-            <argLine>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
+            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
           </configuration>
         </plugin>
       </plugins>
