@@ -50,7 +50,7 @@ public record PrintedPlan(List<Step> steps) {
     public static void apply(Step step, Properties settings) throws IOException {
         settings.load(new StringReader(step.settings()));
         // A comment says what to change within a value.
-        Pattern.compile("(?m)^# (\\S+): .* are (\\S+)$").matcher(step.settings()).results().forEach(said -> settings
+        Pattern.compile("(?m)^# (\\S+): .* set .* to (\\S+)$").matcher(step.settings()).results().forEach(said -> settings
             .computeIfPresent(said.group(1), (key, value) -> value.toString().replaceFirst("CONTROLLER://[^,]+", said.group(2))));
         if (step.text().contains("Remove `controller.quorum.voters`")) {
             settings.remove("controller.quorum.voters");
