@@ -163,8 +163,8 @@ public final class Sentences {
                 + ", so that no epoch on a broker's disk is reused.";
         List<String> skipped = corrections.nextProducerId().isEmpty() ? List.of()
             : List.of("The new log skips all producer ids that the old quorum may have assigned." + raised);
-        return Stream.of(List.of("If a lost change raised a retention limit, the brokers apply the old, lower limit again. "
-            + "A broker renames the folders of lost topics to `*-stray`; up to Kafka "
+        return Stream.of(List.of("Settings are rolled back too. If a lost change raised a retention limit, the brokers apply the "
+            + "old, lower limit again. A broker renames the folders of lost topics to `*-stray`; up to Kafka "
             + Behaviour.DELETES_STRAY_FOLDERS.last() + " it deletes them."), skipped, repair).flatMap(List::stream).toList();
     }
 
