@@ -102,14 +102,19 @@ public final class Stories {
 
     /** A broker also connects to itself, for example to write transaction markers. */
     private static Optional<Tale> failedLogin(LogTrouble trouble, LogEvent event, String whoCannot, String when) {
-        if (!event.kind().equals("LOGIN_FAILED") || event.peer().isEmpty()) {
+        if (!event.kind().equals("LOGIN_FAILED") || peer(event).isEmpty()) {
             return Optional.empty();
         }
-        List<String> ids = trouble.events().stream().filter(other -> other.field(Field.TEXT).equals(event.field(Field.TEXT)))
-            .filter(other -> other.peer().isPresent()).map(other -> LogWords.value(other, Field.NODE)).distinct().toList();
-        boolean itself = ids.equals(trouble.node().nodeId().stream().mapToObj(Integer::toString).toList());
-        String peers = itself ? "its own listener" : (ids.size() == 1 ? "node " : "nodes ") + English.and(ids);
+        List<Integer> ids = trouble.events().stream().filter(other -> other.field(Field.TEXT).equals(event.field(Field.TEXT)))
+            .flatMap(other -> peer(other).stream()).distinct().toList();
+        boolean itself = ids.equals(trouble.node().nodeId().stream().boxed().toList());
+        String peers = itself ? "its own listener" : Names.nodes("node", ids);
         return Optional.of(Tale.of(whoCannot + " log in to " + peers + when + ": " + LogWords.value(event, Field.TEXT)));
+    }
+
+    private static Optional<Integer> peer(LogEvent event) {
+        return event.peer().filter(id -> id.matches("[0-9]{1,10}") && Long.parseLong(id) <= Integer.MAX_VALUE)
+            .map(Integer::valueOf);
     }
 
     private static Tale tailsCut(List<LogEvent> events, String node) {
