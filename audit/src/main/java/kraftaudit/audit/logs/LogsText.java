@@ -104,7 +104,7 @@ public final class LogsText {
         List<LogTrouble> others = bySymptom.get(false);
         if (!others.isEmpty()) {
             page.heading("Also");
-            others.stream().limit(MOST_TROUBLE).forEach(other -> page.line(2, 4, Stories.of(other).sentences()
+            others.stream().limit(MOST_TROUBLE).forEach(other -> page.line(2, 4, Stories.withRestart(other).sentences()
                 + (other.mayBeForged() && other.severity() != Severity.NOTE ? " A client could have forged this." : "")));
         }
         if (others.size() > MOST_TROUBLE) {

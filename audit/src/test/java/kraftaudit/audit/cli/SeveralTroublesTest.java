@@ -53,6 +53,12 @@ class SeveralTroublesTest {
             "partition folders of broker 13 (there are none on the disk)", "To learn more add the server.log of broker 13");
     }
 
+    @Test
+    void aKilledNodeThatCameBackDoesNotSeemToBeDown() {
+        assertHas(Ran.run("logs", "../samples/voter-changes.tar.xz").flat(),
+            "09:44:05Z. It was then restarted. Do", "09:44:10Z. It was then restarted.");
+    }
+
     @ParameterizedTest
     @CsvSource({"1, node 3", "3, its own listener"})
     void aBrokerCanFailToLogInToItself(int broker, String peer, @TempDir Path folder) throws Exception {

@@ -250,10 +250,15 @@ public final class Stories {
     /** For a headline that has no urgency beside it. A failure that a later start has ended must not read like a present one. */
     public static Tale presentFirst(LogTrouble trouble) {
         if (!trouble.isOvercome()) {
-            return of(trouble);
+            return withRestart(trouble);
         }
         String node = LogWords.node(trouble.node());
         return Tale.of(node + " failed earlier, but has since started successfully", failures(trouble, node).clause());
+    }
+
+    /** Without an urgency beside it, a killed node would seem to be still down. */
+    public static Tale withRestart(LogTrouble trouble) {
+        return of(trouble).thenIf(trouble.kind() == LogTrouble.Kind.VANISHED && trouble.isRestarted(), "it was then restarted");
     }
 
     private static Tale failures(LogTrouble trouble, String node) {
