@@ -108,7 +108,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         if (best.lacksUnproven() > 0) {
             String records = English.count(best.lacksUnproven(), "undecided record");
             reasons.add(best.brokenAt().isPresent() ? "its log has a break, and a start from it loses " + records
-                : "it lacks " + English.count(best.lacksUnproven(), "record") + " that other nodes may have committed");
+                : best.copy() + " lacks " + English.count(best.lacksUnproven(), "record")
+                    + " that other nodes may have committed");
         }
         if (!recovery.missing().isEmpty() && !recovery.majorityHere()) {
             List<Integer> missing = recovery.missing().stream().map(Voter::id).distinct().toList();

@@ -37,12 +37,24 @@ final class RecoveryText {
         }
         recovery.rest().ifPresent(rest -> rest(page, rest));
         givenUp(page, comparison, best);
-        recovery.ranking().stream().filter(Recovery.Ranked::longerButOlder).forEach(copy -> page.line(Page.Mark.BAD,
-            "WRONG CHOICE", 2, 4, ": " + copy.copy() + " has a longer log (" + copy.endOffset() + "), but its epoch "
-            + copy.lastEpoch() + " is older than epoch " + best.lastEpoch() + " of " + best.copy()
-            + ". As in an election, the epoch counts first."));
+        recovery.ranking().stream().filter(Recovery.Ranked::longerButOlder)
+            .forEach(copy -> longerButOlder(page, comparison, copy, best));
         page.blank();
         ranking(page, recovery, comparison.cluster());
+    }
+
+    /** After a split, the operator may keep either side that has committed records. */
+    private static void longerButOlder(Page page, Comparison comparison, Recovery.Ranked copy, Recovery.Ranked best) {
+        String text = copy.copy() + " has a longer log (" + copy.endOffset() + "), but its epoch " + copy.lastEpoch()
+            + " is older than epoch " + best.lastEpoch() + " of " + best.copy() + ".";
+        boolean isOtherSide = comparison.cluster().conflict() && comparison.branches().stream()
+            .filter(content -> content.proven() > 0).map(content -> content.branch().copies())
+            .anyMatch(copies -> copies.contains(copy.copy()) && !copies.contains(best.copy()));
+        if (isOtherSide) {
+            page.line(2, 4, text + " Choose it only if you want to keep its side of the split.");
+        } else {
+            page.line(Page.Mark.BAD, "WRONG CHOICE", 2, 4, ": " + text + " As in an election, the epoch counts first.");
+        }
     }
 
     private static String recommended(Recovery recovery, Recovery.Ranked best, Series series) {

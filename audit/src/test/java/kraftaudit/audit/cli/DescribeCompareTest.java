@@ -185,6 +185,14 @@ class DescribeCompareTest {
     // ---- compare ----
 
     @Test
+    void eitherSideOfASplitCanBeChosen() {
+        String out = run("compare", Samples.folder("split-quorum")).flat();
+        assertFalse(out.contains("WRONG CHOICE"), out);
+        assertTrue(out.contains("Choose it only if you want to keep its side of the split."), out);
+        assertTrue(out.contains("node3 lacks 460 records"), out);
+    }
+
+    @Test
     void everyChoiceSaysWhatItWouldLose() {
         WrittenLog shared = WrittenLog.of(BORN + "noop 2");
         write("node1", shared.then("noop 20").node("id", 1, 1));
