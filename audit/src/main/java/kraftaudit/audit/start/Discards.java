@@ -131,7 +131,16 @@ final class Discards {
         };
         boolean compared = reason != Reason.END_UNKNOWN && folders.stream().noneMatch(one -> one.why() == Why.NOT_COMPARED);
         String doubt = compared ? "" : "The files do not show exactly where the logs diverge. ";
-        return cause + doubt + "Messages at risk on " + name + ": " + offsets + ".";
+        return cause + doubt + "Messages at risk on " + name + ": " + offsets
+            + (reason == Reason.OTHER_BRANCH ? perhapsUncommitted(folders) : "") + ".";
+    }
+
+    /** Names the partitions that the headline counts although they add nothing to its number of committed messages. */
+    private static String perhapsUncommitted(List<Replica> folders) {
+        List<Replica> uncounted = folders.stream()
+            .filter(folder -> folder.discard().filter(discard -> !discard.losesCommitted()).isPresent()).toList();
+        return uncounted.isEmpty() || uncounted.size() == folders.size() ? ""
+            : " (those in " + BrokerRows.names(uncounted) + " are not known to be committed)";
     }
 
     /** Shorter words, where those of the finding are too long for a headline. */

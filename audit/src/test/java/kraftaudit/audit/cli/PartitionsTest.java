@@ -100,6 +100,7 @@ class PartitionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         unclean-2-elected | audit | Do not start broker 13: it would discard
+        unclean-2-elected | audit | (those in payments-1 are not known to be committed)
         unclean-2-elected | incidents | save the missing messages (at least 207, at most 263) from node13/data
         unclean-3-truncated | incidents | the files no longer tell
         unclean-3-truncated | partitions --topic orders-0 | began at offset 185 or before
