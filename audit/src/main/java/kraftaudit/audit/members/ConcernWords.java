@@ -325,12 +325,14 @@ final class ConcernWords {
 
     private Told staleBootstrap(List<Integer> ids) {
         boolean isCutOff = ids.stream().map(quorum::member).anyMatch(Member::isAway);
+        boolean isCorrected = ids.stream().allMatch(id -> quorum.member(id).configured().containsAll(quorum.voters()));
         return new Told(isCutOff ? Urgency.DOWN : Urgency.AT_RISK, CauseKind.SETTING, members.name(ids)
             + (isCutOff ? " cannot find the leader" : " will not find the next leader") + ", because "
             + (ids.size() == 1 ? "it" : "they") + " started with bootstrap servers that are no longer voters",
             IncidentWords.sentence("the settings in server.log name " + Names.nodes("controller",
                 quorum.member(ids.get(0)).inForce()) + ", but the quorum consists of " + members.name(quorum.voters())),
-            "A change of " + Addresses.SERVERS + " takes effect only after a restart.");
+            (isCorrected ? "The settings file already lists the current voters, but a change of " : "A change of ")
+                + Addresses.SERVERS + " takes effect only after a restart.");
     }
 
     private Told wrongAddresses(List<Integer> ids) {

@@ -183,6 +183,13 @@ class QuorumMembersTest {
     }
 
     @Test
+    void aCorrectedSettingsFileNeedsOnlyARestart() throws Exception {
+        String report = run("audit", "brokers-cut-off").flat();
+
+        assertTrue(report.contains("The settings file already lists the current voters"), report);
+    }
+
+    @Test
     void neitherARecoveryNorATextLogAdvisesAListOfVoters() throws Exception {
         String recovery = run("recover", "majority-gone --voters 1,4=kafka-4:25093,5=kafka-5:25093 --plan").flat();
         String logged = Ran.run("audit", capture("majority-gone").resolve("node4/logs").toString()).flat();
