@@ -102,9 +102,9 @@ final class RecoveryActions {
                 + "the partition folders, this plan cannot keep a replica that is behind from leading, and the other replicas "
                 + "would then discard their newest messages."));
         }
-        actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Copy the folder that `--output` wrote to the node, and "
-            + "set RECOVERED to its path. Set KAFKA, CONFIG and OLD as described above. The script deletes nothing, and "
-            + "`--dry-run` before the number of a step shows what it would do."));
+        actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Copy the folder created by `recover --output FOLDER` to the "
+            + "node, and set RECOVERED to its path. Set KAFKA, CONFIG and OLD as described above. The script deletes nothing, "
+            + "and `--dry-run` before the number of a step shows what it would do."));
     }
 
     /** @param keptDown the brokers whose folders have to be saved or repaired */
@@ -200,7 +200,7 @@ final class RecoveryActions {
             text += " It also restores the original names of *-stray folders. Do not do that by hand: with its old indexes, a "
                 + "folder loses its messages at the first retention check.";
         } else if (!isCutOff() && !Collections.disjoint(joining, brokers)) {
-            text += " Do this on one running broker at a time, and wait until it is back in sync.";
+            text += " If any brokers are still running, do this on one at a time, and wait until it is back in sync.";
         }
         actions.add(Action.of(Type.START_LAST, joining, text).with(tasks.rejoin(joining)));
     }
