@@ -85,7 +85,7 @@ class OperatorQuestionsTest {
             "diverge", "silences", "lane", "truncates"}) {
             assertEquals(0, Ran.run("explain", word).code(), word);
         }
-        assertTrue(Ran.run("explain", "committed").flat().startsWith("A record is committed once"));
+        assertTrue(Ran.run("explain", "committed").flat().startsWith("A metadata record is committed once"));
     }
 
     @Test
