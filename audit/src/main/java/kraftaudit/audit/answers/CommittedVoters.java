@@ -73,7 +73,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             : ""));
     }
 
-    /** After a split, the answer is that of the main branch. The other side shares it only up to the fork. */
+    /** After a split, these voters come from the main branch. The other side has them too only if they precede the fork. */
     private static String sideOfSplit(CaptureHistory history, VoterSpan span) {
         OptionalLong fork = history.branches().stream()
             .flatMapToLong(branch -> branch.forkOffset().stream().filter(offset -> offset < branch.provenEnd())).min();

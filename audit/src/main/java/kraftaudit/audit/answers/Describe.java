@@ -193,8 +193,8 @@ public final class Describe {
         }
         if (!ranges.isEmpty()) {
             long start = ranges.get(0).baseOffset();
-            return Optional.of("nothing proves that the high watermark of epoch " + latest + " passed its start at " + start
-                + (branch.provenEnd() > start ? ", though the record there can no longer be lost" : ""));
+            return Optional.of("nothing proves that the high watermark passed the first record of epoch " + latest
+                + ", at offset " + start + (branch.provenEnd() > start ? ", although that record can no longer be lost" : ""));
         }
         return Optional.of("a leader of epoch " + latest
             + " was elected, and no record of that epoch on this branch shows its high watermark");

@@ -159,7 +159,7 @@ public final class DescribeText {
             + (inferred ? " (at least; Kafka does not store the exact value)" : ""));
         if (inferred && part == Part.BOTH && answer.bounds().durableEnd() > answer.highWatermark()) {
             page.line(NAME, NAME, "(it may have reached " + answer.bounds().durableEnd()
-                + ": the records below that can no longer be lost)");
+                + ": the earlier records can no longer be lost)");
         }
         boolean idsOnly = part == Part.BOTH;
         if (!idsOnly) {
@@ -286,8 +286,8 @@ public final class DescribeText {
             durable(page, answer);
         }
         for (Transition change : answer.pending()) {
-            page.line(2, 6, "Later change at offset " + Names.number(change.offset()) + ": "
-                + VoterChangesText.what(change.change()) + " (" + outcome(change.status()).word() + ")");
+            page.line(2, 6, "This high watermark excludes the change at offset " + Names.number(change.offset()) + ": "
+                + VoterChangesText.what(change.change()) + " (outcome: " + outcome(change.status()).word() + ")");
         }
         ProofText.assumptions(page, 2, atEnd ? shown(answer) : shownFor(answer), described.strains());
         described.stopped().filter(any -> atEnd || !answer.exposed())
@@ -324,7 +324,7 @@ public final class DescribeText {
     }
 
     private static void evidence(Page page, Proof proof) {
-        page.line(6, 8, "Shown by " + ProofText.shownBy(proof) + ". [" + proof.kind() + "]");
+        page.line(6, 8, ProofText.evidence(proof));
     }
 
     private static void committed(Page page, Description answer, Optional<String> voters) {
@@ -351,7 +351,8 @@ public final class DescribeText {
         Description.Bounds bounds = answer.bounds();
         if (bounds.durableEnd() > Math.max(bounds.exposedEnd(), answer.highWatermark())) {
             page.line(2, 6, "The records below " + Names.number(bounds.durableEnd()) + " can no longer be lost."
-                + bounds.durableVoters().map(span -> " By then, the voters are " + QuorumWords.voters(span) + ".").orElse(""));
+                + bounds.durableVoters().map(span -> " At that offset, the voters are " + QuorumWords.voters(span) + ".")
+                    .orElse(""));
             bounds.durableProofs().stream().filter(p -> !shownFor(answer).contains(p))
                 .forEach(proof -> evidence(page, proof));
         }

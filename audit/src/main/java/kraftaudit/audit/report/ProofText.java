@@ -34,6 +34,11 @@ public final class ProofText {
         return proof.kind() + " proves that " + proves(proof.kind()) + ": " + shownBy(proof);
     }
 
+    /** The evidence as a sentence, followed by the kind of the proof. */
+    static String evidence(Proof proof) {
+        return "Shown by " + shownBy(proof) + ". [" + proof.kind() + "]";
+    }
+
     /** The evidence: copies, offset, file and position. It can be of a later epoch than the records that it proves. */
     static String shownBy(Proof proof) {
         return switch (proof.kind()) {
@@ -43,8 +48,8 @@ public final class ProofText {
             case EPOCH_DATA -> "a leader's later write" + records(proof);
             case LATER_CHANGE -> "a later voters record" + records(proof);
             case BROKER_EVENT -> "a broker or controller that had seen it committed" + records(proof);
-            case MAJORITY -> "logs of a majority of the voters, " + ends(proof) + ", with no later epoch in "
-                + files(proof.evidence());
+            case MAJORITY -> "the logs of a majority of the voters (" + ends(proof)
+                + "), none of which had moved on to a later epoch (" + files(proof.evidence()) + ")";
             case WHOLE_QUORUM -> "the logs of all stopped voters, " + ends(proof) + " (" + files(proof.evidence()) + ")";
             case OPERATOR -> "--high-watermark " + proof.endOffset();
         };

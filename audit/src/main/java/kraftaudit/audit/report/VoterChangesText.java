@@ -55,7 +55,7 @@ public final class VoterChangesText {
         page.line(change.status() == Status.LOST ? Page.Mark.BAD : change.status() == Status.UNPROVEN ? Page.Mark.ODD
             : Page.Mark.NONE,
             change.status().name(), 2, 6, "  " + appended(change) + ": " + what(change.change()));
-        page.line(6, 8, proven(change));
+        evidence(change).forEach(sentence -> page.line(6, 8, sentence));
         if (!change.overlaps().isEmpty()) {
             page.line(6, 8, "appended while nothing showed that the change at "
                 + English.list(change.overlaps())
@@ -75,29 +75,36 @@ public final class VoterChangesText {
 
     /** What proves the status of a change, and how long the quorum was in transition. */
     public static String proven(Transition change) {
-        String held = " (held by " + String.join(", ", change.holders()) + ")";
+        return String.join(" ", evidence(change));
+    }
+
+    private static List<String> evidence(Transition change) {
+        String holders = English.and(change.holders());
+        List<String> sentences = new ArrayList<>();
         if (change.status() == Status.LOST) {
-            String by = change.proofs().stream().findFirst()
-                .map(proof -> ", as shown by " + ProofText.shownBy(proof) + " [" + proof.kind() + "]")
-                .orElse("");
-            return "another branch has committed different records in its place" + by + "; it is still on " + String.join(", ",
-                change.holders())
-                + ", until a restart truncates it";
+            sentences.add("The quorum committed different records in its place.");
+            change.proofs().stream().findFirst().map(ProofText::evidence).ifPresent(sentences::add);
+            sentences.add("The change stays on " + holders + " until a restart truncates it.");
+        } else if (change.firstProof().isEmpty()) {
+            sentences.add("The change is on " + holders + ", but nothing shows that it was committed before the log ends at "
+                + "offset " + change.logEnd() + ".");
+            if (isUpdate(change)) {
+                sentences.add("Kafka acknowledges such an update before it is committed.");
+            }
+        } else {
+            Proof first = change.firstProof().get();
+            OptionalLong ms = change.pendingMs();
+            sentences.add("As of offset " + change.pendingTo().orElse(change.offset())
+                + (ms.isPresent() ? " (" + ProofText.seconds(ms.getAsLong()) + " later)" : "") + ", "
+                + ProofText.proves(first.kind()) + ".");
+            sentences.add(ProofText.evidence(first));
+            String others = change.proofs().stream().skip(1).map(Proof::kind).filter(kind -> kind != first.kind()).distinct()
+                .map(Enum::name).collect(Collectors.joining(", "));
+            if (!others.isEmpty()) {
+                sentences.add("Other proofs: " + others + ".");
+            }
         }
-        if (change.firstProof().isEmpty()) {
-            return "in transition from offset " + change.offset() + " to the end of the log at " + change.logEnd()
-                + ": nothing here shows that it was committed" + held
-                + (isUpdate(change) ? "; Kafka acknowledges such an update before it is committed" : "");
-        }
-        Proof first = change.firstProof().get();
-        OptionalLong ms = change.pendingMs();
-        String others = change.proofs().stream().skip(1).map(Proof::kind).filter(kind -> kind != first.kind()).distinct()
-            .map(Enum::name)
-            .collect(Collectors.joining(", "));
-        return "in transition up to offset " + change.pendingTo().orElse(change.offset())
-            + (ms.isPresent() ? " (" + ProofText.seconds(ms.getAsLong()) + ")" : "")
-            + "; by then " + ProofText.proves(first.kind()) + ", as shown by " + ProofText.shownBy(first) + " [" + first.kind()
-            + "]" + (others.isEmpty() ? "" : "; also " + others);
+        return sentences;
     }
 
     /** Whether a voter was updated in place, which UpdateRaftVoter does. */

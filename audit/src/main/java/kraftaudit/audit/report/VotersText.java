@@ -117,7 +117,8 @@ public final class VotersText {
                 + "be lost)"
             : "";
         return "everything below offset " + branch.provenEnd()
-            + (branch.provenEnd() <= branch.held().endOffset() ? " of " + branch.held().endOffset() : ", beyond every log here,")
+            + (branch.provenEnd() <= branch.held().endOffset() ? " (the log ends at " + branch.held().endOffset() + ")"
+                : ", beyond every log here,")
             + " is proven" + exposed + (branch.undecidedBeforeGaps().isEmpty() ? "" : ", except " + Undecided.beforeGaps(branch));
     }
 

@@ -92,7 +92,7 @@ public final class Words {
         return Optional.of(Locator.of(finding.where()).text()).filter(l -> !finding.where().copy().isEmpty());
     }
 
-    /** Such as {@code node1:offset=60, epoch 6, 2023-11-14T22:13:20.000Z, node1/__cluster_metadata-0/0.log@4586+72}. */
+    /** Such as {@code node1:offset=60, epoch 6, 2023-11-14T22:13:20.000Z, node1/0.log, 72 bytes at position 4586}. */
     static String where(Where where) {
         List<String> words = new ArrayList<>();
         if (!where.copy().isEmpty()) {
@@ -110,12 +110,13 @@ public final class Words {
         return String.join(", ", words);
     }
 
-    /** {@code file@position+length}; only the file if all of it is meant. */
+    /** Such as {@code 0.log, 72 bytes at position 4586}; only the file if all of it is meant. */
     public static String place(Place place) {
         if (place.position() == 0 && place.length() == 0) {
             return place.file();
         }
-        return place.file() + "@" + place.position() + (place.length() == 0 ? "" : "+" + place.length());
+        return place.file() + ", " + (place.length() == 0 ? "" : English.count(place.length(), "byte") + " ")
+            + "at position " + place.position();
     }
 
     /** Such as {@code Cluster kRaftAuditSampleClust0}, to begin a line with. */
