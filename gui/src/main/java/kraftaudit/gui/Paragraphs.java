@@ -84,12 +84,12 @@ final class Paragraphs extends VBox {
         return label;
     }
 
-    /** Text in which what stands between backticks is set as code. */
+    /** Text in which what stands between backticks is set as code. JavaFX styles and measures it faster than a label. */
     static Region coded(String words, String style) {
-        String[] parts = CanvasPen.printable(words).split("`", -1);
-        if (parts.length == 1 || parts.length % 2 == 0) {
-            return whole(words, style);
-        }
+        String printable = CanvasPen.printable(words);
+        String[] split = printable.split("`", -1);
+        boolean hasLoneBacktick = split.length % 2 == 0;
+        String[] parts = hasLoneBacktick ? new String[] {printable} : split;
         TextFlow flow = new TextFlow();
         for (int i = 0; i < parts.length; i++) {
             Text part = new Text(parts[i]);

@@ -9,10 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
-import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
+import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import kraftaudit.audit.explore.PartitionEntry;
 import kraftaudit.audit.explore.Span;
@@ -85,9 +86,9 @@ class IncidentTest {
             opened.state());
         assertTrue(opened.state().contains("21 partitions\norders, payments and 3 more topics\n"), opened.state());
         assertTrue(opened.node("verdict").getStyleClass().contains("violation"), "in the colour of trouble");
-        Label rest = opened.get(() -> (Label) opened.node("verdict").lookup(".plain"));
-        assertTrue(!rest.isVisible() && rest.getText().startsWith("Examined: metadata log"),
-            rest.getText());
+        Text words = opened.get(() -> (Text) opened.node("verdict").lookup(".plain"));
+        Node rest = words.getParent();
+        assertTrue(!rest.isVisible() && words.getText().startsWith("Examined: metadata log"), words.getText());
         opened.run(() -> ((Hyperlink) opened.node("more")).fire());
         assertTrue(rest.isVisible());
         opened.run(() -> opened.model().go(212));
