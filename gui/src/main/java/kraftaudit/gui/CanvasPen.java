@@ -69,7 +69,6 @@ final class CanvasPen implements Pen, Ink {
         background = Color.web(palette.background());
         for (Look look : Look.values()) {
             strokes.put(look, color(palette.stroke(look)));
-            fills.put(look, look.isDotted() ? pattern(look) : color(palette.fill(look)));
         }
         for (Type type : Type.values()) {
             texts.put(type, Color.web(palette.text(type)));
@@ -98,6 +97,11 @@ final class CanvasPen implements Pen, Ink {
         return web.equals("none") ? Color.TRANSPARENT : Color.web(web);
     }
 
+    /** Made on first use: a pattern is an image, and most pens draw only one sign of the legend. */
+    private Paint fillOf(Look look) {
+        return fills.computeIfAbsent(look, any -> look.isDotted() ? pattern(look) : color(palette.fill(look)));
+    }
+
     /** The dots as an image of twice the size, so that they stay sharp on high-resolution screens. */
     private Paint pattern(Look look) {
         int size = PATTERN * 2;
@@ -118,7 +122,7 @@ final class CanvasPen implements Pen, Ink {
     public void shape(double x, double y, double width, double height, Look look, Item item, int count) {
         Paint stroke = strokes.get(look);
         // Narrow trouble has no room for words, and needs the strong colour more.
-        Paint fill = width < NARROW && TROUBLE.contains(look) ? stroke : fills.get(look);
+        Paint fill = width < NARROW && TROUBLE.contains(look) ? stroke : fillOf(look);
         if (look == Look.VOTERS) {
             fill = color(palette.fill(look, item));
         }
@@ -211,7 +215,7 @@ final class CanvasPen implements Pen, Ink {
     @Override
     public void doubt(double x, double y, double width, double height) {
         gc.setGlobalAlpha(0.5);
-        gc.setFill(fills.get(Look.UNPROVEN));
+        gc.setFill(fillOf(Look.UNPROVEN));
         box(x, y, x + width, y + height);
         gc.setGlobalAlpha(1);
     }
@@ -229,7 +233,7 @@ final class CanvasPen implements Pen, Ink {
      */
     @Override
     public void curve(double[] curve, double[] area) {
-        gc.setFill(fills.get(Look.UNPROVEN));
+        gc.setFill(fillOf(Look.UNPROVEN));
         double end = curve[curve.length - 2];
         int on = 0;
         int back = area.length - 2;
