@@ -15,7 +15,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
@@ -143,20 +142,20 @@ public final class ChangeIndex {
         int[] listed = lists.of(scope);
         Wanted wanted = scope.wanted();
         Map<Map<PartitionSentences.Event, Integer>, String> summaries = new ConcurrentHashMap<>();
-        List<Supplier<ChangeEntry>> entries = new ArrayList<>();
-        int next = 0;
-        for (Decision decision : decisions) {
-            int from = next;
-            while (next < listed.length && listed[next] < decision.first() + decision.partitions().length) {
-                next++;
-            }
-            int[] chosen = from == next ? NONE : among(decision, Arrays.copyOfRange(listed, from, next), scope);
+        // A broker has thousands of entries, whose values lie all over the heap.
+        return decisions.parallelStream().<ChangeEntry>mapMulti((decision, entries) -> {
+            int from = countBelow(listed, decision.first());
+            int to = countBelow(listed, decision.first() + decision.partitions().length);
+            int[] chosen = from == to ? NONE : among(decision, Arrays.copyOfRange(listed, from, to), scope);
             if (chosen.length > 0 || wantsOthers(wanted, decision)) {
-                entries.add(() -> part(decision, chosen, summaries));
+                entries.accept(part(decision, chosen, summaries));
             }
-        }
-        // A broker has thousands of entries, and writing their sentences takes most of the time.
-        return entries.parallelStream().map(Supplier::get).toList();
+        }).toList();
+    }
+
+    private static int countBelow(int[] ascending, int limit) {
+        int found = Arrays.binarySearch(ascending, limit);
+        return found >= 0 ? found : -found - 1;
     }
 
     private static boolean wantsOthers(Wanted wanted, Decision decision) {
