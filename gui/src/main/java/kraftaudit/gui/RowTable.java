@@ -4,7 +4,6 @@ import atlantafx.base.theme.Styles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,6 +32,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.words.Names;
+import kraftaudit.gui.text.AnyCase;
 import kraftaudit.reader.capture.SystemReason;
 import org.kordamp.ikonli.feather.Feather;
 
@@ -68,6 +68,7 @@ final class RowTable<T> extends VBox {
     private final TextField filter = new TextField();
     private final HBox bar = new HBox(6);
     private final AtomicLong asked = new AtomicLong();
+    private final Soon search = new Soon(this::findRows);
     private long answered;
     private Rows<T> found = new Rows<>(List.of(), "");
     /** The query that still has to be run. */
@@ -116,7 +117,11 @@ final class RowTable<T> extends VBox {
         bar.setMinHeight(USE_PREF_SIZE);
         VBox.setVgrow(table, Priority.ALWAYS);
         getChildren().addAll(bar, table);
-        visibleProperty().addListener(any -> due.ifPresent(query -> refresh()));
+        visibleProperty().addListener((of, was, visible) -> {
+            if (visible && !isCurrent()) {
+                refresh();
+            }
+        });
     }
 
     /** Styles a text field for the bar above a table. */
@@ -252,11 +257,17 @@ final class RowTable<T> extends VBox {
         refresh();
     }
 
+    /** Waits for the end of the current event, which may change the question again or bring another table to the front. */
     private void refresh() {
+        asked.incrementAndGet();
+        search.ask();
+    }
+
+    private void findRows() {
         if (!isVisible()) {
             return;
         }
-        long question = asked.incrementAndGet();
+        long question = asked.get();
         Optional<Query<T>> query = due;
         Rows<T> known = found;
         UnaryOperator<List<T>> arrangement = arrangement();
@@ -290,7 +301,7 @@ final class RowTable<T> extends VBox {
 
     /** Filters and sorts as the controls say now. It can run on any thread. */
     private UnaryOperator<List<T>> arrangement() {
-        String words = filter.getText().strip().toLowerCase(Locale.ROOT);
+        String words = filter.getText().strip();
         Optional<TableColumn<T, ?>> by = table.getSortOrder().stream().findFirst();
         Optional<Column<T>> column = by.map(table.getColumns()::indexOf).map(columns::get);
         boolean ascending = by.filter(its -> its.getSortType() == TableColumn.SortType.ASCENDING).isPresent();
@@ -305,7 +316,7 @@ final class RowTable<T> extends VBox {
 
     private boolean has(T row, List<Column<T>> searched, String words) {
         for (Column<T> column : searched) {
-            if (column.text().apply(row).toLowerCase(Locale.ROOT).contains(words)) {
+            if (AnyCase.contains(column.text().apply(row), words)) {
                 return true;
             }
         }

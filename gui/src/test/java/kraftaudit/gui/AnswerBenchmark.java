@@ -137,6 +137,8 @@ public final class AnswerBenchmark {
                     exploration.choose(scope);
                     view.drawer().open(Drawer.Section.CHANGES);
                 });
+                // A filter that finds problems brings the table of partitions to the front.
+                time("open the changes", () -> view.drawer().open(Drawer.Section.CHANGES));
             }
             time("drop the filter", () -> exploration.choose(Scope.ALL));
             time("open the changes", () -> view.drawer().open(Drawer.Section.CHANGES));

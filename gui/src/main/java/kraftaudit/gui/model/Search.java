@@ -1,5 +1,7 @@
 package kraftaudit.gui.model;
 
+import static kraftaudit.gui.text.AnyCase.contains;
+
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -218,15 +220,5 @@ public final class Search {
             }
         }
         return true;
-    }
-
-    /** Ignores case, and creates no strings: there can be a million labels. */
-    private static boolean contains(String text, String word) {
-        for (int i = 0; i <= text.length() - word.length(); i++) {
-            if (text.regionMatches(true, i, word, 0, word.length())) {
-                return true;
-            }
-        }
-        return false;
     }
 }
