@@ -98,7 +98,7 @@ public final class QuorumWords {
     }
 
     static Optional<String> actedOn(VoterAnswer answer) {
-        return answer.actedOn().map(ids -> "the leader still used the old voters " + English.and(ids));
+        return answer.actedOn().map(ids -> "the leader acted on voters " + English.and(ids));
     }
 
     /** The voters and one word for their certainty, such as {@code 1, 2, 3 (undecided)}. */
