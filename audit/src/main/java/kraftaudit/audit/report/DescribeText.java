@@ -377,7 +377,8 @@ public final class DescribeText {
         page.line(2, 6, "The observers are the other copied nodes and the unfenced brokers. Kafka does not store which of them "
             + "were fetching.");
         if (answer.logEndOffset().isPresent()) {
-            page.line(2, 6, "LogEndOffset and Lag compare each copy with the longest one. Kafka does not store fetch times.");
+            page.line(2, 6, "LogEndOffset and Lag count only the records that match the log described here. Kafka does not "
+                + "store fetch times.");
         } else if (part != Part.BOTH) {
             page.line(2, 6, "Kafka does not store the log ends and fetch times of earlier moments.");
         }
