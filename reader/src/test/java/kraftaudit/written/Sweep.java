@@ -24,7 +24,7 @@ public final class Sweep {
 
     /** Which of these cases to take. The first is always among them. */
     public static <T> List<T> of(List<T> cases) {
-        return IntStream.range(0, cases.size()).filter(index -> index % STRIDE == 0).mapToObj(cases::get).toList();
+        return IntStream.range(0, cases.size()).filter(Sweep::takes).mapToObj(cases::get).toList();
     }
 
     /** Which of these captures to take. A new one does not change the choice of the others. */
@@ -35,6 +35,10 @@ public final class Sweep {
     /** For a sweep that takes about a second for each capture: a twentieth of them. */
     public static Stream<String> ofSlow(Stream<String> namesOrPaths) {
         return every(takesAll() ? 1 : SLOW_STRIDE, namesOrPaths);
+    }
+
+    static boolean takes(int index) {
+        return index % STRIDE == 0;
     }
 
     private static Stream<String> every(int stride, Stream<String> namesOrPaths) {

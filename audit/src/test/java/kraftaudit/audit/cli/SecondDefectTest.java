@@ -30,6 +30,7 @@ import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.RepairPlanner;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -273,6 +274,7 @@ class SecondDefectTest {
             "Start nodes " + others);
     }
 
+    @Swept
     @ParameterizedTest
     @ValueSource(strings = {"gap-before-last-segment", "two-half-replicas"})
     @DisabledOnOs(OS.WINDOWS)
@@ -283,6 +285,7 @@ class SecondDefectTest {
     }
 
     /** Real Kafka took the log directory offline for such a file. A shell does not see zeros when it reads one. */
+    @Swept
     @ParameterizedTest
     @ValueSource(ints = {0, 4})
     @DisabledOnOs(OS.WINDOWS)

@@ -16,6 +16,7 @@ import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ class DumpToolOracleTest {
     @TempDir
     Path folder;
 
+    @Swept
     @ParameterizedTest
     @MethodSource("kraftaudit.audit.dump.Dumped#samples")
     void printsWhatTheToolPrints(Path file) throws IOException {

@@ -25,6 +25,7 @@ import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
+import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -254,6 +255,7 @@ final class PlanStepsTest {
         assertEquals(List.of(), missing);
     }
 
+    @Swept
     @ParameterizedTest
     @ValueSource(strings = {"signups", "si"})
     void strayFoldersComeBackUnderTheNameOfTheirTopicAndWithoutTheirIndexes(String shortened) throws Exception {

@@ -15,6 +15,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ class BegunRecoveryTest {
     @TempDir
     private Path folder;
 
+    @Swept
     @ParameterizedTest
     @ValueSource(strings = {"--margin=10", "--dynamic"})
     void noNodeIsStartedAndNoRepairIsWritten(String option) throws Exception {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import kraftaudit.written.Sweep;
+import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ class RestartSimulationTest {
         assertTrue(new Trial(seed, canary).run().fault().isPresent());
     }
 
+    @Swept
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NONE", "UNCOMMITTED_CHANGES_ARE_TRUSTED",
         "LEADER_EPOCHS_ARE_NOT_COMPARED", "UNSEEN_SHUTDOWN_IS_TRUSTED"})
