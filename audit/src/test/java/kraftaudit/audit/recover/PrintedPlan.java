@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,6 +16,7 @@ public record PrintedPlan(List<Step> steps) {
     private static final Pattern STEP = Pattern.compile("(?ms)^(\\d+)\\. (.*?)(?=^\\d+\\. |^## |\\z)");
     private static final Pattern NODES = Pattern.compile("(?:node|broker|controller)s? ((?:\\d+(?:, | and )?)+)");
     private static final Pattern COMMAND = Pattern.compile("Run: `(.*)`");
+    private static final Pattern CHANGE_WITHIN_VALUE = Pattern.compile("# (\\S+): .* set .* to (\\S+)");
     private static final Pattern SETTING = Pattern.compile("(?m)^ {7,}((?:# )?[a-z.]+[=:].*)$");
 
     /** @param command empty if there is nothing to run */
@@ -50,8 +52,14 @@ public record PrintedPlan(List<Step> steps) {
     public static void apply(Step step, Properties settings) throws IOException {
         settings.load(new StringReader(step.settings()));
         // A comment says what to change within a value.
-        Pattern.compile("(?m)^# (\\S+): .* set .* to (\\S+)$").matcher(step.settings()).results().forEach(said -> settings
-            .computeIfPresent(said.group(1), (key, value) -> value.toString().replaceFirst("CONTROLLER://[^,]+", said.group(2))));
+        for (String comment : step.settings().lines().filter(line -> line.startsWith("#")).toList()) {
+            Matcher said = CHANGE_WITHIN_VALUE.matcher(comment);
+            if (!said.matches()) {
+                throw new IllegalStateException("unknown instruction: " + comment);
+            }
+            settings.computeIfPresent(said.group(1),
+                (key, value) -> value.toString().replaceFirst("CONTROLLER://[^,]+", said.group(2)));
+        }
         if (step.text().contains("Remove `controller.quorum.voters`")) {
             settings.remove("controller.quorum.voters");
         }
