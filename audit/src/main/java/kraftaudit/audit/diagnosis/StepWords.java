@@ -143,7 +143,7 @@ final class StepWords {
             case REPAIR_METADATA -> on(who + (action.nodes().size() > 1 ? ", in any order" : ""), action);
             case VERIFY -> (who.isEmpty() ? "Verify the repair. Join the verified.txt files of all nodes into one. This command"
                 : "On " + who + ": Verify the repair. Run the first command on each node, and join the verified.txt files of "
-                + "all nodes into one. The second command") + " then says whether it is complete.";
+                + "all nodes into one. The second command") + " then says whether the repair is complete.";
             case STOP, HOLD, CHECK, CHANGE_SETTING, RECOVER_QUORUM, PLACE_RECOVERED_LOG, WAIT, ADMINISTER,
                 RESTART_WITH_SETTING, FOLLOW_UP, RELEASE_CONTROLLERS, REPAIR_IN_TURN, REFETCH_METADATA -> on(who, action);
         };

@@ -73,7 +73,8 @@ final class FoldedRows {
             .filter(same -> !same.get(0).event().orElseThrow().fields().isEmpty())
             .sorted(Comparator.comparingLong(FoldedRows::count).reversed()).limit(MOST_VARIANTS - 1L).toList();
         List<List<LogRow>> rest = variants.stream().filter(same -> !frequent.contains(same)).toList();
-        LogRow others = joined(rest.stream().flatMap(List::stream).toList(), ", and " + (rest.size() - 1) + " more like it");
+        LogRow others = joined(rest.stream().flatMap(List::stream).toList(),
+            ", and " + English.count(rest.size() - 1, "other variant") + " of this message");
         return Stream.concat(frequent.stream().map(same -> joined(same, "")), Stream.of(others)).toList();
     }
 

@@ -23,8 +23,9 @@ import kraftaudit.replay.crash.Step;
 /** What a recovery adds to the one plan, by the role of each node. */
 final class RecoveryActions {
 
-    private static final String EMPTY_BROKER = " The plan protects only partitions whose brokers were copied. If another broker "
-        + "comes back empty and was the last replica in sync, THE OTHER REPLICAS DISCARD THEIR MESSAGES: back those up first.";
+    private static final String EMPTY_BROKER = " The plan protects only partitions whose brokers were copied. If a broker that "
+        + "was not copied comes back empty and was the last replica in sync, THE OTHER REPLICAS DISCARD THEIR MESSAGES. "
+        + "Back up those replicas first.";
 
     private final RecoveryPlan recovery;
     private final RecoveryTasks tasks;
@@ -220,8 +221,8 @@ final class RecoveryActions {
             }
             return;
         }
-        actions.add(Action.of(Type.ADMINISTER, former, "Make each of them a voter again. Give a new machine the id of a lost "
-            + "one, or the lost one's registration can block a later upgrade.").with(tasks.addController(former)));
+        actions.add(Action.of(Type.ADMINISTER, former, "Make each of them a voter again. If you replace a lost controller, reuse "
+            + "its node id, or its old registration can block a later upgrade.").with(tasks.addController(former)));
         String addresses = former.stream().map(id -> "," + Quote.property(formerAddress(id))).collect(Collectors.joining());
         List<Integer> running = nodes.all().stream().filter(id -> !held.contains(id)).toList();
         // A broker without a leader asks only the addresses in its settings, not the voters that it knows.

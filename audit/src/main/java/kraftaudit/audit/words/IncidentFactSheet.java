@@ -29,7 +29,8 @@ public final class IncidentFactSheet {
         Reach returned = incident.reach(Episode.Type.LAST_LEADER_RETURNED);
         if (!returned.isEmpty()) {
             facts.add(List.of("Re-elected", "the previous leader of " + Names.count(returned.partitions(), "partition")
-                + ". Kafka calls that an unclean election, but only messages that were not yet on disk can be lost"));
+                + " came back and was elected again. Kafka calls that an unclean election, but only messages that were not yet "
+                + "on disk can be lost"));
         }
         String lasted = TimeWords.lasted(incident.lasted()) + (IncidentParts.isIntermittent(incident) ? " (on and off)" : "");
         // A single record, such as a new registration, does not show how long the node was away.

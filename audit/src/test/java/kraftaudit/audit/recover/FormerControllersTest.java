@@ -70,7 +70,7 @@ final class FormerControllersTest {
         registered.put(3, newer);
         assertTrue(KafkaUpgrade.toTheNewestLevel(level, registered).contains("NONE"));
         assertTrue(PlanText.markdown(plan).replaceAll("\\s+", " ")
-            .contains("2 and 3: Make each of them a voter again. Give a new machine the id of a lost one"));
+            .contains("2 and 3: Make each of them a voter again. If you replace a lost controller, reuse its node id"));
     }
 
     private static VersionRange range(Event.RegisterController controller) {
