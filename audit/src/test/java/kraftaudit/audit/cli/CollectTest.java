@@ -30,6 +30,7 @@ import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Swept;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -77,6 +78,7 @@ class CollectTest {
         return new Ended(process.waitFor(), Files.readAllBytes(out), Files.readString(err));
     }
 
+    @Swept
     @ParameterizedTest
     @MethodSource("shells")
     void takesTextLogsOnlyWhenAskedAndNeverTheRequestLog(List<String> command) throws Exception {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.logs.LogSystem;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class ExportedLogsTest {
         return logs(text, "--format", "csv").out().replaceAll(",server\\.log,[0-9]+,", ",").lines().sorted().toList();
     }
 
+    @Swept
     @ParameterizedTest
     @EnumSource(LogSystem.class)
     void everyExportGivesTheAnswerOfThePlainFile(LogSystem system) throws IOException {

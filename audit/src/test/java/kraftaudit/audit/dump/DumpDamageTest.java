@@ -19,6 +19,7 @@ import kraftaudit.written.Damaging;
 import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
+import kraftaudit.written.Swept;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -114,6 +115,7 @@ class DumpDamageTest {
         return Arrays.copyOf(bytes, end);
     }
 
+    @Swept
     @ParameterizedTest
     @EnumSource(Sort.class)
     void everyByteIsThereOnceAndEveryLineCanBeRead(Sort sort) throws IOException {

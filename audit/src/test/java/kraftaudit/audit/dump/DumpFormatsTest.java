@@ -25,6 +25,7 @@ import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Swept;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -105,6 +106,7 @@ class DumpFormatsTest {
         assertEquals(json.all("zeros").size(), text.lines().stream().filter(l -> l.startsWith("zeros ")).count());
     }
 
+    @Swept
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#names")
     void formatsTellTheSame(String name) throws IOException {

@@ -247,7 +247,7 @@ final class PlanStepsTest {
         List<String> moving = List.of(command(PLACE), command(TAKE_BACK), command(REJOIN), PrintedPlan.back("restore"));
         Random random = new Random(1);
         List<Integer> missing = new ArrayList<>(files("the nodes").values());
-        for (int i = 0; i < 25; i++) {
+        for (int i = 0; i < Sweep.of(40); i++) {
             Shell.run(shell, folder, nodes.get(random.nextInt(nodes.size())), moving.get(random.nextInt(moving.size())));
         }
         assertFalse(files("set aside").isEmpty());

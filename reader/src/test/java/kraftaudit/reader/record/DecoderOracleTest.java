@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.written.Swept;
 import org.apache.kafka.common.message.KRaftVersionRecord;
 import org.apache.kafka.common.message.KRaftVersionRecordJsonConverter;
 import org.apache.kafka.common.message.LeaderChangeMessage;
@@ -121,6 +122,7 @@ class DecoderOracleTest {
      * Random damage to sound records: what Kafka reads must be read and printed alike, and what Kafka refuses must be
      * refused. The only exceptions are rules about the tag buffer that Kafka never breaks and does not check.
      */
+    @Swept
     @ParameterizedTest
     @MethodSource("dataRecords")
     void agreesWithKafkaOnDamagedRecords(TypeVersion is) throws IOException {

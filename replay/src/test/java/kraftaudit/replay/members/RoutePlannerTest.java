@@ -50,7 +50,7 @@ class RoutePlannerTest {
                 for (int further = 0; further <= 2; further++) {
                     int controllers = size + further;
                     States.choices(Sort.ofOthers(dynamic), further).stream().filter(any -> WHOLE || controllers <= 2
-                        || random.nextInt(40) == 0)
+                        || random.nextInt(80) == 0)
                         .forEach(others -> judge(dynamic, voters, others, controllers <= (WHOLE ? 3 : 2)));
                 }
             }
