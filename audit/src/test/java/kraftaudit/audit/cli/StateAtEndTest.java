@@ -168,6 +168,7 @@ class StateAtEndTest {
         log(2, STOPPED);
         assertEquals(List.of("ONGOING [2] true"), loggedTrouble());
         assertHas(Ran.run("logs", folder.toString()).flat(), "Node 2 was shut down at 2026-03-02 10:01:00Z");
+        assertHas(Ran.run("logs", "--format", "json", folder.toString()).flat(), "\"causeKind\" : \"STOPPED\"");
     }
 
     @Test

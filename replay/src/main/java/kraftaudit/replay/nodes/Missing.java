@@ -48,6 +48,11 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
 
     /** @param starting its last process, if that has neither finished starting nor ended */
     record ShutDown(LogTime since, Optional<KafkaProcess> starting) implements Missing {
+        /** Once somebody has started it again, the shutdown no longer explains why it is not serving. */
+        @Override
+        public Blame blame(int node) {
+            return new Blame(starting.isEmpty() ? CauseKind.STOPPED : CauseKind.NOT_SHOWN, List.of(node));
+        }
     }
 
     /** It lost the lead of the quorum, and {@link Reachability#BROKEN nothing has reached it} since. */
