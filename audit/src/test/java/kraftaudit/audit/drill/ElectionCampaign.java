@@ -201,7 +201,8 @@ public final class ElectionCampaign {
                         machines.run(1, "DATA=" + machines.data(1) + " " + filled);
                     }
                     if (!nodes.isEmpty() || step.get("nodes").isEmpty() || filled.contains("verify-")) {
-                        machines.run(1, filled);
+                        // The controller's CONFIG would make the script leave out the brokers.
+                        machines.run(1, "CONFIG= " + filled);
                     }
                 }
             }
