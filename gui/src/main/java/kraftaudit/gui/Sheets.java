@@ -27,6 +27,8 @@ final class Sheets {
 
     Sheets() {
         pane.usePredefinedTransitionFactories(null);
+        // Without a graphics card, a sheet that zooms in leaves a copy of itself in the corner of the window.
+        pane.setInTransitionFactory(null);
         pane.setId("sheets");
         pane.setFocusTraversable(false);
         pane.setAccessibleText("Sheet over the window");
