@@ -152,4 +152,13 @@ class IncidentTest {
         opened.run(() -> Action.RECOVER.run(opened.window()));
         assertTrue(opened.words("recover").startsWith("Bring the quorum back from node2"), opened.words("recover"));
     }
+
+    /** It was moved from broker 13 to 12 between its first outage and its last, as kafka-topics shows in topics.txt. */
+    @Test
+    void aPartitionIsListedWithTheReplicasOfItsLatestProblem() {
+        Exploration exploration = opened.open("night-of-trouble").view().exploration();
+        List<PartitionEntry> rows = opened.get(() -> exploration.excerpt().get().partitions(Story.NONE, Span.ALL));
+        assertEquals(List.of("11, 12"),
+            rows.stream().filter(row -> row.name().equals("payments-1")).map(PartitionEntry::replicas).toList());
+    }
 }

@@ -96,8 +96,9 @@ public record PartitionEntry(String name, Optional<Urgency> urgency, boolean rou
     /** Its brokers, each with the end of its log if its folder was read: {@code 1 (736), 3 (578)}. */
     public String replicas() {
         if (folders.isEmpty()) {
-            return episodes.stream().findFirst().map(first -> English.list(first.state().replicas().stream().boxed().toList()))
-                .orElse("");
+            // A reassignment may have moved it since its first problem.
+            return episodes.stream().reduce((earlier, later) -> later)
+                .map(last -> English.list(last.state().replicas().stream().boxed().toList())).orElse("");
         }
         return folders.get().replicas().stream().filter(replica -> replica.why() != Why.MARKED_DELETED)
             .map(PartitionEntry::replica).collect(Collectors.joining(", "));
