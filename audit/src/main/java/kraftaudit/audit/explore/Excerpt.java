@@ -133,7 +133,7 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
         long longest = alike.stream().mapToLong(episode -> episode.milliseconds(explorer.analysis().last())).max().orElse(0);
         String length = (alike.size() == 1 ? " for " : " for up to ") + TimeWords.lasted(longest);
         if (alike.stream().anyMatch(Episode::lasts)) {
-            length = " for " + TimeWords.lasted(longest) + " so far, and ongoing when the log ends";
+            length += " so far, and ongoing when the log ends";
         }
         String partitions = Names.count(alike.stream().map(Episode::partition).distinct().count(), "partition");
         return switch (type) {
