@@ -174,7 +174,9 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         figure.fields().forEach(field -> out.fact(field.name(), field.value()));
         if (figure instanceof ChangeFigure mark) {
             out.heading("Evidence for the outcome");
-            stories.cited(out, IncidentWords.sentence(mark.change().evidence()));
+            String evidence = IncidentWords.sentence(mark.change().evidence());
+            stories.links(out, evidence);
+            out.text(evidence);
         } else {
             figure.line().ifPresent(line -> stories.links(out, line.toString()));
         }
