@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** Long sweeps take a fifth of their inputs, and all of them in the Maven profile {@code sweeps} or with {@code -Dsweep}. */
 public final class Sweep {
     private static final int STRIDE = System.getProperty("sweep") == null ? 5 : 1;
-    private static final int SLOW_STRIDE = 20;
+    private static final int SLOW_STRIDE = 40;
 
     private Sweep() {
     }
@@ -32,7 +32,7 @@ public final class Sweep {
         return every(STRIDE, namesOrPaths);
     }
 
-    /** For a sweep that takes about a second for each capture: a twentieth of them. */
+    /** For a sweep that takes about a second for each capture: one in forty. */
     public static Stream<String> ofSlow(Stream<String> namesOrPaths) {
         return every(takesAll() ? 1 : SLOW_STRIDE, namesOrPaths);
     }

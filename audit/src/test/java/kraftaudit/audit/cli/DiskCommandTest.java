@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Swept;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,6 +140,7 @@ class DiskCommandTest {
         assertTrue(partitions(archive).toString().contains("chown -R 1001 "));
     }
 
+    @Swept
     @ParameterizedTest
     @CsvSource({"unformatted-log-dir, N01, 'node1/c is in log.dirs, but is empty and not formatted'",
         "lost-and-found, N04, node1/data/lost+found is not named like a partition"})

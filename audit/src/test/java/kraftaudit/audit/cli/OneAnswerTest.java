@@ -37,6 +37,7 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.simulation.SimulatedCapture;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
+import kraftaudit.written.Swept;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,7 @@ class OneAnswerTest {
     private record At(String branch, long highWatermark) {
     }
 
+    @Swept
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#swept")
     void ofSamples(String sample, @TempDir Path folder) throws Exception {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Swept;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,7 @@ class OnePeriodTest {
         return all.stream();
     }
 
+    @Swept
     @ParameterizedTest
     @MethodSource("captures")
     void allCommandsAndFormatsAgree(Path given) throws Exception {

@@ -42,6 +42,7 @@ import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
+import kraftaudit.written.Swept;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,7 @@ class OneValueTest {
         }
     }
 
+    @Swept
     @ParameterizedTest
     @MethodSource("captures")
     void allOutputsAgree(String given, @TempDir Path work) throws Exception {

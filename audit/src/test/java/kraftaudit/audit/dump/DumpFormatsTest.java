@@ -122,6 +122,7 @@ class DumpFormatsTest {
         }
     }
 
+    @Swept
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#swept")
     void linesFitTheirSchema(String name) throws IOException {

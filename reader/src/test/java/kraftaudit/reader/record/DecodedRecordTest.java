@@ -33,6 +33,7 @@ class DecodedRecordTest {
         return DecoderOracleTest.dataRecords();
     }
 
+    @Swept
     @ParameterizedTest
     @MethodSource("dataRecords")
     void holdWhatKafkaPrints(TypeVersion is) throws IOException {

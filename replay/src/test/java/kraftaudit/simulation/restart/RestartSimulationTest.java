@@ -43,6 +43,7 @@ class RestartSimulationTest {
     }
 
     /** The other traps cost availability and no message, so they are the planner's to avoid. */
+    @Swept
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NONE", "ISR_HAS_A_BROKER_THAT_NEVER_RETURNS",
         "CHECKPOINT_BEYOND_THE_LOG_IS_IGNORED", "LEADER_EPOCHS_ARE_NOT_COMPARED"})
