@@ -181,6 +181,11 @@ final class LeaderAtEnd {
             .filter(incident -> incident.type() == Incident.Type.NO_QUORUM_LEADER
                 || incident.type() == Incident.Type.ELECTION_STORM)
             .map(RootCause::of).toList();
+        List<Absence> slowLinks = failures(analysis, quorum.voters()).stream()
+            .filter(fault -> fault.isHeldBack() && fault.from() <= quorum.shortTerms().get(0).last()).toList();
+        if (slowLinks.size() == 1 && quorum.worksWithout(List.of(slowLinks.get(0).node()))) {
+            return disruptedBy(slowLinks.get(0), Nodes.of(analysis)).joining(between);
+        }
         return Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS,
             "The quorum has no leader: the controllers reach each other, but too slowly.")
             .joining(between).as(Assessment.Role.CAUSE).about(quorum.campaigning())
@@ -193,6 +198,18 @@ final class LeaderAtEnd {
             .needs(Action.of(Action.Type.CHANGE_SETTING, quorum.campaigning(), "If the delay has to stay, raise "
                 + "controller.quorum.fetch.timeout.ms, controller.quorum.election.timeout.ms and "
                 + "controller.quorum.request.timeout.ms."));
+    }
+
+    /** Without pre-vote, one voter whose fetches time out can end every term, although the others reach each other. */
+    private static Assessment disruptedBy(Absence slowLink, Nodes nodes) {
+        List<Integer> voter = List.of(slowLink.node());
+        return Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS,
+                "The quorum has no leader: " + nodes.name(voter) + " has a slow link, and keeps starting new elections.")
+            .as(Assessment.Role.CAUSE).about(voter).blaming(slowLink.blame())
+            .because(AbsenceWords.evidence(slowLink, nodes::name).stream().toList())
+            .because("A voter that cannot fetch from the leader starts an election, which can force that leader to step down.")
+            .because(IncidentWords.sentence(epochs(nodes.quorum())))
+            .needs(AbsenceSteps.whileAway(slowLink));
     }
 
     private static Assessment failing(ClusterInput input, Nodes nodes) {

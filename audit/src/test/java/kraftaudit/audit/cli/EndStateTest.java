@@ -60,6 +60,13 @@ class EndStateTest {
     }
 
     @Test
+    void oneVoterWithASlowLinkIsBlamedAlone() throws Exception {
+        JsonNode audit = audit(input("slow-voter-ends-every-term"));
+        assertEquals("DOWN SLOW_NETWORK [1]", typedDiagnoses(audit).get(0));
+        assertFalse(audit.get("plan").findValuesAsText("action").contains("RESTART"), "the other voters need no change");
+    }
+
+    @Test
     void addressesThatWorkForABrokerAreRightForTheControllers() throws Exception {
         assertEquals(List.of(), typedDiagnoses(audit(input("forwarded-controller-ports"))));
     }
