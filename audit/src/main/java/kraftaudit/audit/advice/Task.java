@@ -111,7 +111,10 @@ public record Task(List<String> lines, Optional<Done> done, List<Step> effects, 
 
     /** The line that runs the repair program in a log directory. */
     public static String program(String name, NodeCopy node, Disk disk, String command) {
-        return call("program", name, disk.nodeId().orElse(node.id()), disk.clusterId().orElse(""),
+        List<String> paths = node.disks().stream().flatMap(one -> node.path(one).stream()).filter(path -> path.startsWith("/"))
+            .toList();
+        String logDirs = paths.size() < 2 ? "" : "log_dirs=" + quoted(String.join(",", paths)) + " ";
+        return logDirs + call("program", name, disk.nodeId().orElse(node.id()), disk.clusterId().orElse(""),
             disk.id().map(DirectoryId::toString).orElse("")) + " " + command;
     }
 }

@@ -26,6 +26,7 @@ import java.util.zip.ZipInputStream;
  *
  * <p>MODE is {@code real}, {@code dry}, or {@code verify}, which only succeeds if the disk shows that the step is done. In a
  * real run, {@code install}, {@code rescue} and {@code holds} verify their result too, and print nothing but the receipt.
+ * The system property {@code log.dirs} lists all log directories of a node that has several.
  */
 public final class Fix {
     private static final int COMMAND = 7;

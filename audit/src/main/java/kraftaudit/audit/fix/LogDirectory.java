@@ -9,9 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.PartitionMetadata;
 
@@ -97,12 +99,36 @@ final class LogDirectory implements AutoCloseable {
             if (Files.exists(file)) {
                 lock = Optional.of(FileChannel.open(file, StandardOpenOption.WRITE));
             }
-            if (lock.isPresent() && lock.get().tryLock() == null || isOpenElsewhere()) {
+            if (lock.isPresent() && lock.get().tryLock() == null || isOpenElsewhere() || isSiblingLocked()) {
                 throw new Refusal("Kafka is running");
             }
         } catch (OverlappingFileLockException taken) {
             throw new Refusal("Kafka is running");
         }
+    }
+
+    /**
+     * A broker releases the lock of a directory that has gone offline, and runs on with the others. Those do not count if this
+     * directory is only a copy in another place.
+     */
+    private boolean isSiblingLocked() throws IOException {
+        Set<Path> directories = new HashSet<>();
+        for (String name : System.getProperty("log.dirs", "").split(",")) {
+            if (!name.isEmpty() && Files.isDirectory(Path.of(name))) {
+                directories.add(Path.of(name).toRealPath());
+            }
+        }
+        if (!directories.remove(path)) {
+            return false;
+        }
+        for (Path file : directories.stream().map(sibling -> sibling.resolve(".lock")).filter(Files::isReadable).toList()) {
+            try (FileChannel channel = FileChannel.open(file)) {
+                if (channel.tryLock(0, Long.MAX_VALUE, true) == null) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** A combined node takes its lock only once it has found a quorum. Until then, its open metadata log gives it away. */

@@ -155,6 +155,7 @@ write_file() (
 )
 
 # program NAME NODE CLUSTER_ID DIRECTORY_ID COMMAND... runs the repair program in this log directory.
+# If the node has several log directories, $log_dirs lists them, so that the program can check all their locks.
 program() {
   java=${JAVA_HOME:+$JAVA_HOME/bin/}java
   command -v "$java" >/dev/null || no 'this step needs Java 17: put it on the PATH, or set JAVA_HOME'
@@ -162,8 +163,8 @@ program() {
   mode=real
   [ -z "${DRY_RUN:-}" ] || mode=dry
   [ -z "${VERIFY:-}" ] || mode=verify
-  LC_ALL=C.UTF-8 "$java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$FIX/fix.jar" kraftaudit.audit.fix.Fix \
-    "$mode" "$PWD" "${OLD:-}" "$@" && return
+  LC_ALL=C.UTF-8 "$java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dlog.dirs="${log_dirs:-}" -cp "$FIX/fix.jar" \
+    kraftaudit.audit.fix.Fix "$mode" "$PWD" "${OLD:-}" "$@" && return
   [ $? = 4 ] || no 'fix.jar did not finish: copy the folder of the plan again, check for Java 17, and repeat this step'
   exit 1
 }
