@@ -2,11 +2,13 @@ package kraftaudit.audit.replicas;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
@@ -30,6 +32,7 @@ final class FolderSorting {
     private final List<Disk> outside;
     /** The partitions whose *-future folder lies in the directory that the metadata names. */
     private final Set<String> promoted = new HashSet<>();
+    private final Map<Disk, Boolean> offline = new IdentityHashMap<>();
     private boolean hasSegments;
 
     FolderSorting(BrokerCopy broker, Metadata metadata) {
@@ -103,7 +106,26 @@ final class FolderSorting {
 
     Why of(Disk disk, PartitionFolder folder) {
         Why why = ofStopped(disk, folder);
-        return broker.changing() && !holdsWhileRunning(why, folder) ? Why.CHANGING : why;
+        // Between online directories, a second folder may only mean that the partition was moved while it was copied.
+        boolean isLeftBehind = why == Why.TWICE && isOffline(disk);
+        return broker.changing() && !isLeftBehind && !holdsWhileRunning(why, folder) ? Why.CHANGING : why;
+    }    /** Whether Kafka has taken a directory offline, or does so when it loads it. */
+    synchronized boolean isOffline(Disk disk) {
+        return offline.computeIfAbsent(disk, this::showsFailure);
+    }
+
+    /** Kafka gives up a directory with a file that it cannot parse, and releases the lock of any directory that has failed. */
+    private boolean showsFailure(Disk disk) {
+        boolean isUnlocked = wasSeen(disk, CopyNotes.Kafka.STOPPED)
+            && broker.node().disks().stream().anyMatch(other -> wasSeen(other, CopyNotes.Kafka.RUNNING));
+        boolean hasBadCheckpoint = disk.contents().offsets().files().values().stream()
+            .anyMatch(file -> !file.notRead() && file.value().isEmpty());
+        return isUnlocked || hasBadCheckpoint
+            || disk.contents().folders().stream().anyMatch(folder -> folder.has(PartitionFolder.Flaw.Type.MALFORMED));
+    }
+
+    private static boolean wasSeen(Disk disk, CopyNotes.Kafka kafka) {
+        return disk.notes().filter(notes -> notes.kafka() == kafka).isPresent();
     }
 
     /** Kafka writes partition.metadata before the first batch, and renames its small files into place. */

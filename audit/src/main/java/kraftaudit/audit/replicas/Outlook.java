@@ -64,15 +64,18 @@ public record Outlook(String name, Optional<Entity> partition, List<Replica> rep
             }
         }
         return false;
-    }
-
-    /** The folder that a broker takes for this partition. */
+    }    /** The folder that a broker takes for this partition. Of two, that is the one that it could load, or else the longer. */
     public Optional<Replica> served(int broker) {
+        Replica found = null;
         for (Replica replica : replicas) {
             if (replica.broker() == broker && replica.isServed()) {
-                return Optional.of(replica);
+                if (replica.why().fate() != Fate.FATAL) {
+                    return Optional.of(replica);
+                } else if (found == null || replica.holdsMoreThan(found)) {
+                    found = replica;
+                }
             }
         }
-        return Optional.empty();
+        return Optional.ofNullable(found);
     }
 }

@@ -67,6 +67,9 @@ final class PartitionModel {
     /** Of two folders, the plan keeps the better one. Kafka prefers a *-future folder that the metadata already names. */
     private Optional<Replica> loaded(int broker) {
         boolean promotes = outlook.has(broker, Why.REPLACED_BY_FUTURE);
+        if (isRunning(broker) && outlook.has(broker, Why.TWICE)) {
+            return outlook.served(broker);
+        }
         return outlook.best(one -> one.broker() == broker && (promotes ? one.why() == Why.MOVING : one.isServed()));
     }
 
@@ -125,7 +128,13 @@ final class PartitionModel {
 
     private boolean missedUncleanLeader(Replica replica) {
         return replicas.elections().after(partition, replica).isPresent()
-            || mayHaveOtherBranch(replica) && missedCrashedLeader.test(replica);
+            || mayHaveOtherBranch(replica) && missedCrashedLeader.test(replica) || wasLeftBehind(replica);
+    }
+
+    /** Its broker may have run on without this folder, so the end of its metadata log does not show which leaders it missed. */
+    private boolean wasLeftBehind(Replica replica) {
+        boolean mayHaveDiverged = replica.discard().isPresent() || replica.why() == Why.MALFORMED_FILE && replica.log().exact();
+        return isLed() && mayHaveDiverged && (replica.why() == Why.TWICE || replicas.isInOfflineDirectory(replica));
     }
 
     /** What lies behind a hole is not part of the log that was compared with the leader's. */

@@ -238,6 +238,10 @@ public final class Replicas {
         return brokers.containsKey(replica.broker()) && brokers.get(replica.broker()).isEmptied(replica.folder().orElseThrow());
     }
 
+    boolean isInOfflineDirectory(Replica replica) {
+        return brokers.containsKey(replica.broker()) && brokers.get(replica.broker()).isOffline(replica.disk().orElseThrow());
+    }
+
     /** Whether some broker is known to compact a partition. */
     public synchronized boolean mayBeCompacted(Entity partition) {
         loadFolders();

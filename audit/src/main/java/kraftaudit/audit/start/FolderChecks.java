@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Purpose;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Why;
+import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.identity.FileReading;
@@ -21,18 +24,23 @@ final class FolderChecks {
     private static final Action COPY_AGAIN = Action.of(Action.Type.FOLLOW_UP,
         "Copy it again, with the rights of Kafka's user and with links followed.");
 
+    private final Analysis analysis;
+    private final DuplicateFolders duplicates;
     private final BrokerRows rows;
     private final BrokerCopy node;
     private final List<Problem> found = new ArrayList<>();
 
-    private FolderChecks(BrokerRows rows) {
+    private FolderChecks(Analysis analysis, BrokerRows rows) {
+        this.analysis = analysis;
+        duplicates = new DuplicateFolders(analysis, rows);
         this.rows = rows;
         node = rows.node();
     }
 
-    static List<Problem> of(BrokerRows rows) {
-        FolderChecks checks = new FolderChecks(rows);
+    static List<Problem> of(Analysis analysis, BrokerRows rows) {
+        FolderChecks checks = new FolderChecks(analysis, rows);
         checks.names();
+        checks.found.addAll(checks.duplicates.problems());
         rows.node().node().disks().stream().filter(disk -> !rows.node().node().isOutsideLogDirs(disk))
             .forEach(checks::smallFiles);
         checks.damage();
@@ -56,26 +64,7 @@ final class FolderChecks {
                 DiskCommands.forEach(Action.Type.REPAIR_FILES, node, misnamed,
                     "Move every folder that is not a partition out of the log directory",
                     (commands, one) -> commands.moveOut(one.folderName())).about(Purpose.Simple.MISNAMED_FOLDERS)));
-        }
-        List<Replica> worse = rows.where(one -> one.why() == Why.TWICE && one != better(one));
-        if (!worse.isEmpty()) {
-            found.add(Problem.of("N04", Effect.REFUSES, node, "two of its log directories hold " + BrokerRows.names(worse),
-                DiskCommands.forEach(Action.Type.REPAIR_FILES, node, rows.with(Why.TWICE),
-                    "Keep the folder with the later end, and move the other away. "
-                    + "The kept one needs new indexes: after a failed start, its time index makes retention delete the messages",
-                    (commands, one) -> {
-                        if (worse.contains(one)) {
-                            commands.moveDoubleOut(one.folderName(), better(one));
-                        } else {
-                            commands.moveIndexesOut(one.folderName());
-                        }
-                    }).about(Purpose.Simple.DOUBLE_FOLDERS)));
-        }
-    }
-
-    private Replica better(Replica twice) {
-        return rows.outlook(twice).best(other -> other.broker() == twice.broker() && other.why() == Why.TWICE).orElseThrow();
-    }
+        }    }
 
     /** Kafka takes a file that it cannot parse for a failed disk. */
     private void smallFiles(Disk disk) {
@@ -98,6 +87,9 @@ final class FolderChecks {
         });
         disk.contents().badListing().ifPresent(listing -> unread(listing.name()));
         for (Replica replica : rows.where(one -> one.why() == Why.MALFORMED_FILE && one.disk().orElseThrow() == disk)) {
+            if (duplicates.movesAway(replica)) {
+                continue;
+            }
             replica.folder().orElseThrow().flaws().stream().filter(flaw -> flaw.type() == Flaw.Type.MALFORMED).forEach(flaw -> {
                 files.add(replica.folderName() + "/" + flaw.file() + DirectoryChecks.markNote(replica.folder().get().flaws()
                     .contains(new Flaw(Flaw.Type.BYTE_ORDER_MARK, flaw.file(), 0))));
@@ -110,13 +102,24 @@ final class FolderChecks {
             commands.moveIndexesOut(replica.folderName());
         }
         if (!files.isEmpty()) {
-            boolean vital = disk.hasMetadataLog() || node.whole() && node.node().disks().stream().filter(Disk::servedBroker)
-                .count() == 1;
-            found.add(Problem.of("N04", vital ? Effect.REFUSES : Effect.BROKEN, node, "Kafka cannot parse "
-                + Problem.some(files.stream()) + ", and takes " + disk.label() + " offline",
-                commands.repair("Move the damaged files away, so that they are written again")
-                    .about(Purpose.Simple.OFFSET_CHECKPOINTS)));
+            found.add(takesOffline(disk, files, commands.repair("Move the damaged files away, so that they are written again")
+                .about(Purpose.Simple.OFFSET_CHECKPOINTS)));
         }
+    }
+
+    private Problem takesOffline(Disk disk, List<String> files, Action repair) {
+        String what = "Kafka cannot parse " + Problem.some(files.stream()) + ", and takes " + disk.label() + " offline";
+        if (duplicates.needShutdown()) {
+            return Problem.of("N04", Effect.AT_RISK, node, what);
+        }
+        boolean usesOtherDirectory = node.node().disks().stream().filter(Disk::servedBroker).count() > 1
+            && Releases.of(analysis, node.id()).certainly(Behaviour.RECREATES_OFFLINE_REPLICAS);
+        if (usesOtherDirectory && analysis.replicas().liveness(node.id()).mayBeDown()) {
+            return Problem.of("N04", Effect.ENDANGERS, node, what, repair).assessed(own -> own.because("This release of Kafka "
+                + "would create the replicas of that directory again, empty, in another one."));
+        }
+        boolean refuses = DirectoryFailure.needs(node, disk) && !usesOtherDirectory;
+        return Problem.of("N04", refuses ? Effect.REFUSES : Effect.BROKEN, node, what, repair);
     }
 
     private void unread(String name) {

@@ -87,7 +87,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
             Map<Fate, Long> fates = new EnumMap<>(Fate.class);
             if (node.node().hasFolders() || node.blank() && analysis.replicas().areExamined()) {
                 BrokerRows rows = new BrokerRows(node, analysis.replicas().outlooks());
-                own.addAll(FolderChecks.of(rows));
+                own.addAll(FolderChecks.of(analysis, rows));
                 own.addAll(MessageChecks.of(analysis, rows));
                 MetadataChecks.of(analysis, rows).ifPresent(own::add);
                 rows.where(any -> true).forEach(replica -> fates.merge(replica.why().fate(), 1L, Long::sum));

@@ -45,6 +45,7 @@ final class Operator {
     /** The steps of the last plan that run its script on nodes. */
     private final List<JsonNode> scripted = new ArrayList<>();
     private boolean looksForHanging;
+    private boolean finishedPlanLooksForHanging;
     private List<String> choices = List.of();
     private final List<String> done = new ArrayList<>();
     private Path capture;
@@ -148,15 +149,30 @@ final class Operator {
                 return false;
             }
             throw stopped;
-        }
-        if (actions.contains("HOLD")) {
+        }        if (actions.contains("HOLD")) {
             throw new IllegalStateException("the plan leaves the cluster down: " + answer.get("plan"));
         }
-        return true;
+        return !shutsDownForNextPlan(answer.get("plan"));
+    }
+
+    /** A follow-up can ask for a new plan, to be made while one broker is stopped. */
+    private boolean shutsDownForNextPlan(JsonNode plan) throws Exception {
+        for (JsonNode step : plan) {
+            if (step.get("action").asText().equals("FOLLOW_UP") && step.get("commands").path(0).asText().contains("--stopped=")) {
+                done.add("SHUT_DOWN");
+                start(machines.layout().nodes());
+                clients.awaitInSync();
+                machines.shutDown(step.get("nodes").get(0).asInt());
+                nameStoppedNodes();
+                finishedPlanLooksForHanging = looksForHanging;
+                return true;
+            }
+        }
+        return false;
     }
 
     private void notePlan(JsonNode answer) {
-        looksForHanging = answer.get("plan").toString().contains("find-hanging");
+        looksForHanging = finishedPlanLooksForHanging || answer.get("plan").toString().contains("find-hanging");
         choices = answer.get("plan").findValuesAsText("text").stream().filter(text -> text.contains("--accept-loss")).toList();
         scripted.clear();
         answer.get("plan").forEach(step -> {
