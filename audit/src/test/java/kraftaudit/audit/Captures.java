@@ -80,25 +80,31 @@ public final class Captures {
                     Files.createDirectories(path);
                 } else {
                     Files.createDirectories(path.getParent());
-                    copyWithHoles(in, Files.createFile(path));
+                    copyWithHoles(in, entry, Files.createFile(path));
                     Files.setLastModifiedTime(path, entry.getLastModifiedTime());
                 }
             }
         }
     }
 
-    /** An index of a running broker is 10 MB of zeros. */
-    private static void copyWithHoles(InputStream in, Path file) throws IOException {
-        byte[] block = new byte[HOLE.length];
+    /** An index of a running broker is 10 MB of zeros. Those that the archive stores as a hole are not even read. */
+    private static void copyWithHoles(InputStream in, TarArchiveEntry entry, Path file) throws IOException {
+        long left = entry.getSize();
+        if (entry.isSparse()) {
+            left = entry.getOrderedSparseHeaders().stream().filter(part -> part.getNumbytes() > 0)
+                .mapToLong(part -> part.getOffset() + part.getNumbytes()).max().orElse(0);
+        }
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
-            for (int read = in.readNBytes(block, 0, block.length); read > 0; read = in.readNBytes(block, 0, block.length)) {
-                if (Arrays.equals(block, 0, read, HOLE, 0, read)) {
-                    out.seek(out.getFilePointer() + read);
+            for (; left > 0; left -= HOLE.length) {
+                byte[] block = in.readNBytes((int) Math.min(left, HOLE.length));
+                if (Arrays.equals(block, 0, block.length, HOLE, 0, block.length)) {
+                    out.seek(out.getFilePointer() + block.length);
                 } else {
-                    out.write(block, 0, read);
+                    out.write(block);
                 }
             }
-            out.setLength(out.getFilePointer());
+            in.skipNBytes(entry.getRealSize() - out.getFilePointer());
+            out.setLength(entry.getRealSize());
         }
     }
 }
