@@ -354,7 +354,11 @@
             <!-- Two processes keep two cores busy. Most tests are over before the second compiler would pay off. -->
             <forkCount>2</forkCount>
             <runOrder>${test.order}</runOrder>
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
+            <!-- The initial sizes avoid full collections while a process warms up. Only Linux has the option for huge pages. -->
+            <argLine>
+              -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms768m -XX:MetaspaceSize=256m
+              -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+            </argLine>
           </configuration>
         </plugin>
       </plugins>
