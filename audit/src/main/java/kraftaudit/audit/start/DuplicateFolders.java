@@ -49,9 +49,13 @@ final class DuplicateFolders {
             && other.folder().orElseThrow().name().mark() == one.folder().orElseThrow().name().mark();
     }
 
+    boolean exist() {
+        return !kept.isEmpty();
+    }
+
     /** While the broker writes to one of two folders, its copy does not show which to keep. */
     boolean needShutdown() {
-        return !kept.isEmpty() && node.changing() && !analysis.replicas().liveness(node.id()).mayBeDown();
+        return exist() && node.changing() && !analysis.replicas().liveness(node.id()).mayBeDown();
     }
 
     /** Whether the repair moves this folder out of its log directory. */
@@ -61,7 +65,7 @@ final class DuplicateFolders {
 
     List<Problem> problems() {
         List<Problem> found = new ArrayList<>();
-        if (!kept.isEmpty()) {
+        if (exist()) {
             String what = "two of its log directories hold " + BrokerRows.names(rows.where(one -> kept.get(one) == one));
             found.add(needShutdown() ? whileRunning(what) : Problem.of(RULE, Effect.REFUSES, node, what, repair()));
             leftOutOfTopic().ifPresent(found::add);
@@ -73,9 +77,8 @@ final class DuplicateFolders {
         Nodes nodes = Nodes.of(analysis);
         String outage = nodes.quorum().worksWithout(List.of(node.id())) ? "" : Action.OUTAGE;
         Action shutDown = Action.of(Action.Type.FOLLOW_UP, "When all other nodes are running, shut down this broker. Partitions "
-                + "that depend on its replicas will be unavailable until it is back." + outage + " Then copy the files of all "
-                + "nodes again, and run this command on the new copies. It says which of the duplicate folders to keep.")
-            .tool("plan", "--stopped=" + node.id());
+            + "that depend on its replicas will be unavailable until it is back." + outage + " Then copy the files of all "
+            + "nodes again, and audit the new copies with --stopped=" + node.id() + ". That audit says which folders to keep.");
         String summary = nodes.name(List.of(node.id())) + " has an offline log directory, and would fail to restart: " + what;
         return Problem.of(RULE, Effect.REFUSES, node, what).assessed(any ->
             Assessment.of(Urgency.AT_RISK, RootCause.own(Problem.class, RULE, Urgency.AT_RISK), IncidentWords.sentence(summary))

@@ -112,7 +112,7 @@ final class FolderChecks {
         if (duplicates.needShutdown()) {
             return Problem.of("N04", Effect.AT_RISK, node, what);
         }
-        boolean usesOtherDirectory = node.node().disks().stream().filter(Disk::servedBroker).count() > 1
+        boolean usesOtherDirectory = !duplicates.exist() && node.node().disks().stream().filter(Disk::servedBroker).count() > 1
             && Releases.of(analysis, node.id()).certainly(Behaviour.RECREATES_OFFLINE_REPLICAS);
         if (usesOtherDirectory && analysis.replicas().liveness(node.id()).mayBeDown()) {
             return Problem.of("N04", Effect.ENDANGERS, node, what, repair).assessed(own -> own.because("This release of Kafka "

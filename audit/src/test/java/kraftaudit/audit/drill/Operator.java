@@ -93,8 +93,9 @@ final class Operator {
             if (plans == MOST_PLANS) {
                 throw new IllegalStateException("the plans do not end: " + done);
             }
-            // The folder of a plan that has changed a node stays, and the next plan has to find another name.
-            if (Files.exists(machines.work().resolve("fix")) && !done.contains("MISHAP")) {
+            // The folder of an unfinished repair stays, and the next plan has to find another name.
+            boolean isUnfinished = done.lastIndexOf("MISHAP") > done.lastIndexOf("SHUT_DOWN");
+            if (Files.exists(machines.work().resolve("fix")) && !isUnfinished) {
                 Files.move(machines.work().resolve("fix"), machines.work().resolve("unused-" + plans));
             }
             done.add("|");
@@ -158,7 +159,7 @@ final class Operator {
     /** A follow-up can ask for a new plan, to be made while one broker is stopped. */
     private boolean shutsDownForNextPlan(JsonNode plan) throws Exception {
         for (JsonNode step : plan) {
-            if (step.get("action").asText().equals("FOLLOW_UP") && step.get("commands").path(0).asText().contains("--stopped=")) {
+            if (step.get("action").asText().equals("FOLLOW_UP") && step.get("text").asText().contains("new copies with")) {
                 done.add("SHUT_DOWN");
                 start(machines.layout().nodes());
                 clients.awaitInSync();

@@ -3,6 +3,7 @@ package kraftaudit.replay.nodes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.TextLogs;
@@ -66,8 +67,10 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
         if (copy.has(Sign.REGISTERED_LATER) && loggedLater || copy.has(Sign.ACTIVE_LATER) && stoppedLater(copy, logs)) {
             return CauseKind.DISK_RESTORED;
         }
+        // After a controlled shutdown, lost writes are those of an earlier crash, in a directory that has been offline since.
+        boolean wasShutDown = copy.phase() == Broker.Phase.SHUT_DOWN && copy.has(Sign.SOME_DISK_CLOSED);
         boolean lostWrites = liveness.mayHaveLostWrites() && liveness != Liveness.OLDER_DISK && copy.lostWrites().getAsBoolean();
-        return lostWrites ? CauseKind.POWER_LOSS : CauseKind.NOT_SHOWN;
+        return lostWrites && !wasShutDown ? CauseKind.POWER_LOSS : CauseKind.NOT_SHOWN;
     }
 
     /** Whether it shut down in order well after its files end, and {@code collect} copied them after that. */
