@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -17,10 +17,11 @@ class CommandsFuzzTest {
     private static final int LAST_SEGMENT = 1;
 
     /** The fuzzer found this: after a batch at the highest offset, a finding has no next offset to end at. */
+    @Slow
     @Test
     void everyCommandAnswersWithABatchAtTheHighestOffsets() throws Exception {
         List<Executable> runs = new ArrayList<>();
-        for (byte[] seed : Sweep.of(CommandsFuzz.seeds().stream().filter(one -> one[1] == LAST_SEGMENT).toList())) {
+        for (byte[] seed : CommandsFuzz.seeds().stream().filter(one -> one[1] == LAST_SEGMENT).toList()) {
             for (int at = 3; at < seed.length; at += 12 + ByteBuffer.wrap(seed).getInt(at + Long.BYTES)) {
                 for (long below = 0; below < 3; below++) {
                     byte[] whole = ByteBuffer.wrap(seed.clone()).putLong(at, Long.MAX_VALUE - below).array();
@@ -32,9 +33,10 @@ class CommandsFuzzTest {
         assertAll(runs);
     }
 
+    @Slow
     @Test
     void everyCommandAnswersWhateverIsInAFile() throws Exception {
-        List<byte[]> seeds = Sweep.of(CommandsFuzz.seeds());
+        List<byte[]> seeds = CommandsFuzz.seeds();
         Random random = new Random(4);
         for (int round = 0; round < ROUNDS; round++) {
             for (byte[] seed : seeds) {

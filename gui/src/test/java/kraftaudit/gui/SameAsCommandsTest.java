@@ -34,7 +34,7 @@ import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,10 +51,11 @@ class SameAsCommandsTest {
             List<String> packed = files.map(Path::toString).filter(name -> name.endsWith(".tar.xz"))
                 .filter(name -> !name.contains("resources")).sorted().toList();
             return Stream.concat(Stream.of("../samples/voter-changes.tar.xz", "../samples/lost-voter-change"),
-                Sweep.ofSlow(packed.stream())).distinct();
+                packed.stream()).distinct();
         }
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("captures")
     void marksBandsAndCursorAgree(String path) throws Exception {

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Set;
 import javax.imageio.ImageIO;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 // The extension starts JavaFX for this class and the others alike.
 @ExtendWith(ApplicationExtension.class)
 class ScreenshotsTest {
+    @Slow
     @Test
     void aCaptureIsDrawnInBothThemes(@TempDir Path folder) throws Exception {
         Screenshots.write(folder.toString(), Samples.all().toString(), "lost-voter-change");

@@ -28,7 +28,7 @@ import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,9 +58,10 @@ class WorkTest {
         assertEquals(0, opened.window().tabs().getTabs().size());
     }
 
+    @Slow
     @Test
     void everySampleOpens() throws IOException {
-        for (Path sample : Sweep.of(samples())) {
+        for (Path sample : samples()) {
             opened.open(List.of(sample));
             assertFalse(opened.has("problem"), sample.toString());
             assertTrue(opened.model().whole().count() > 0, sample.toString());

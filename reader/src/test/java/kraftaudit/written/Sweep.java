@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 /** Long sweeps take a fifth of their inputs, and all of them in the Maven profile {@code sweeps} or with {@code -Dsweep}. */
 public final class Sweep {
     private static final int STRIDE = System.getProperty("sweep") == null ? 5 : 1;
-    private static final int SLOW_STRIDE = 40;
 
     private Sweep() {
     }
@@ -29,19 +28,10 @@ public final class Sweep {
 
     /** Which of these captures to take. A new one does not change the choice of the others. */
     public static Stream<String> of(Stream<String> namesOrPaths) {
-        return every(STRIDE, namesOrPaths);
-    }
-
-    /** For a sweep that takes about a second for each capture: one in forty. */
-    public static Stream<String> ofSlow(Stream<String> namesOrPaths) {
-        return every(takesAll() ? 1 : SLOW_STRIDE, namesOrPaths);
+        return namesOrPaths.filter(name -> name.replaceFirst(".*[/\\\\]", "").hashCode() % STRIDE == 0);
     }
 
     static boolean takes(int index) {
         return index % STRIDE == 0;
-    }
-
-    private static Stream<String> every(int stride, Stream<String> namesOrPaths) {
-        return namesOrPaths.filter(name -> name.replaceFirst(".*[/\\\\]", "").hashCode() % stride == 0);
     }
 }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Swept;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
@@ -162,6 +163,7 @@ class DiskCommandTest {
     }
 
     /** Kafka 3.6.2, 3.9.1 and 4.4.0 exit with "No `meta.properties` found". */
+    @Slow
     @ParameterizedTest
     @CsvSource({"'@/a,@/b,@/gone'", "'@/a, @/gone/ ,@/b'", "'@/a,@/b,\\\n  @/gone'"})
     void collectNotesALogDirectoryThatIsMissing(String directories) throws Exception {
@@ -175,6 +177,7 @@ class DiskCommandTest {
         assertEquals("STARTS", nextStart(partitions(archive)));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"'/not/mounted/here/a,/not/mounted/here/b,/not/mounted/here/gone'", "'@/a,@/b\nlog.dir=@/gone'"})
     void aPathThatKafkaDoesNotUseHereIsNotMissing(String directories) throws Exception {

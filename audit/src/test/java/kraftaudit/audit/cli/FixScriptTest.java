@@ -21,6 +21,7 @@ import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.audit.repair.Planned;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -88,6 +89,7 @@ class FixScriptTest {
     }
 
     /** That release blocked all controllers in step 4, and repaired and released one in step 6. */
+    @Slow
     @Test
     void whatTheReleasedRepairLeftIsFinished() throws Exception {
         Files.move(folder.resolve("fix"), folder.resolve("unused"));
@@ -99,6 +101,7 @@ class FixScriptTest {
         finishWithANewPlan();
     }
 
+    @Slow
     @Test
     void everyNodeThatAStepEditsIsKeptStopped() throws Exception {
         Files.move(folder.resolve("fix"), folder.resolve("unused"));
@@ -112,6 +115,7 @@ class FixScriptTest {
         assertTrue(said.matches(".*Keep nodes 1, 2 and 3 stopped.*On nodes 1, 2 and 3: Give.*"), said);
     }
 
+    @Slow
     @Test
     void theReceiptsAndBlocksOfAReleasedRepairAreUnderstood() throws Exception {
         Files.move(folder.resolve("fix"), folder.resolve("unused"));
@@ -133,6 +137,7 @@ class FixScriptTest {
             replanned().effects(Step.class).stream().filter(step -> !(step instanceof Step.Save)).toList());
     }
 
+    @Slow
     @Test
     void aReplicaThatChangesAfterItsReceiptKeepsItsControllerBlocked() throws Exception {
         repair(1, 2, 3);

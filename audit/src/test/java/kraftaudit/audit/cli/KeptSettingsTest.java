@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.settings.KeptForm;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ class KeptSettingsTest {
             .map(line -> line.replaceFirst("start with [^:]*:", "start:")).toList();
     }
 
+    @Slow
     @Test
     void everyFormGivesTheAnswerOfThePlainFiles() throws IOException {
         Random random = new Random(1);

@@ -41,8 +41,7 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Sweep;
-import kraftaudit.written.Swept;
+import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,7 +60,7 @@ class OneValueTest {
                 files.map(Path::toString).filter(name -> name.endsWith(".tar.xz")).sorted().forEach(captures::add);
             }
         }
-        return Sweep.ofSlow(captures.stream());
+        return captures.stream();
     }
 
     private static JsonNode ask(String command, String capture) throws Exception {
@@ -84,7 +83,7 @@ class OneValueTest {
         }
     }
 
-    @Swept
+    @Slow
     @ParameterizedTest
     @MethodSource("captures")
     void allOutputsAgree(String given, @TempDir Path work) throws Exception {

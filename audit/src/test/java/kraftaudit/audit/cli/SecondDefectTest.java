@@ -30,6 +30,7 @@ import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.RepairPlanner;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -285,7 +286,7 @@ class SecondDefectTest {
     }
 
     /** Real Kafka took the log directory offline for such a file. A shell does not see zeros when it reads one. */
-    @Swept
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {0, 4})
     @DisabledOnOs(OS.WINDOWS)
@@ -300,6 +301,7 @@ class SecondDefectTest {
         assertEquals(summaries(folder), summaries(archives));
     }
 
+    @Slow
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void theScriptAndTheProgramListFoldersAlike(@TempDir Path archives) throws Exception {
@@ -343,6 +345,7 @@ class SecondDefectTest {
             "Start broker 13");
     }
 
+    @Slow
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void verifiedArchivesShowTheLossOfAnUncleanElection(@TempDir Path archives) throws Exception {

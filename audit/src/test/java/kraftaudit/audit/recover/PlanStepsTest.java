@@ -24,8 +24,8 @@ import kraftaudit.audit.Captures;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +143,7 @@ final class PlanStepsTest {
         return Sweep.of(List.of("sh", "bash"));
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("shells")
     void aCombinedNodeGoesForwardAndBack(String name) throws Exception {
@@ -174,6 +175,7 @@ final class PlanStepsTest {
         assertEquals(before, files(""));
     }
 
+    @Slow
     @Test
     void goingBackIsRefusedOnceAPartitionHasTakenMessages() throws Exception {
         recover("reformatted-1-one-copy-left", "1");
@@ -189,6 +191,7 @@ final class PlanStepsTest {
         works(node, "ACCEPT_LOSS=yes " + PrintedPlan.back("restore"));
     }
 
+    @Slow
     @Test
     void aDryRunChangesNothingAndEveryStepNeedsItsVariables() throws Exception {
         recover("reformatted-1-one-copy-left", "1");
@@ -255,7 +258,7 @@ final class PlanStepsTest {
         assertEquals(List.of(), missing);
     }
 
-    @Swept
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"signups", "si"})
     void strayFoldersComeBackUnderTheNameOfTheirTopicAndWithoutTheirIndexes(String shortened) throws Exception {
@@ -275,11 +278,12 @@ final class PlanStepsTest {
     }
 
     static List<String> oddSettings() {
-        return Sweep.of(List.of("node.id=12\nlog.dirs=@/data1,@/data2\nlog.dir=@/data2",
+        return List.of("node.id=12\nlog.dirs=@/data1,@/data2\nlog.dir=@/data2",
             "node.id=12\nlog.dirs=@/data1,\\\n  @/data2", "node.id=12\nlog.dirs=@/data1,@/data2\nlog.dir=@/data1",
-            "node.id=${env:NODE_ID}\nlog.dirs=@/data1,@/data2"));
+            "node.id=${env:NODE_ID}\nlog.dirs=@/data1,@/data2");
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("oddSettings")
     void settingsAreReadAsKafkaReadsThem(String settings) throws Exception {

@@ -19,7 +19,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,10 +37,11 @@ class ScreenRulesTest {
             2)) {
             List<String> packed = Stream.concat(tests, samples).map(path -> ROOT.relativize(path).toString())
                 .filter(name -> name.endsWith(".tar.xz") && !name.contains("resources")).sorted().toList();
-            return Sweep.ofSlow(packed.stream());
+            return packed.stream();
         }
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("captures")
     void everyVariantOfACaptureObeysTheRules(String archive) throws Exception {

@@ -25,6 +25,7 @@ import kraftaudit.replay.members.Quorum.Ability;
 import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.members.Route.Obstacle;
 import kraftaudit.replay.members.States.Sort;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +87,7 @@ class RoutePlannerTest {
         assertSafeAndRarelyBlocked();
     }
 
+    @Slow
     @Test
     void seededStatesWithEveryTraitRoleAndPhase() {
         Set<Object> unseen = new HashSet<>();
