@@ -139,7 +139,7 @@ final class StepWords {
             case RESTART -> action.text().isEmpty()
                 ? "Restart " + who + (action.nodes().size() > 1 ? ", one at a time." : ".") : on(who, action);
             case START_LAST -> "Only then start " + who + ifDown(action.nodes()) + ". " + action.text();
-            case SAVE, REPAIR_FILES -> on(who + whileStopped(action), action);
+            case SAVE, REPAIR_FILES -> on(who + whileStopped(action), action) + restartAfter(action);
             case REPAIR_METADATA -> on(who + (action.nodes().size() > 1 ? ", in any order" : ""), action);
             case VERIFY -> (who.isEmpty() ? "Verify the repair. Join the verified.txt files of all nodes into one. This command"
                 : "On " + who + ": Verify the repair. Run the first command on each node, and join the verified.txt files of "
@@ -169,6 +169,18 @@ final class StepWords {
             return "";
         }
         return ids.size() == 1 ? " if it is down" : " if they are down";
+    }
+
+    /** For brokers that have to be stopped just for this step, because no other step stops, holds or starts them. */
+    private String restartAfter(Action action) {
+        boolean areRunningBrokers = action.nodes().stream()
+            .allMatch(id -> nodes.brokers().contains(id) && !nodes.liveness(id).mayBeDown());
+        boolean hasOtherStep = plan.stream().anyMatch(other -> other.type().holdsBack()
+            || other.type().precondition() == Action.Precondition.MAY_START && other.nodes().containsAll(action.nodes()));
+        if (recovering || hasOtherStep || !areRunningBrokers || action.tasks().isEmpty() || whileStopped(action).isEmpty()) {
+            return "";
+        }
+        return " Partitions that depend on the broker are unavailable until you start it again.";
     }
 
     private String whileStopped(Action action) {

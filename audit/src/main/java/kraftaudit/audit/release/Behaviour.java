@@ -7,7 +7,7 @@ public enum Behaviour {
     DELETES_STRAY_FOLDERS("3.3", "3.6", "A partition folder that the metadata does not assign to the broker is deleted within a "
         + "minute of the start. Later releases rename it to `*-stray`."),
     RECREATES_OFFLINE_REPLICAS("3.3", "3.6", "A broker that cannot load one of several log directories starts anyway, even if "
-        + "that one holds the metadata log. It creates the affected replicas again, empty, in the other directories."),
+        + "that one holds the metadata log. It can create the affected replicas again, empty, in the other directories."),
     CAPS_MIN_ISR("3.7", "", "`min.insync.replicas` is capped at the partition's number of replicas. Before, a higher value "
         + "refuses every write with `acks=all`."),
     HAS_DIRECTORY_IDS("3.7", "", "Each log directory has an id in `meta.properties`, and controllers register in the metadata "

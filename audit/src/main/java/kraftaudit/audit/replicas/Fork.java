@@ -33,6 +33,12 @@ final class Fork {
         return fork;
     }
 
+    /** For a follower of which only the last batch is known. The logs may have diverged earlier. */
+    static OptionalLong atLatest(int lastEpoch, List<LeaderEpochs.Start> leader) {
+        int next = firstAbove(leader, lastEpoch);
+        return lastEpoch < 0 || next == leader.size() ? OptionalLong.empty() : OptionalLong.of(leader.get(next).startOffset());
+    }
+
     private static int firstAbove(List<LeaderEpochs.Start> starts, int epoch) {
         int index = 0;
         while (index < starts.size() && starts.get(index).epoch() <= epoch) {

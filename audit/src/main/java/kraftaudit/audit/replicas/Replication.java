@@ -102,7 +102,8 @@ final class Replication {
         return switch (replica.why()) {
             case EXPIRES -> replica.folder().orElseThrow().segments().size() == 1 && leadsAlone(replica) ? replica.cutAt(0)
                 : replica;
-            case NOT_ASSIGNED, ALREADY_STRAY, MARKED_DELETED, NO_TOPIC_ID, WRONG_NAME, DAMAGED_END, TWICE -> counted(replica);
+            case NOT_ASSIGNED, ALREADY_STRAY, MARKED_DELETED, NO_TOPIC_ID, WRONG_NAME, DAMAGED_END, TWICE, MALFORMED_FILE ->
+                counted(replica);
             default -> replica;
         };
     }
@@ -152,6 +153,9 @@ final class Replication {
             epochs.add(new LeaderEpochs.Start(Integer.MAX_VALUE, lead.log().end()));
         } else if (isOutdated(lead, epochs)) {
             return OptionalLong.empty();
+        }
+        if (replica.why() == Why.MALFORMED_FILE && replica.folder().get().epochs().isEmpty()) {
+            return Fork.atLatest(replica.log().lastEpoch(), epochs);
         }
         return Fork.of(replica.folder().get().epochs(), replica.log().end(), epochs);
     }

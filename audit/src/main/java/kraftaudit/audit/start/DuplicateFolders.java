@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Purpose;
@@ -18,6 +19,7 @@ import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Why;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 
 /** N04: partitions that have a folder in two log directories of one broker. */
 final class DuplicateFolders {
@@ -68,7 +70,11 @@ final class DuplicateFolders {
         if (exist()) {
             String what = "two of its log directories hold " + BrokerRows.names(rows.where(one -> kept.get(one) == one));
             found.add(needShutdown() ? whileRunning(what) : Problem.of(RULE, Effect.REFUSES, node, what, repair()));
-            leftOutOfTopic().ifPresent(found::add);
+            // Discards covers the folders that a stopped broker keeps.
+            List<Replica> unserved = rows.where(one -> kept.containsKey(one) && one.discard().isPresent()
+                && (needShutdown() || movesAway(one)));
+            unserved.stream().collect(Collectors.groupingBy(this::canComeBack, TreeMap::new, Collectors.toList()))
+                .forEach((comesBack, folders) -> found.add(comesBack ? notServed(folders) : leftOutOfTopic(folders)));
         }
         return found;
     }
@@ -83,15 +89,15 @@ final class DuplicateFolders {
         return Problem.of(RULE, Effect.REFUSES, node, what).assessed(any ->
             Assessment.of(Urgency.AT_RISK, RootCause.own(Problem.class, RULE, Urgency.AT_RISK), IncidentWords.sentence(summary))
                 .as(Assessment.Role.CAUSE).about(List.of(node.id())).needs(shutDown.on(List.of(node.id())))
-                .because("Kafka has created these replicas again in another directory. Do not delete the old folders, because "
-                    + "they can hold messages that no other replica has."));
+                .because("Kafka has created these replicas again, empty, in another directory. Do not delete the old folders, "
+                    + "because they can hold messages that no other replica has."));
     }
 
     /** The repair of a malformed file moves the indexes of its folder itself. */
     private Action repair() {
         List<Replica> edited = rows.where(one -> movesAway(one) || kept.containsKey(one) && one.why() != Why.MALFORMED_FILE);
         return DiskCommands.forEach(Action.Type.REPAIR_FILES, node, edited,
-            "Resolve the duplicates. This keeps the more complete folder of each partition, and moves the "
+            "Resolve the duplicates. For each partition, this keeps the folder with the newest messages, and moves the "
             + "other to the backup. It also makes Kafka rebuild the indexes, because a failed start can leave a time index "
             + "that makes retention delete messages too early",
             (commands, one) -> {
@@ -103,20 +109,29 @@ final class DuplicateFolders {
             }).about(Purpose.Simple.DOUBLE_FOLDERS);
     }
 
-    /** {@link Discards} covers the folders that a stopped broker keeps. */
-    private Optional<Problem> leftOutOfTopic() {
-        List<Replica> unused = rows.where(one -> kept.containsKey(one) && one.discard().isPresent()
-            && (needShutdown() || movesAway(one)));
-        if (unused.isEmpty()) {
-            return Optional.empty();
-        }
-        boolean committed = unused.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted());
-        Clause what = Clause.it("has " + (committed ? MessageChecks.count(unused) : "messages") + " of "
-            + BrokerRows.names(unused) + " that the leader lacks, in "
-            + (unused.size() == 1 ? "a duplicate folder" : "duplicate folders"));
-        Action keep = Action.of(Action.Type.FOLLOW_UP, "Keep the backup that the repair makes of the duplicate folders. You can "
-            + "read the messages in it with `kafka-dump-log.sh`.");
-        return Optional.of(Problem.of(CrashChecks.RULE, committed ? Effect.LOST : Effect.AT_RISK, node, what, keep)
-            .affecting(unused).assessed(own -> own.shownBy(unused.stream().map(Replica::place).toList())));
+    /** Without another replica, the folder that the repair keeps becomes the partition again. */
+    private boolean canComeBack(Replica folder) {
+        return kept.get(folder) == folder && rows.outlook(folder).replicas().stream().allMatch(one -> one.broker() == node.id());
+    }
+
+    private Problem notServed(List<Replica> folders) {
+        String names = BrokerRows.names(folders);
+        Action pause = Action.of(Action.Type.CHECK, "Keep producers from writing to " + names + " until the broker is repaired. "
+            + "After a new write, the old messages can only be saved to a file.");
+        Clause what = Clause.it("serves " + names + " without the messages that are in the offline log directory");
+        return Problem.of(CrashChecks.RULE, Effect.BROKEN, node, what, pause).affecting(folders);
+    }
+
+    private Problem leftOutOfTopic(List<Replica> folders) {
+        boolean committed = folders.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted());
+        String offsets = Names.some(folders.stream().map(one -> one.partition() + " from offset "
+            + one.discard().orElseThrow().from()));
+        Clause what = Clause.it("has " + (committed ? "committed messages" : "messages") + " that are no longer in their topic, "
+            + "in " + (folders.size() == 1 ? "a duplicate folder: " : "duplicate folders: ") + offsets);
+        List<Action> keep = needShutdown() ? List.of() : List.of(Action.of(Action.Type.FOLLOW_UP, List.of(node.id()),
+            "Keep the backup of the duplicate folders, which has the old messages of " + BrokerRows.names(folders) + ". Kafka "
+                + "reuses their offsets for new messages. You can read the old ones with `kafka-dump-log.sh`."));
+        return Problem.of(CrashChecks.RULE, committed ? Effect.LOST : Effect.AT_RISK, node, what).affecting(folders)
+            .assessed(own -> own.needs(keep).shownBy(folders.stream().map(Replica::place).toList()));
     }
 }

@@ -13,6 +13,7 @@ import kraftaudit.audit.replicas.Why;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.OffsetCheckpoints;
@@ -64,7 +65,8 @@ final class FolderChecks {
                 DiskCommands.forEach(Action.Type.REPAIR_FILES, node, misnamed,
                     "Move every folder that is not a partition out of the log directory",
                     (commands, one) -> commands.moveOut(one.folderName())).about(Purpose.Simple.MISNAMED_FOLDERS)));
-        }    }
+        }
+    }
 
     /** Kafka takes a file that it cannot parse for a failed disk. */
     private void smallFiles(Disk disk) {
@@ -108,7 +110,8 @@ final class FolderChecks {
     }
 
     private Problem takesOffline(Disk disk, List<String> files, Action repair) {
-        String what = "Kafka cannot parse " + Problem.some(files.stream()) + ", and takes " + disk.label() + " offline";
+        String directory = disk.notes().map(CopyNotes::folder).orElse(disk.label());
+        String what = "Kafka cannot parse " + Problem.some(files.stream()) + ", and takes " + directory + " offline";
         if (duplicates.needShutdown()) {
             return Problem.of("N04", Effect.AT_RISK, node, what);
         }
@@ -116,7 +119,7 @@ final class FolderChecks {
             && Releases.of(analysis, node.id()).certainly(Behaviour.RECREATES_OFFLINE_REPLICAS);
         if (usesOtherDirectory && analysis.replicas().liveness(node.id()).mayBeDown()) {
             return Problem.of("N04", Effect.ENDANGERS, node, what, repair).assessed(own -> own.because("This release of Kafka "
-                + "would create the replicas of that directory again, empty, in another one."));
+                + "can create the replicas of that directory again, empty, in another one."));
         }
         boolean refuses = DirectoryFailure.needs(node, disk) && !usesOtherDirectory;
         return Problem.of("N04", refuses ? Effect.REFUSES : Effect.BROKEN, node, what, repair);

@@ -50,8 +50,8 @@ class OfflineDirectoryTest {
     void aRunningBrokerIsNotRepairedBeforeItWasCopiedAgain() throws Exception {
         JsonNode audit = audit("--stopped=1");
         assertHas(audit.get("diagnoses").findValuesAsText("summary").toString(), "Broker 12 has an offline log directory",
-            "messages of orders-2 that the leader lacks");
-        assertHas(audit.get("plan").toString(), "shut down this broker", "--stopped=12");
+            "orders-2 from offset 256");
+        assertHas(audit.get("plan").toString(), "shut down this broker", "new copies with --stopped=12");
         assertFalse(audit.get("plan").findValuesAsText("action").contains("REPAIR_FILES"));
     }
 
@@ -87,12 +87,33 @@ class OfflineDirectoryTest {
 
     @Test
     void theStartThatCreatesTheDuplicatesIsWarnedOf() throws Exception {
-        for (String partition : DUPLICATES) {
-            Files.move(broker.resolve("data2").resolve(partition), folder.resolve(partition));
-        }
+        moveNewFoldersAway();
         String said = Ran.run("audit", nodes.toString(), "--running", STOPPED, "--details").flat();
         assertHas(said, "Do not start broker 12: Kafka cannot parse orders-1/leader-epoch-checkpoint");
         assertFalse(said.contains("12 refuses to start"), said);
+    }
+
+    @Test
+    void aRepairOfARunningBrokerAnnouncesItsOutage() throws Exception {
+        moveNewFoldersAway();
+        assertHas(audit("--stopped=1").get("plan").toString(), "unavailable until you start it again");
+    }
+
+    @Test
+    void oldMessagesAreLostOnlyWhereTheOnlyReplicaHasNewOnes() throws Exception {
+        Path copies = Planned.unpack("only-replica-created-again", folder.resolve("single"));
+        JsonNode running = CausesTest.audit(copies.resolve("running").toString());
+        assertHas(running.get("plan").toString(), "Keep producers from writing to one-3 ");
+        for (JsonNode audit : List.of(running, CausesTest.audit(copies.resolve("stopped").toString(), "--stopped=2"))) {
+            assertEquals("LOST", CausesTest.first(audit, "urgency"));
+            assertEquals("[\"one-1\"]", audit.at("/diagnoses/0/partitions").toString());
+        }
+    }
+
+    private void moveNewFoldersAway() throws IOException {
+        for (String partition : DUPLICATES) {
+            Files.move(broker.resolve("data2").resolve(partition), folder.resolve(partition));
+        }
     }
 
     private JsonNode writePlan() throws Exception {

@@ -150,7 +150,8 @@ final class Operator {
                 return false;
             }
             throw stopped;
-        }        if (actions.contains("HOLD")) {
+        }
+        if (actions.contains("HOLD")) {
             throw new IllegalStateException("the plan leaves the cluster down: " + answer.get("plan"));
         }
         return !shutsDownForNextPlan(answer.get("plan"));
