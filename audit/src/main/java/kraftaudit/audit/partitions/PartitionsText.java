@@ -116,7 +116,7 @@ public final class PartitionsText {
             case SEGMENTS -> "segments";
             case SETTINGS -> "server.properties";
             case SOME_SETTINGS -> "some of its settings";
-            case CHANGES_UNDER_WAY -> "changes under way, as it may have been running";
+            case CHANGES_UNDER_WAY -> "changes during the copy, because it may have been running";
             case METADATA -> "its metadata, which is missing, damaged or disputed (see audit)";
         }).toList();
         long leadsShort = analysis.replicas().outlooks().stream().flatMap(outlook -> outlook.replicas().stream())
@@ -194,7 +194,7 @@ public final class PartitionsText {
             case WRONG_NAME -> "named after another topic";
             case TWICE -> "also in another log directory";
             case BAD_NAME -> "not the name of a partition";
-            case MALFORMED_FILE -> "Kafka cannot parse one of its small files";
+            case MALFORMED_FILE -> "Kafka cannot parse its leader-epoch-checkpoint or partition.metadata";
             case ORDER_DECIDES -> "it lacks committed offsets, and can be elected";
             case NOT_COPIED -> "not copied";
             case UNREAD -> "its files could not be read";

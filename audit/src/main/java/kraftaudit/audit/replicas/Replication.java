@@ -102,8 +102,8 @@ final class Replication {
         return switch (replica.why()) {
             case EXPIRES -> replica.folder().orElseThrow().segments().size() == 1 && leadsAlone(replica) ? replica.cutAt(0)
                 : replica;
-            case NOT_ASSIGNED, ALREADY_STRAY, MARKED_DELETED, NO_TOPIC_ID, WRONG_NAME, DAMAGED_END, TWICE, MALFORMED_FILE ->
-                counted(replica);
+            case NOT_ASSIGNED, ALREADY_STRAY, MARKED_DELETED, NO_TOPIC_ID, WRONG_NAME, DAMAGED_END, TWICE,
+                MALFORMED_FILE -> counted(replica);
             default -> replica;
         };
     }
