@@ -109,7 +109,9 @@ final class FolderSorting {
         // Between online directories, a second folder may only mean that the partition was moved while it was copied.
         boolean isLeftBehind = why == Why.TWICE && isOffline(disk);
         return broker.changing() && !isLeftBehind && !holdsWhileRunning(why, folder) ? Why.CHANGING : why;
-    }    /** Whether Kafka has taken a directory offline, or does so when it loads it. */
+    }
+
+    /** Whether Kafka has taken a directory offline, or does so when it loads it. */
     synchronized boolean isOffline(Disk disk) {
         return offline.computeIfAbsent(disk, this::showsFailure);
     }

@@ -64,7 +64,9 @@ public record Outlook(String name, Optional<Entity> partition, List<Replica> rep
             }
         }
         return false;
-    }    /** The folder that a broker takes for this partition. Of two, that is the one that it could load, or else the longer. */
+    }
+
+    /** The folder that a broker takes for this partition. Of two, that is the one that it could load, or else the longer. */
     public Optional<Replica> served(int broker) {
         Replica found = null;
         for (Replica replica : replicas) {

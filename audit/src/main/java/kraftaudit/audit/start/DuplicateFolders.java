@@ -81,7 +81,8 @@ final class DuplicateFolders {
 
     private Problem whileRunning(String what) {
         Nodes nodes = Nodes.of(analysis);
-        String outage = nodes.quorum().worksWithout(List.of(node.id())) ? "" : Action.OUTAGE;
+        boolean isNeededVoter = nodes.quorum().voters().contains(node.id()) && !nodes.quorum().worksWithout(List.of(node.id()));
+        String outage = isNeededVoter ? Action.OUTAGE : "";
         Action shutDown = Action.of(Action.Type.FOLLOW_UP, "When all other nodes are running, shut down this broker. Partitions "
             + "that depend on its replicas will be unavailable until it is back." + outage + " Then copy the files of all "
             + "nodes again, and audit the new copies with --stopped=" + node.id() + ". That audit says which folders to keep.");
@@ -89,7 +90,7 @@ final class DuplicateFolders {
         return Problem.of(RULE, Effect.REFUSES, node, what).assessed(any ->
             Assessment.of(Urgency.AT_RISK, RootCause.own(Problem.class, RULE, Urgency.AT_RISK), IncidentWords.sentence(summary))
                 .as(Assessment.Role.CAUSE).about(List.of(node.id())).needs(shutDown.on(List.of(node.id())))
-                .because("Kafka has created these replicas again, empty, in another directory. Do not delete the old folders, "
+                .because("Kafka can create the replicas of an offline directory again in another. Keep the old folders, "
                     + "because they can hold messages that no other replica has."));
     }
 

@@ -13,7 +13,6 @@ import kraftaudit.audit.replicas.Why;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.Names;
-import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.OffsetCheckpoints;
@@ -110,8 +109,7 @@ final class FolderChecks {
     }
 
     private Problem takesOffline(Disk disk, List<String> files, Action repair) {
-        String directory = disk.notes().map(CopyNotes::folder).orElse(disk.label());
-        String what = "Kafka cannot parse " + Problem.some(files.stream()) + ", and takes " + directory + " offline";
+        String what = "Kafka cannot parse " + Problem.some(files.stream()) + ", and takes " + disk.label() + " offline";
         if (duplicates.needShutdown()) {
             return Problem.of("N04", Effect.AT_RISK, node, what);
         }

@@ -110,6 +110,13 @@ class OfflineDirectoryTest {
         }
     }
 
+    @Test
+    void writesThatAreMissingFromTheOfflineDirectoryDoNotTurnAShutdownIntoAPowerLoss() throws Exception {
+        Path copies = Planned.unpack("only-replica-created-again", folder.resolve("single")).resolve("stopped");
+        Files.write(copies.resolve("n2/d2/one-3/00000000000000000000.log"), new byte[0]);
+        assertHas(Ran.run("audit", copies.toString(), "--stopped=2").flat(), "Broker 2 stopped since");
+    }
+
     private void moveNewFoldersAway() throws IOException {
         for (String partition : DUPLICATES) {
             Files.move(broker.resolve("data2").resolve(partition), folder.resolve(partition));
