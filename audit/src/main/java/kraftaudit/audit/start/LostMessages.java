@@ -118,9 +118,11 @@ final class LostMessages {
         Optional<Replica> best = isToldWithElection(outlook) ? Optional.empty() : outlook.best(Replica::isServed);
         List<Loss> losses = new ArrayList<>();
         for (Replica old : best.isPresent() ? earlier : List.<Replica>of()) {
-            long end = reach.applyAsLong(old);
+            // Without its file of leader epochs, a folder shows only the epoch of its last batch, and nothing beyond that.
+            boolean goesByBatch = old.folder().orElseThrow().epochs().isEmpty() && old.log().lastEpoch() >= 0;
+            long end = goesByBatch ? Math.min(reach.applyAsLong(old), old.log().end()) : reach.applyAsLong(old);
             int lastEpoch = old.folder().orElseThrow().epochs().stream().filter(start -> start.startOffset() < end)
-                .mapToInt(LeaderEpochs.Start::epoch).max().orElse(Integer.MAX_VALUE);
+                .mapToInt(LeaderEpochs.Start::epoch).max().orElse(goesByBatch ? old.log().lastEpoch() : Integer.MAX_VALUE);
             best.get().folder().orElseThrow().epochs().stream().filter(start -> start.epoch() > lastEpoch).findFirst()
                 .map(LeaderEpochs.Start::startOffset).filter(fork -> fork < end)
                 .ifPresent(fork -> losses.add(new Loss(outlook, fork, end, old, old.log().end() > fork)));

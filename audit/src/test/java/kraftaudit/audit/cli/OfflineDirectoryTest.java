@@ -117,6 +117,13 @@ class OfflineDirectoryTest {
         assertHas(Ran.run("audit", copies.toString(), "--stopped=2").flat(), "Broker 2 stopped since");
     }
 
+    @Test
+    void anEarlierCopyShowsTheLossAfterTheOldFolderIsGone() throws Exception {
+        Path copies = Planned.unpack("only-replica-created-again", folder.resolve("single"));
+        Files.move(copies.resolve("stopped/n2/d2/one-1"), folder.resolve("backup"));
+        assertHas(CausesTest.audit(copies.toString()).get("diagnoses").toString(), "one-1 offsets 0 to 4");
+    }
+
     private void moveNewFoldersAway() throws IOException {
         for (String partition : DUPLICATES) {
             Files.move(broker.resolve("data2").resolve(partition), folder.resolve(partition));
