@@ -8,12 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import kraftaudit.audit.quote.Shell;
 import kraftaudit.audit.repair.Planned;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -141,11 +142,8 @@ class OfflineDirectoryTest {
         for (JsonNode step : plan) {
             String command = step.get("commands").path(0).asText();
             if (command.contains("/fix.sh ") && step.get("nodes").valueStream().anyMatch(node -> node.asInt() == 12)) {
-                ProcessBuilder shell = new ProcessBuilder("sh", "-c", command.replaceFirst(".*/fix.sh", "sh fix/fix.sh"));
-                shell.environment().put("OLD", folder.resolve("old").toString());
-                Process process = shell.directory(folder.toFile()).redirectErrorStream(true).start();
-                said.append(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-                process.waitFor();
+                Map<String, String> variables = Map.of("OLD", folder + "/old", "JAVA_HOME", System.getProperty("java.home"));
+                said.append(Shell.run("sh", folder, variables, command.replaceFirst(".*/fix.sh", "sh fix/fix.sh")).printed());
             }
         }
         return said.toString();
