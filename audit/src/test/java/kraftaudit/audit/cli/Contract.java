@@ -57,6 +57,8 @@ final class Contract {
         columns("rules", Ran.run("rules", "--format", "csv").out());
         columns("changes --outages", Ran.run("changes", "--outages", "--format", "csv", sample).out());
         columns("audit --each", Ran.run("audit", "--each", "--format", "csv", sample).out());
+        columns("check --history", Ran.run("check", "--history", "--format", "csv", sample).out());
+        columns("check --each", Ran.run("check", "--each", "--format", "csv", sample).out());
         Ran.run("audit", "--output", folder.resolve("case").toString(), sample);
         Ran.run("audit", "--each", "--output", folder.resolve("each").toString(), sample);
         try (Stream<Path> files = Files.walk(folder, 2)) {

@@ -52,6 +52,7 @@ class ReleasedContractTest {
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-659087fd.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-e2f7e2ac.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-4046bc51.txt")));
+        released.addAll(Files.readAllLines(RELEASED.resolve("contract-9c173a3f.txt")));
         Set<String> today = Contract.today(folder);
         assertFalse(released.isEmpty());
         assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
@@ -115,7 +116,7 @@ class ReleasedContractTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
-        "case-4046bc51.tar.gz"})
+        "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz"})
     void aStoredCaseFolderIsVerifiedAgainstItsEvidence(String archive) throws Exception {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             String stored = archives.unpack(RELEASED.resolve(archive)).path().toString();
@@ -135,7 +136,7 @@ class ReleasedContractTest {
     /** A program that reads the stored case folder finds the same files, columns and fields in one of today. */
     @ParameterizedTest
     @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
-        "case-4046bc51.tar.gz"})
+        "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz"})
     void aCaseFolderKeepsItsNames(String archive) throws Exception {
         Path today = folder.resolve("case");
         Ran.run("audit", "--output", today.toString(), SAMPLE.toString());
@@ -174,6 +175,21 @@ class ReleasedContractTest {
     private static List<List<String>> beforeEvidence(List<String> lines) {
         int evidence = List.of(lines.get(0).split(",")).indexOf("evidence");
         return lines.stream().map(line -> List.of(line.split(",")).subList(0, evidence)).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"controls", "quorum-history"})
+    void theTablesOfTheVerdictKeepTheirValues(String table) throws Exception {
+        Ran.run("audit", "--output", folder.resolve("case").toString(), "../samples/voter-changes.tar.xz");
+        JsonNode released = rows(RELEASED.resolve(table + "-9c173a3f.csv"));
+        assertFalse(released.isEmpty());
+        assertEquals(List.of(), new KeptValues(ReleasedValuesTest.corrected("9c173a3f", table + ".csv"))
+            .missed(released, rows(folder.resolve("case/" + table + ".csv"))));
+    }
+
+    private static JsonNode rows(Path table) throws Exception {
+        List<CSVRecord> rows = new Ran(0, Files.readString(table), "").csv();
+        return new ObjectMapper().valueToTree(rows.stream().map(CSVRecord::toMap).toList());
     }
 
     @Test

@@ -29,7 +29,7 @@ class ReleasedValuesTest {
     void realCapturesGiveTheReleasedValues() throws Exception {
         Map<String, JsonNode> today = new HashMap<>();
         Set<String> missed = new TreeSet<>();
-        for (String release : List.of("153ded17", "d8f5ca48", "659087fd", "e2f7e2ac", "4046bc51")) {
+        for (String release : List.of("153ded17", "d8f5ca48", "659087fd", "e2f7e2ac", "4046bc51", "9c173a3f")) {
             for (Map.Entry<String, JsonNode> answer : answersOf(release).properties()) {
                 String line = answer.getKey();
                 if (!today.containsKey(line)) {
@@ -69,7 +69,7 @@ class ReleasedValuesTest {
         }
     }
 
-    private static Set<String> corrected(String release, String commandLine) throws Exception {
+    static Set<String> corrected(String release, String commandLine) throws Exception {
         return Files.readAllLines(RELEASED.resolve("corrected-values.txt")).stream().map(line -> line.split(" \\| "))
             .filter(cells -> cells.length == 3 && cells[0].contains(release) && cells[1].equals(commandLine))
             .flatMap(cells -> List.of(cells[2].split(" ")).stream()).collect(Collectors.toSet());
