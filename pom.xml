@@ -235,21 +235,6 @@
     </dependencies>
   </dependencyManagement>
 
-  <dependencies>
-    <!-- Kafka's classes log. Without a place for that, every test run begins with complaints. -->
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
-      <version>${slf4j.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
-
   <build>
     <pluginManagement>
       <plugins>
@@ -426,6 +411,31 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Maven downloads test dependencies even if it compiles no test. So each module has them in this profile, which the
+           launcher turns off. -->
+      <id>test-dependencies</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Kafka's classes log. Without a place for that, every test run begins with complaints. -->
+        <dependency>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-nop</artifactId>
+          <version>${slf4j.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- Checkstyle, and the long sweeps with all their captures and seeds: mvn -B -Psweeps verify -->
       <id>sweeps</id>

@@ -279,6 +279,22 @@ class LauncherTest {
     }
 
     @Test
+    void buildsTheWindowOnlyWhenItIsOpened() throws Exception {
+        run(project, Map.of(), "./kraft-audit", "check");
+        assertEquals(0, builds("gui"));
+        run(project, Map.of(), "./kraft-audit", "gui");
+        run(project, Map.of(), "./kraft-audit", "gui");
+        assertEquals(1, builds("gui"));
+    }
+
+    @Test
+    void buildingTheWindowBuildsTheCommandLineToo() throws Exception {
+        run(project, Map.of(), "./kraft-audit", "gui");
+        run(project, Map.of(), "./kraft-audit", "check");
+        assertEquals(0, builds("audit"));
+    }
+
+    @Test
     void showsWhatMavenSaidWhenTheBuildFails() throws Exception {
         Outcome outcome = run(project, Map.of("FAKE_FAIL", "1"), "./kraft-audit", "audit", "x");
         assertEquals(70, outcome.code());
@@ -354,7 +370,12 @@ class LauncherTest {
     }
 
     private long builds() throws IOException {
-        String call = "called -B -q -f " + project.toRealPath() + "/pom.xml -DskipTests package";
+        return builds("audit");
+    }
+
+    private long builds(String module) throws IOException {
+        String call = "called -B -q -f " + project.toRealPath() + "/pom.xml -pl " + module
+            + " -am -DskipTests -Dmaven.test.skip=true package";
         try (Stream<String> lines = Files.lines(folder.resolve("calls"))) {
             return lines.filter(call::equals).count();
         }
