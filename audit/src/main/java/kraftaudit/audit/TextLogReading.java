@@ -3,7 +3,6 @@ package kraftaudit.audit;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.threads.SecondThread;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lives.LogScanner;
@@ -42,7 +42,7 @@ final class TextLogReading {
     }
 
     private static ScannedFile scan(CapturedFile file, int files, LongConsumer progress) {
-        try (InputStream in = Decompressed.of(new Counted(Files.newInputStream(file.path()), progress))) {
+        try (InputStream in = Decompressed.of(new Counted(StoredFiles.open(file.path()), progress))) {
             return LogScanner.scan(file.name(), in, files);
         } catch (IOException unreadable) {
             return LogScanner.unreadable(file.name(), SystemReason.of(unreadable));

@@ -150,6 +150,8 @@ public record DirectoryScan(LogDirectory directory, List<Scan> segments, List<Sc
      */
     public boolean lacksLog() {
         boolean begun = segments.stream().anyMatch(segment -> segment.length() > 0)
+            // Kafka never leaves an empty quorum-state, so the files lost their contents on the way.
+            || quorumState.filter(state -> state.file().length() == 0).isPresent()
             || leaderEpochs.flatMap(FileReading::value).filter(epochs -> !epochs.starts().isEmpty()).isPresent();
         return !holdsRecords() && (segments.isEmpty() ? hadLog() && directory.files().size() > 1 : begun);
     }

@@ -18,6 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.LongConsumer;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.SystemReason;
+import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.threads.SecondThread;
 
 /**
@@ -73,7 +74,7 @@ public final class Hashes {
 
     private void take(CapturedFile file, FileChannel channel) {
         try {
-            taken.put(file, sha256(channel, progress));
+            taken.put(file, sha256(file.path(), channel, progress));
         } catch (IOException failure) {
             refuse(file, SystemReason.of(failure));
         }
@@ -121,13 +122,19 @@ public final class Hashes {
      */
     public static String sha256(Path path, LongConsumer hashed) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
-            return sha256(channel, hashed);
+            return sha256(path, channel, hashed);
         }
     }
 
     /** Does not move the channel's position. */
-    private static String sha256(FileChannel channel, LongConsumer hashed) throws IOException {
+    private static String sha256(Path path, FileChannel channel, LongConsumer hashed) throws IOException {
         MessageDigest digest = digest();
+        Optional<ByteBuffer> stored = StoredFiles.bytesOf(path);
+        if (stored.isPresent()) {
+            digest.update(stored.get());
+            hashed.accept(stored.get().limit());
+            return HexFormat.of().formatHex(digest.digest());
+        }
         ByteBuffer buffer = ByteBuffer.allocate(BLOCK);
         long at = 0;
         for (int read = channel.read(buffer, at); read >= 0; read = channel.read(buffer, at)) {

@@ -1,17 +1,17 @@
 package kraftaudit.audit.advice;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.channels.WritableByteChannel;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.stored.StoredFiles;
 
 /**
  * A file that a step needs beside the script. It can hold records of the metadata log, and so credentials.
@@ -61,19 +61,20 @@ public record Attachment(String name, String checksum, List<Slice> copied, ByteB
     }
 
     public void writeTo(OutputStream out) throws IOException {
-        WritableByteChannel target = Channels.newChannel(out);
+        byte[] block = new byte[1 << 16];
         for (Slice slice : copied) {
-            try (FileChannel file = FileChannel.open(slice.file().path())) {
-                long at = slice.from();
+            try (InputStream file = StoredFiles.open(slice.file().path())) {
+                long at = file.skip(slice.from());
                 while (at < slice.to()) {
-                    long count = file.transferTo(at, slice.to() - at, target);
+                    int count = at < slice.from() ? -1 : file.read(block, 0, (int) Math.min(block.length, slice.to() - at));
                     if (count <= 0) {
                         throw new IOException(slice.file().name() + " became shorter while it was read");
                     }
+                    out.write(block, 0, count);
                     at += count;
                 }
             }
         }
-        target.write(added.duplicate());
+        Channels.newChannel(out).write(added.duplicate());
     }
 }

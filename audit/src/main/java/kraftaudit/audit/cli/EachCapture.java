@@ -57,7 +57,7 @@ final class EachCapture {
                 for (Path entry : entries) {
                     boolean folder = Files.isSymbolicLink(entry) ? links && !Files.isRegularFile(entry)
                         : Files.isDirectory(entry);
-                    if (folder || Archives.isArchive(entry)) {
+                    if (folder && !entry.endsWith("lost+found") || Archives.isArchive(entry)) {
                         below.add(entry);
                     }
                 }

@@ -70,6 +70,8 @@ final class VerifyCommand extends PrintingCommand implements Formats.Has {
         Verification result;
         try (Archives archives = new Archives(archiveOptions.limits())) {
             result = Verification.of(folder, expected, paths.isEmpty() ? Optional.empty() : Optional.of(copies(archives)));
+        } catch (ArchiveRefused noRoom) {
+            return refuse(noRoom.getMessage());
         } catch (IOException unreadable) {
             return refuse(folder + ": " + SystemReason.of(unreadable));
         }
@@ -91,11 +93,15 @@ final class VerifyCommand extends PrintingCommand implements Formats.Has {
     }
 
     /** Copies that can no longer be read are a difference, not an error. */
-    private Verification.Copies copies(Archives archives) {
+    private Verification.Copies copies(Archives archives) throws ArchiveRefused {
         List<Path> packed = paths.stream().filter(Archives::isArchive).toList();
         try {
-            return new Verification.Copies(packed, CaptureFinder.findGiven(archives.given(paths)), "");
+            int threads = Runtime.getRuntime().availableProcessors();
+            return new Verification.Copies(packed, CaptureFinder.findGiven(archives.givenAsSeries(paths, threads)), "");
         } catch (ArchiveRefused refused) {
+            if (refused.isByTemporaryFolder()) {
+                throw refused;
+            }
             return new Verification.Copies(packed, new Capture(List.of(), List.of()), refused.getMessage());
         } catch (NothingFound nothing) {
             return new Verification.Copies(packed, new Capture(List.of(), List.of()), String.join("; ", nothing.lines()));

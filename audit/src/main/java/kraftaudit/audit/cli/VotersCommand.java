@@ -11,6 +11,8 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.answers.Describe;
+import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
@@ -26,6 +28,9 @@ import kraftaudit.audit.voters.ChangesDocument;
 import kraftaudit.audit.voters.QuorumDocument;
 import kraftaudit.audit.voters.QuorumText;
 import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.capture.Capture;
+import kraftaudit.reader.capture.CaptureFinder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -78,6 +83,11 @@ final class VotersCommand extends CaptureCommand {
     @Override
     boolean readsTextLogs() {
         return !isGiven("--at");
+    }
+
+    @Override
+    Capture find(Archives archives) throws WrongUsage, ArchiveRefused, NothingFound {
+        return CaptureFinder.findGiven(archives.givenAsSeries(input().paths(), input().jobs()));
     }
 
     @Override

@@ -15,8 +15,25 @@ import org.apache.commons.compress.PasswordRequiredException;
 public final class ArchiveRefused extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private final boolean byTemporaryFolder;
+
     ArchiveRefused(String reason) {
+        this(reason, false);
+    }
+
+    private ArchiveRefused(String reason, boolean byTemporaryFolder) {
         super(reason);
+        this.byTemporaryFolder = byTemporaryFolder;
+    }
+
+    static ArchiveRefused byTemporaryFolder(IOException failure) {
+        return new ArchiveRefused("cannot be unpacked to the temporary folder: " + reason(failure)
+            + "; set TMPDIR to a folder with more room", true);
+    }
+
+    /** Whether the fault is on this machine, and says nothing about the archive. */
+    public boolean isByTemporaryFolder() {
+        return byTemporaryFolder;
     }
 
     static ArchiveRefused entry(String name, String reason) {
@@ -24,7 +41,7 @@ public final class ArchiveRefused extends Exception {
     }
 
     ArchiveRefused of(Object archive) {
-        ArchiveRefused named = new ArchiveRefused(archive + ": " + getMessage());
+        ArchiveRefused named = new ArchiveRefused(archive + ": " + getMessage(), byTemporaryFolder);
         named.initCause(this);
         return named;
     }

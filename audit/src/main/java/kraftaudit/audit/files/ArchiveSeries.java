@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.threads.SecondThread;
@@ -49,21 +50,31 @@ final class ArchiveSeries {
         }
     }
 
-    static void unpack(List<Path> archives, int threads, Unpacking unpacking) {
+    /** @throws ArchiveRefused if the temporary folder is full; an answer from the other archives would blame the evidence */
+    static void unpack(List<Path> archives, int threads, Unpacking unpacking) throws ArchiveRefused {
+        AtomicReference<ArchiveRefused> fatal = new AtomicReference<>();
         ExecutorService pool = Executors.newFixedThreadPool(Math.min(threads, MOST_THREADS), SecondThread.daemons("unpack"));
         try {
-            archives.stream().map(archive -> pool.submit(() -> attempt(archive, unpacking))).toList()
+            archives.stream().map(archive -> pool.submit(() -> attempt(archive, unpacking, fatal))).toList()
                 .forEach(SecondThread::await);
         } finally {
             pool.shutdownNow();
         }
+        if (fatal.get() != null) {
+            throw fatal.get();
+        }
     }
 
-    private static void attempt(Path archive, Unpacking unpacking) {
+    private static void attempt(Path archive, Unpacking unpacking, AtomicReference<ArchiveRefused> fatal) {
         try {
-            unpacking.unpack(archive);
+            if (fatal.get() == null) {
+                unpacking.unpack(archive);
+            }
         } catch (ArchiveRefused refused) {
-            // The finder tries again, and reports it under its name in the capture.
+            // After any other refusal, the finder tries again and reports the archive under its name in the capture.
+            if (refused.isByTemporaryFolder()) {
+                fatal.compareAndSet(null, refused.of(archive));
+            }
         }
     }
 }

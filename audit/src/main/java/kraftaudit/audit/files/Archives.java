@@ -66,7 +66,7 @@ public final class Archives implements AutoCloseable {
      * where it is, even if it does not exist. Archives below a PATH are unpacked when the finder comes across them. One that is
      * refused becomes an unreadable file of the capture.
      *
-     * @throws ArchiveRefused if the only PATH is an archive that is refused
+     * @throws ArchiveRefused if the only PATH is an archive that is refused, or a PATH does not fit into the temporary folder
      */
     public List<CaptureFinder.Given> given(List<Path> paths) throws ArchiveRefused {
         List<CaptureFinder.Given> given = new ArrayList<>();
@@ -76,7 +76,7 @@ public final class Archives implements AutoCloseable {
             try {
                 given.add(given(piped ? piped() : isArchive(path) ? once(path) : path, as));
             } catch (ArchiveRefused refused) {
-                if (paths.size() == 1 || folder.isEmpty()) {
+                if (paths.size() == 1 || folder.isEmpty() || refused.isByTemporaryFolder()) {
                     throw refused.of(as);
                 }
                 Path place = emptyFolder();
@@ -89,15 +89,15 @@ public final class Archives implements AutoCloseable {
 
     /**
      * Like {@link #given}, for a long series of archives. Several are unpacked at a time, and bytes that their metadata logs
-     * repeat are stored once. The unpacked segments and checkpoints can then only be read as batches, not hashed or copied.
+     * repeat are stored once. The unpacked segments and checkpoints can then be read by this library, but not at their paths.
      */
     public List<CaptureFinder.Given> givenAsSeries(List<Path> paths, int threads) throws ArchiveRefused {
         List<Path> series = ArchiveSeries.find(paths);
-        if (series.size() > 1) {
-            if (shared.isEmpty()) {
-                emptyFolder();
-                shared = Optional.of(new SharedFiles(folder.orElseThrow()));
-            }
+        if (series.size() > 1 && shared.isEmpty()) {
+            emptyFolder();
+            shared = Optional.of(new SharedFiles(folder.orElseThrow()));
+        }
+        if (!series.isEmpty()) {
             ArchiveSeries.unpack(series, threads, this::once);
         }
         return given(paths);

@@ -4,26 +4,18 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import kraftaudit.reader.capture.FileNames;
-import kraftaudit.reader.capture.TransitDamage;
 import kraftaudit.reader.stored.StoredFiles;
 
-/** Unpacks the large files of metadata logs into a {@link SharedStore}, and leaves only their beginnings in place. */
+/** Unpacks the large files of metadata logs into a {@link SharedStore}, and leaves only placeholders at their paths. */
 final class SharedFiles {
     private static final int SHORTEST = 1 << 18;
-    /** What stays in place, for the checks that look only at the beginning of a file. */
-    private static final int HEAD = 1 << 14;
     /** A checkpoint is rebuilt in memory, by several threads at a time. */
     private static final long LONGEST_CHECKPOINT = Math.min(1 << 28,
         Runtime.getRuntime().maxMemory() / 8 / Runtime.getRuntime().availableProcessors());
@@ -51,7 +43,7 @@ final class SharedFiles {
     }
 
     void unpack(Path file, int length, InputStream content) throws IOException {
-        byte[] head = content.readNBytes(HEAD);
+        byte[] head = content.readNBytes(StoredFiles.HEAD);
         InputStream whole = new SequenceInputStream(new ByteArrayInputStream(head), content);
         StoredFiles.Source source = is(SEGMENT, file) ? store.segment(head, whole, length) : store.checkpoint(whole, length);
         if (content.read() >= 0) {
@@ -59,31 +51,11 @@ final class SharedFiles {
         }
         try (FileChannel out = temporary.make(() -> FileChannel.open(file, StandardOpenOption.CREATE_NEW,
             StandardOpenOption.WRITE, StandardOpenOption.SPARSE))) {
-            Channels.newOutputStream(out).write(head);
-            out.write(ByteBuffer.allocate(1), length - 1);
+            StoredFiles.add(file, out, head, length, source);
+            stored.add(file);
+        } catch (IOException failure) {
+            throw new SharedStore.WriteFailed(failure);
         }
-        stored.add(file);
-        StoredFiles.add(file, source);
-        if (TransitDamage.signs(file).isPresent()) {
-            // That suspicion is checked on the whole file.
-            restore(file);
-        }
-    }
-
-    /** Makes a file an ordinary one, for code that reads it by its path. */
-    void restore(Path file) throws IOException {
-        Optional<ByteBuffer> bytes = StoredFiles.bytesOf(file);
-        if (bytes.isEmpty()) {
-            return;
-        }
-        FileTime modified = Files.getLastModifiedTime(file);
-        try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            while (bytes.get().hasRemaining()) {
-                out.write(bytes.get());
-            }
-        }
-        Files.setLastModifiedTime(file, modified);
-        StoredFiles.remove(file);
     }
 
     void close() {

@@ -33,6 +33,15 @@ final class SharedStore {
     /** Each thread unpacks the checkpoints of one node and day, which are most like each other. */
     private final Map<Thread, Base> bases = new ConcurrentHashMap<>();
 
+    /** A fault of the temporary folder, and not of the archive that is being read. */
+    static final class WriteFailed extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        WriteFailed(IOException cause) {
+            super(ArchiveRefused.reason(cause), cause);
+        }
+    }
+
     private record Base(Path file, Delta delta) {
     }
 
@@ -47,6 +56,8 @@ final class SharedStore {
                 }
                 Channels.newOutputStream(channel).write(block, known, length - known);
                 return true;
+            } catch (IOException failure) {
+                throw new WriteFailed(failure);
             }
         }
     }
@@ -106,6 +117,8 @@ final class SharedStore {
             while (bytes.hasRemaining()) {
                 out.write(bytes);
             }
+        } catch (IOException failure) {
+            throw new WriteFailed(failure);
         }
         return file;
     }

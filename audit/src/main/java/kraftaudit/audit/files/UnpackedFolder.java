@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.capture.Unpacker;
+import kraftaudit.reader.stored.StoredFiles;
 
 /**
  * The folder that one archive is unpacked to. Only this class creates files in it. It checks every part of a name, never
@@ -123,8 +124,7 @@ final class UnpackedFolder {
             omit(name, Unpacker.Omitted.LINK);
             return;
         }
-        restore(source);
-        try (InputStream in = Files.newInputStream(source)) {
+        try (InputStream in = StoredFiles.open(source)) {
             file(name, Files.size(source), in::read, Files.getLastModifiedTime(source));
         }
     }
@@ -140,7 +140,7 @@ final class UnpackedFolder {
         long written = length;
         if (shared.isPresent() && SharedFiles.takes(to, length)) {
             budget.spend(name, length);
-            shared.get().unpack(to, (int) length, content.asStream());
+            share(to, (int) length, content);
         } else {
             written = write(name, to, content, zerosAByte);
         }
@@ -148,9 +148,8 @@ final class UnpackedFolder {
             throw new IOException(written + " bytes where the archive says " + length);
         }
         if (again) {
-            restore(path);
             // The tars of two nodes in one file have the same names. Taking either entry would mix their logs.
-            if (Files.isDirectory(path) || Files.mismatch(path, to) >= 0
+            if (Files.isDirectory(path) || !StoredFiles.haveSameBytes(path, to)
                 && (FileNames.isRead(own) || PackedFile.isArchive(to, own))) {
                 throw ArchiveRefused.entry(name, "a second entry with this name");
             }
@@ -164,9 +163,11 @@ final class UnpackedFolder {
         }
     }
 
-    private void restore(Path file) throws IOException {
-        if (shared.isPresent()) {
-            shared.get().restore(file);
+    private void share(Path file, int length, Content content) throws ArchiveRefused, IOException {
+        try {
+            shared.orElseThrow().unpack(file, length, content.asStream());
+        } catch (SharedStore.WriteFailed failure) {
+            throw ArchiveRefused.byTemporaryFolder(failure);
         }
     }
 
@@ -236,7 +237,7 @@ final class UnpackedFolder {
         try {
             return temporary.make(making);
         } catch (IOException failure) {
-            throw new ArchiveRefused("cannot be unpacked to the temporary folder: " + ArchiveRefused.reason(failure));
+            throw ArchiveRefused.byTemporaryFolder(failure);
         }
     }
 

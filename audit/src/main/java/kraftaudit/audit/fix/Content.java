@@ -20,8 +20,13 @@ public record Content(String name, long length, long checksum) {
 
     /** The bytes {@code [from, to)} of a file, under some name. */
     public static Content of(String name, Path file, long from, long to) throws IOException {
+        return of(name, Files.newInputStream(file), from, to);
+    }
+
+    /** The same for a stream, which it closes. */
+    public static Content of(String name, InputStream in, long from, long to) throws IOException {
         CRC32C checksum = new CRC32C();
-        try (InputStream in = Files.newInputStream(file)) {
+        try (in) {
             in.skipNBytes(from);
             for (long left = to - from; left > 0; left -= CHUNK) {
                 checksum.update(in.readNBytes((int) Math.min(CHUNK, left)));

@@ -43,6 +43,7 @@ import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.folder.SegmentHeaders;
 import kraftaudit.reader.identity.PartitionMetadata;
+import kraftaudit.reader.stored.StoredFiles;
 
 /**
  * Turns a plan into folders: one log directory for each new voter, the plan in words, and a manifest. Every voter gets the same
@@ -242,7 +243,7 @@ public final class RecoveredFolders {
 
     private static void copy(CapturedFile file, long length, OutputStream out) throws IOException {
         byte[] block = new byte[1 << 16];
-        try (InputStream in = Files.newInputStream(file.path())) {
+        try (InputStream in = StoredFiles.open(file.path())) {
             long left = length;
             while (left > 0) {
                 int read = read(file, in, block, (int) Math.min(left, block.length));

@@ -13,6 +13,7 @@ import kraftaudit.reader.folder.LogRecovery;
 import kraftaudit.reader.folder.RecoveredLog;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.PartitionFolder;
+import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.replay.copy.CopyHistory;
 
 /** What the repair program has to find on a node before it changes or vouches for anything. */
@@ -29,7 +30,7 @@ public final class AsCopied {
     /** The first bytes of one of those files. */
     public static Content start(CapturedFile file, long length) {
         try {
-            return Content.of(file.ownName(), file.path(), 0, length);
+            return Content.of(file.ownName(), StoredFiles.open(file.path()), 0, length);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

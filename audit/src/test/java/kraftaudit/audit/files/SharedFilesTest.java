@@ -1,10 +1,12 @@
 package kraftaudit.audit.files;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import kraftaudit.reader.Hashes;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.stored.StoredFiles;
@@ -67,6 +70,12 @@ class SharedFilesTest {
                 CapturedFile unpacked = found.stream().filter(one -> one.path().endsWith(file.getKey())).findAny().orElseThrow();
                 assertEquals(file.getValue().length, unpacked.length());
                 assertEquals(ByteBuffer.wrap(file.getValue()), StoredFiles.bytesOf(unpacked.path()).orElseThrow(), file.getKey());
+                assertEquals(Hashes.sha256(file.getValue()), Hashes.sha256(unpacked.path(), bytes -> { }));
+                try (InputStream in = StoredFiles.open(unpacked.path())) {
+                    assertArrayEquals(file.getValue(), in.readAllBytes());
+                }
+                assertTrue(unpacked == found.get(0) || Files.mismatch(unpacked.path(), found.get(0).path()) < 64,
+                    "placeholders differ from their first bytes on");
             }
             try (Stream<Path> shared = Files.walk(temporary, 2)) {
                 assertTrue(shared.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum() < DAYS * LENGTH);

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,6 +24,7 @@ import kraftaudit.reader.record.JsonBytes;
 import kraftaudit.reader.record.Malformed;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.reader.stored.StoredFiles;
 
 /** Reads single records again with everything that their bytes say, for a user who selects one. Secrets stay masked. */
 public final class RecordDetails {
@@ -101,7 +100,7 @@ public final class RecordDetails {
                 oddity.found() + ", expected " + oddity.expected(), 0, 0));
         }
         byte[] some;
-        try (InputStream in = Files.newInputStream(file.path(), StandardOpenOption.READ)) {
+        try (InputStream in = StoredFiles.open(file.path())) {
             some = in.readNBytes(MOST_BYTES);
         }
         return new RecordDetail(new Place(file.name(), 0, file.length()), OptionalLong.empty(), OptionalInt.empty(), -1, false,

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kraftaudit.reader.stored.StoredFiles;
 
 /** Files and log directories that a capture has twice, or under the name that a browser or file manager gives to a duplicate. */
 final class Duplicates {
@@ -80,7 +81,7 @@ final class Duplicates {
     private static boolean sameBytes(CapturedFile one, CapturedFile other) {
         try {
             return one.length() == other.length() && Files.isRegularFile(other.path(), LinkOption.NOFOLLOW_LINKS)
-                && Files.mismatch(one.path(), other.path()) < 0;
+                && StoredFiles.haveSameBytes(one.path(), other.path());
         } catch (IOException unreadable) {
             return false;
         }

@@ -3,9 +3,9 @@ package kraftaudit.reader.capture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.Map;
 import java.util.regex.Pattern;
+import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.text.Phrases;
 
 /** Recognises files with settings that are not named like them, such as Compose files and manifests. */
@@ -60,7 +60,7 @@ final class SettingsByContent {
             return file.as(FileKind.SERVER_SETTINGS, STRUCTURED);
         }
         String text;
-        try (InputStream in = Files.newInputStream(file.path())) {
+        try (InputStream in = StoredFiles.open(file.path())) {
             byte[] bytes = in.readNBytes(isStructured ? LONGEST : BEGINNING);
             text = ByteOrderMark.of(bytes).isPresent() ? ByteOrderMark.decode(bytes)
                 : new String(bytes, StandardCharsets.ISO_8859_1);

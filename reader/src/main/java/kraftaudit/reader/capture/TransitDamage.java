@@ -1,13 +1,13 @@
 package kraftaudit.reader.capture;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import kraftaudit.reader.stored.StoredFiles;
 
 /** What happens to a binary file that is copied as text. Neither kind can be undone with certainty. */
 public enum TransitDamage {
@@ -18,6 +18,8 @@ public enum TransitDamage {
 
     private static final int EXAMINED = 1 << 20;
     private static final int BLOCK = 4096;
+    /** The offset and the length, with which a batch begins. */
+    private static final int FRAME = Long.BYTES + Integer.BYTES;
     private static final Set<FileKind> OF_BATCHES = Set.of(FileKind.SEGMENT, FileKind.CHECKPOINT, FileKind.ZERO_CHECKPOINT,
         FileKind.BOOTSTRAP_CHECKPOINT);
 
@@ -34,7 +36,7 @@ public enum TransitDamage {
 
     /** The damage that a binary file shows signs of. A short sound file can show them too, so this only explains a fault. */
     public static Optional<TransitDamage> signs(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = StoredFiles.open(file)) {
             byte[] block = in.readNBytes(BLOCK);
             if (ByteOrderMark.of(block).isPresent()) {
                 return Optional.of(ENCODING);
@@ -70,13 +72,15 @@ public enum TransitDamage {
 
     /** Whether the lengths of the batches lead to the end of the file. Then no byte was inserted. */
     private static boolean lengthsAddUp(CapturedFile file) {
-        try (FileChannel channel = FileChannel.open(file.path())) {
-            ByteBuffer frame = ByteBuffer.allocate(Long.BYTES + Integer.BYTES);
-            long position = 0;
-            while (channel.read(frame.clear(), position) == frame.capacity() && frame.getInt(Long.BYTES) > 0) {
-                position += (long) frame.capacity() + frame.getInt(Long.BYTES);
+        try (InputStream in = new BufferedInputStream(StoredFiles.open(file.path()))) {
+            for (byte[] frame = in.readNBytes(FRAME); frame.length > 0; frame = in.readNBytes(FRAME)) {
+                int length = frame.length < FRAME ? 0 : ByteBuffer.wrap(frame).getInt(Long.BYTES);
+                if (length <= 0) {
+                    return false;
+                }
+                in.skipNBytes(length);
             }
-            return position == channel.size();
+            return true;
         } catch (IOException unreadable) {
             return false;
         }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.stored.StoredFiles;
 
 /** Reads the listing of partition folders that {@code collect.sh} writes. */
 public final class PartitionListing {
@@ -27,7 +27,7 @@ public final class PartitionListing {
     /** Empty if the listing is cut or malformed. */
     public static Optional<List<ListedFolder>> read(CapturedFile file) {
         PartitionListing listing = new PartitionListing();
-        try (BufferedReader lines = new BufferedReader(new InputStreamReader(Files.newInputStream(file.path()),
+        try (BufferedReader lines = new BufferedReader(new InputStreamReader(StoredFiles.open(file.path()),
             StandardCharsets.UTF_8))) {
             if (file.length() > LONGEST || !"kraft-audit partitions 1".equals(lines.readLine())) {
                 return Optional.empty();

@@ -21,6 +21,7 @@ import kraftaudit.reader.deployment.NotReadable;
 import kraftaudit.reader.identity.ServerSettings.Form;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Shape;
+import kraftaudit.reader.stored.StoredFiles;
 
 /** The settings of each node in a set of files: properties files, env files, Compose files and manifests. */
 final class SettingsReadings {
@@ -40,7 +41,7 @@ final class SettingsReadings {
 
     /** Empty if the file is too long or cannot be read, which its own reading reports. */
     private static Optional<byte[]> bytes(CapturedFile file) {
-        try (InputStream in = Files.newInputStream(file.path())) {
+        try (InputStream in = StoredFiles.open(file.path())) {
             return Optional.of(in.readNBytes(SmallFile.LONGEST + 1)).filter(bytes -> bytes.length <= SmallFile.LONGEST);
         } catch (IOException unreadable) {
             return Optional.empty();

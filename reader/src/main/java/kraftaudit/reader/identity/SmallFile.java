@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.identity.FileReading.Kind;
 import kraftaudit.reader.identity.FileReading.Oddity;
+import kraftaudit.reader.stored.StoredFiles;
 
 /** The bytes of a small text file, and the oddities found while decoding them. */
 final class SmallFile {
@@ -70,7 +70,7 @@ final class SmallFile {
 
     static <T> FileReading<T> read(CapturedFile file, Decoder<T> decoder) {
         byte[] bytes;
-        try (InputStream in = Files.newInputStream(file.path())) {
+        try (InputStream in = StoredFiles.open(file.path())) {
             bytes = in.readNBytes(LONGEST + 1);
         } catch (IOException failure) {
             return notRead(file, "a file that can be read", SystemReason.of(failure));
