@@ -1,5 +1,6 @@
 # Runs daily.sh on Kubernetes. Create it in Kafka's namespace, with your pod names, an image that has sh, gzip and kubectl, and a
-# volume claim kraft-captures. The right to exec gives full access to those pods. First run:
+# volume claim kraft-captures. Leave out --logs if Kafka logs only to its console.
+# The right to exec gives full access to those pods. First run:
 #
 #   kubectl create configmap kraft-collect --from-file=daily.sh --from-file=collect.sh
 #   kubectl create serviceaccount kraft-collect
@@ -25,7 +26,7 @@ spec:
             - name: collect
               image: IMAGE
               command: [sh, /scripts/daily.sh, /data, controller-0, controller-1, controller-2]
-              env: [{name: VIA, value: kubectl}, {name: LOGS, value: /var/lib/kafka}]
+              env: [{name: VIA, value: kubectl}, {name: LOGS, value: --logs /opt/kafka/logs /var/lib/kafka}]
               volumeMounts: [{name: scripts, mountPath: /scripts}, {name: data, mountPath: /data}]
           volumes:
             - {name: scripts, configMap: {name: kraft-collect}}

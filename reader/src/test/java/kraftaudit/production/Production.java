@@ -110,6 +110,37 @@ public final class Production {
         });
     }
 
+    /**
+     * Brings one directory for each controller up to date at the given times and after each roll, and then calls a collector.
+     * Looks in between would add the same bytes in smaller pieces.
+     */
+    static void runLive(Path folder, Map<String, Integer> settings, Consumer<Week> story, List<Long> times,
+        Consumer<Instant> look) throws IOException {
+        Production production = new Production(folder, settings);
+        production.run(story, out -> {
+            SharedLog.CONTROLLERS.forEach(production::follow);
+            times.forEach(time -> production.agenda.at(time, () -> production.update(out, look)));
+            production.agenda.repeat(() -> MINUTE / 2, () -> {
+                if (production.copied.values().stream().anyMatch(Retention::rolledSinceUpdate)) {
+                    production.update(out, look);
+                }
+            });
+            production.agenda.at(Collections.max(times), production.copied::clear);
+        });
+    }
+
+    private void update(OutputStream out, Consumer<Instant> look) {
+        try (FileChannel whole = FileChannel.open(logFile)) {
+            out.flush();
+            for (Map.Entry<Integer, Retention> node : copied.entrySet()) {
+                node.getValue().update(node.getKey(), folder, whole, writer);
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        look.accept(Instant.ofEpochMilli(agenda.now()));
+    }
+
     private void run(Consumer<Week> story, Consumer<OutputStream> copies) throws IOException {
         week.buildPast();
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(logFile), 1 << 20)) {

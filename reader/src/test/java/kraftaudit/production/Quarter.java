@@ -3,6 +3,7 @@ package kraftaudit.production;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,11 @@ public final class Quarter {
     public static void write(Path folder, Map<String, Integer> settings, List<Integer> nodes, IntStream days,
         Consumer<Path> taken) throws IOException {
         Production.writeSeries(folder, settings, Quarter::plan, nodes, days.mapToObj(Quarter::time).toList(), taken);
+    }
+
+    /** Keeps the directories of three running controllers in a folder. See {@link Production#runLive}. */
+    public static void runLive(Path folder, Map<String, Integer> settings, int days, Consumer<Instant> look) throws IOException {
+        Production.runLive(folder, settings, Quarter::plan, IntStream.range(0, days).mapToObj(Quarter::time).toList(), look);
     }
 
     private static void plan(Week week) {

@@ -4,10 +4,13 @@ import static kraftaudit.production.Agenda.DAY;
 import static kraftaudit.production.Agenda.HOUR;
 import static kraftaudit.production.SharedLog.MIB;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -21,6 +24,7 @@ final class Retention {
     private long checkpointPosition;
     private long rollTime;
     private long position;
+    private long updatedPosition;
 
     private record Segment(long offset, long position) {
     }
@@ -61,22 +65,46 @@ final class Retention {
     /** @param keepFirst whether to add a checkpoint at the start of the log, which Kafka would have deleted */
     void copy(int id, Path capture, FileChannel whole, DirectoryWriter writer, boolean keepFirst) throws IOException {
         Path folder = DirectoryWriter.logFolder(capture, id);
-        long end = position;
-        for (Iterator<Segment> newestFirst = segments.descendingIterator(); newestFirst.hasNext();) {
-            Segment segment = newestFirst.next();
-            try (FileChannel out = FileChannel.open(DirectoryWriter.segment(folder, segment.offset()),
-                StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                for (long from = segment.position(); from < end;) {
-                    from += whole.transferTo(from, end - from, out);
-                }
-            }
-            end = segment.position();
-        }
+        writeSegments(folder, whole);
         Deque<SharedLog.Moment> kept = new ArrayDeque<>(checkpoints);
         if (kept.isEmpty() || keepFirst && segments.getFirst().position() == 0) {
             kept.addFirst(first);
         }
         kept.forEach(checkpoint -> writer.checkpoint(checkpoint, folder));
         writer.smallFiles(id, folder, kept.getFirst().id().offset());
+    }
+
+    boolean rolledSinceUpdate() {
+        return segments.size() > 1 && segments.getLast().position() >= updatedPosition;
+    }
+
+    /** Updates a directory in place. It gets only the newest checkpoint, because a collector takes no other after its start. */
+    void update(int id, Path capture, FileChannel whole, DirectoryWriter writer) throws IOException {
+        Path folder = DirectoryWriter.logFolder(capture, id);
+        for (File file : folder.toFile().listFiles()) {
+            if (segments.stream().noneMatch(segment -> DirectoryWriter.segment(folder, segment.offset()).equals(file.toPath()))) {
+                Files.delete(file.toPath());
+            }
+        }
+        Files.deleteIfExists(folder.resolveSibling(".lock"));
+        writeSegments(folder, whole);
+        SharedLog.Moment newest = checkpoints.getLast();
+        Files.setLastModifiedTime(writer.checkpoint(newest, folder), FileTime.fromMillis(newest.time()));
+        writer.smallFiles(id, folder, newest.id().offset());
+        updatedPosition = position;
+    }
+
+    private void writeSegments(Path folder, FileChannel whole) throws IOException {
+        long end = position;
+        for (Iterator<Segment> newestFirst = segments.descendingIterator(); newestFirst.hasNext();) {
+            Segment segment = newestFirst.next();
+            try (FileChannel out = FileChannel.open(DirectoryWriter.segment(folder, segment.offset()),
+                StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+                for (long from = segment.position() + out.size(); from < end;) {
+                    from += whole.transferTo(from, end - from, out);
+                }
+            }
+            end = segment.position();
+        }
     }
 }

@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
@@ -25,6 +26,8 @@ import kraftaudit.replay.copy.EpochSpan;
 public final class Series {
     /** Notes of {@code collect} that are closer in time than this can be of one round over all nodes. */
     private static final Duration ONE_ROUND = Duration.ofMinutes(30);
+    /** A collector may run only once a day. */
+    private static final Duration ABANDONED = Duration.ofHours(26);
     private static final Comparator<CopyHistory> BY_PROGRESS = Comparator.comparingInt(Series::epoch)
         .thenComparingInt(Series::ledEpoch)
         .thenComparingLong(copy -> lastLed(copy).map(EpochSpan::endOffset).orElse(copy.held().endOffset()))
@@ -52,10 +55,27 @@ public final class Series {
         past.addAll(earlier);
         captures.stream().map(capture -> capture.stream().map(copy -> copy.id().name()).toList())
             .filter(names -> names.stream().anyMatch(earlier::contains)).forEach(past::addAll);
+        addAbandoned();
         if (past.size() == copies.size()) {
             // The folders mix the times, so none of them is the newest capture.
             past.retainAll(earlier);
         }
+    }
+
+    /** The collector of a retired node has stopped, while those of the others went on. */
+    private void addAbandoned() {
+        for (CopyHistory copy : copies) {
+            if (followedSince(copy).isPresent()) {
+                Instant overdue = noted(copy).orElseThrow().plus(ABANDONED);
+                if (copies.stream().flatMap(other -> noted(other).stream()).anyMatch(overdue::isBefore)) {
+                    past.add(copy.id().name());
+                }
+            }
+        }
+    }
+
+    private static Optional<Instant> followedSince(CopyHistory copy) {
+        return CollectedNotes.followedSince(copy.scan());
     }
 
     /** Whether a short name such as {@code node1@2026-10-01} fits a folder, for those who have not replayed the capture. */
@@ -113,7 +133,8 @@ public final class Series {
 
     private List<List<CopyHistory>> group() {
         Map<String, List<CopyHistory>> sets = new TreeMap<>();
-        for (CopyHistory copy : copies) {
+        // The folder of a followed copy is named after its beginning, so it does not show which copies end together.
+        for (CopyHistory copy : copies.stream().filter(any -> followedSince(any).isEmpty()).toList()) {
             String label = copy.id().label();
             Stream.of(Labels.folders(label).stream(), Labels.date(label).stream(), Labels.stamp(label).stream())
                 .flatMap(keys -> keys).distinct().forEach(key -> sets.computeIfAbsent(key, k -> new ArrayList<>()).add(copy));
@@ -152,11 +173,24 @@ public final class Series {
         Optional<CopyNotes> first = one.scan().copyNotes().flatMap(FileReading::value);
         Optional<CopyNotes> second = other.scan().copyNotes().flatMap(FileReading::value);
         if (first.isPresent() && second.isPresent()) {
-            return first.get().host().equals(second.get().host()) && first.get().folder().equals(second.get().folder())
-                || Duration.between(first.get().from(), second.get().from()).abs().compareTo(ONE_ROUND) > 0
+            boolean onePlace = first.get().host().equals(second.get().host())
+                && first.get().folder().equals(second.get().folder());
+            if (followedSince(one).isPresent() && followedSince(other).isPresent()) {
+                // A collector that moves to another host with its folder goes on with the same beginning.
+                return onePlace || followedSince(one).equals(followedSince(other)) && !first.get().to().equals(second.get().to())
+                    || endedBefore(one, other) || endedBefore(other, one);
+            }
+            return onePlace || Duration.between(first.get().from(), second.get().from()).abs().compareTo(ONE_ROUND) > 0
                 || areFiledApart(one, other);
         }
         return areFiledApart(one, other);
+    }
+
+    /** A collector can go on looking at the disk of a retired machine, so its last record counts, and not its last look. */
+    private static boolean endedBefore(CopyHistory one, CopyHistory other) {
+        Instant begun = followedSince(other).orElseThrow();
+        boolean wroteLater = one.epochs().stream().anyMatch(span -> span.lastTimestamp() >= begun.toEpochMilli());
+        return followedSince(one).orElseThrow().isBefore(begun) && !wroteLater;
     }
 
     private boolean areFiledApart(CopyHistory one, CopyHistory other) {

@@ -66,8 +66,12 @@ final class Pipe implements AutoCloseable {
     }
 
     List<DirectoryScan> read(Copies capture, String prefix) {
+        return read(write(capture, prefix));
+    }
+
+    List<DirectoryScan> read(Path copies) {
         try {
-            return Reader.read(CaptureFinder.find(List.of(write(capture, prefix))), schemas, profile, 1);
+            return Reader.read(CaptureFinder.find(List.of(copies)), schemas, profile, 1);
         } catch (NothingFound nothing) {
             throw new IllegalStateException(nothing);
         }

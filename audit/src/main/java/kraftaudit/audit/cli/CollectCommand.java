@@ -23,15 +23,19 @@ import picocli.CommandLine.Spec;
 
 /** Copies a node's files in the right order, or prints the script that does. */
 @Command(addMethodSubcommands = false, name = "collect", header = "copies the files of a node, without its messages",
-    synopsisHeading = "Usage: ", customSynopsis = "kraft-audit collect [[--logs FOLDER] PATH... > NODE.tar]",
-    description = {"", "On a node, writes the metadata log and the small files of its log directories as a tar. It also verifies",
-        "where the log of each partition ends, which the repair after a crash needs. No message leaves the node,",
-        "and nothing is written there. The archive holds credentials: keep it private.",
-        "Name each folder of log.dirs and metadata.log.dir, or one that holds them all, and server.properties,",
-        "of which only keys without secrets are copied. It exits with 1 if anything could not be copied.",
-        "Without a PATH, it prints a shell script for nodes without Java. The script takes the same arguments",
-        "and writes the same archive, but verifies no log.", ""},
-    footer = {"", "Examples:", "  umask 077; set -C",
+    synopsisHeading = "Usage: ", customSynopsis = "kraft-audit collect [--into FOLDER [--follow]] [--logs FOLDER] [PATH...]",
+    description = {"", "Run it on a node. It changes none of Kafka's files and copies no message, but the metadata log holds "
+        + "credentials, so keep the result private.", "",
+        "With --into, it adds what is new in the metadata log to a folder that every command can read. It exits with 1 if it "
+            + "found damage or missed records, and with 3 if it could not read or write.", "",
+        "Otherwise it writes a tar with the metadata log, the small files, and the verified end of each partition, which the "
+            + "repair after a crash needs. Name each log directory or a folder above them, and the settings file, of which "
+            + "only keys without secrets are copied. It exits with 1 if anything could not be copied.", "",
+        "Without a PATH, it prints a shell script for nodes without Java. The script writes the same tar, but verifies no log.",
+        ""},
+    footer = {"", "Examples:",
+        "  kraft-audit collect --into /srv/evidence --follow --logs /var/log/kafka /var/lib/kafka",
+        "  umask 077; set -C",
         "  kraft-audit collect /var/lib/kafka /etc/kafka/server.properties > broker2.tar",
         "  kraft-audit collect | ssh controller1 sh -s -- /var/lib/kafka > controller1.tar",
         "  kraft-audit collect | kubectl exec -i controller1 -- sh -s -- /var/lib/kafka > controller1.tar",
@@ -45,6 +49,12 @@ final class CollectCommand implements Callable<Integer> {
 
     @Option(names = "--logs", paramLabel = "FOLDER", description = "also copy Kafka's text logs, except the request log")
     private Optional<String> logs = Optional.empty();
+
+    @Option(names = "--into", paramLabel = "FOLDER", description = "add what is new since the last run to this folder")
+    private Optional<Path> into = Optional.empty();
+
+    @Option(names = "--follow", description = "with --into: keep collecting every 2 seconds")
+    private boolean follow;
 
     @Option(names = "--kubernetes", description = "print a script that stops pods, and collects and repairs their volumes")
     private boolean kubernetes;
@@ -62,12 +72,19 @@ final class CollectCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, WrongUsage, InterruptedException {
-        if (given.isEmpty() && logs.isEmpty()) {
+        if (follow && into.isEmpty()) {
+            throw new WrongUsage("--follow needs a folder: kraft-audit collect --into FOLDER --follow /var/lib/kafka");
+        }
+        if (given.isEmpty() && logs.isEmpty() && into.isEmpty()) {
             spec.commandLine().getOut().print(kubernetes ? Script.forPods() : script());
             return ExitCode.NOTHING;
         }
         if (kubernetes) {
             throw new WrongUsage("--kubernetes only prints a script: kraft-audit collect --kubernetes > " + Script.PODS);
+        }
+        if (into.isPresent()) {
+            return new CollectInto(spec.commandLine().getOut(), spec.commandLine().getErr())
+                .run(into.get(), given.stream().map(Path::of).toList(), logs.map(Path::of), follow);
         }
         boolean toTerminal = out instanceof StandardOutput && Terminal.isStandardOutput();
         if (given.isEmpty() || toTerminal) {

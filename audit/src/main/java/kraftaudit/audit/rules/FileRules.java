@@ -29,6 +29,7 @@ import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.batch.Zeros;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Remark;
 import kraftaudit.reader.identity.CopyNotes;
@@ -78,7 +79,8 @@ final class FileRules {
             for (Scan scan : copy.scan().scans()) {
                 // The constructor of Scan ensures that the regions cover the scanned length.
                 verdict.examined();
-                if (scan.length() != scan.file().length()) {
+                if (scan.length() != scan.file().length()
+                    && !CollectedNotes.explainsChange(copy.scan(), scan.file(), scan.file().length(), scan.length())) {
                     verdict.broken(Where.file(copy.id().name(), scan.file()), "file changed while it was read",
                         scan.file().length() + " bytes", scan.length() + " bytes");
                 }

@@ -28,6 +28,7 @@ import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.Members;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.PartitionMetadata;
@@ -125,7 +126,7 @@ final class IdentityRules {
             boolean entries = copy.scan().leaderEpochs().filter(r -> r.value().isEmpty() || !r.value().get().starts().isEmpty())
                 .isPresent();
             if (!entries && copy.scan().isFolder() && !copy.held().isEmpty()
-                && !failed(copy.scan(), "leader-epoch-checkpoint")) {
+                && !failed(copy.scan(), "leader-epoch-checkpoint") && CollectedNotes.followedSince(copy.scan()).isEmpty()) {
                 verdict.examined();
                 verdict.broken(NOTE, copy.scan().leaderEpochs().map(r -> Where.file(copy.id().name(), r.file()))
                     .orElse(Where.copy(copy.id().name())),

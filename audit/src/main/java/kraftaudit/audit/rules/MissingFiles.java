@@ -5,7 +5,9 @@ import static kraftaudit.audit.Severity.NOTE;
 
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -24,6 +26,7 @@ import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.FileReading;
@@ -67,7 +70,7 @@ public final class MissingFiles {
                         notRead(file)));
             }
         }
-        input.files().changed().forEach((file, how) ->
+        unexplainedChanges(input).forEach((file, how) ->
             verdict.broken(Where.file(copy(input, file), file), "", "", "changed while it was read: " + how));
         // A link or an empty folder may be all that was copied of a voter.
         Severity inPlaceOfCopy = !input.capture().others().isEmpty() && input.clusters().stream()
@@ -245,5 +248,20 @@ public final class MissingFiles {
         verdict.broken(IRREGULAR, Where.copy(copy), "node " + node, "a __cluster_metadata-0 in one of its log directories",
             "is a voter, and none of its log directories here has a metadata log: it was not copied, or is lost",
             VotersWithoutLog.assess(input.analysis(), node));
+    }
+
+    /** A folder of {@code collect --follow} grows while it is read. */
+    private static Map<CapturedFile, String> unexplainedChanges(CaptureInput input) {
+        Map<CapturedFile, String> changed = new LinkedHashMap<>(input.files().changed());
+        if (!changed.isEmpty()) {
+            List<DirectoryScan> copies = input.clusters().stream().flatMap(cluster -> cluster.copies().stream())
+                .map(CopyHistory::scan).toList();
+            changed.keySet().removeIf(file -> {
+                long length = input.files().after().get(input.files().files().indexOf(file)).length();
+                return copies.stream().filter(copy -> file.kind() == FileKind.TEXT_LOG || copy.directory().files().contains(file))
+                    .anyMatch(copy -> CollectedNotes.explainsChange(copy, file, file.length(), length));
+            });
+        }
+        return changed;
     }
 }

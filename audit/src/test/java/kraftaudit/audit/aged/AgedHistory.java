@@ -142,12 +142,18 @@ final class AgedHistory {
             restart(node);
             capture(quorum.settle().voters(), "during UPGRADE");
         }
-        featureRelease = next.substring(0, 3);
-        Controller leader = quorum.settle().leader();
-        boolean upgraded = leader.runTool(List.of("org.apache.kafka.tools.FeatureCommand", "--bootstrap-controller",
-            leader.address(), "upgrade", "--release-version", featureRelease));
+        String target = next.substring(0, 3);
+        // Kafka 4.4 also makes the quorum dynamic, and refuses until each restarted voter has reported its versions.
+        for (int attempt = 0; attempt < 3 && !featureRelease.equals(target); attempt++) {
+            Thread.sleep(10_000);
+            Controller leader = quorum.settle().leader();
+            if (leader.runTool(List.of("org.apache.kafka.tools.FeatureCommand", "--bootstrap-controller", leader.address(),
+                "upgrade", "--release-version", target))) {
+                featureRelease = target;
+            }
+        }
         dynamic = quorum.settle().dynamic();
-        note("upgrade to " + featureRelease + (upgraded ? " accepted" : " refused") + (dynamic ? ", dynamic" : ", static"));
+        note("Kafka " + next + " with the features of " + featureRelease + (dynamic ? ", dynamic" : ", static"));
     }
 
     private void replaceDisk(Controller node) throws Exception {

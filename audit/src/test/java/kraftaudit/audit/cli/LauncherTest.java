@@ -295,6 +295,15 @@ class LauncherTest {
     }
 
     @Test
+    void aCollectorGetsASmallHeapAndAReportTheSecondCompiler() throws Exception {
+        assertTrue(run(project, Map.of(), "./kraft-audit", "collect", "--into", "a", "b").out().contains("[-Xmx64m]"));
+        assertFalse(run(project, Map.of("JDK_JAVA_OPTIONS", "-Xmx1g"), "./kraft-audit", "collect", "--into=a", "b").out()
+            .contains("-Xmx64m"));
+        assertFalse(run(project, Map.of(), "./kraft-audit", "check", "--output", "a", "b").out().contains("TieredStop"));
+        assertFalse(run(project, Map.of(), "./kraft-audit", "check", "b", "-o", "a").out().contains("TieredStop"));
+    }
+
+    @Test
     void showsWhatMavenSaidWhenTheBuildFails() throws Exception {
         Outcome outcome = run(project, Map.of("FAKE_FAIL", "1"), "./kraft-audit", "audit", "x");
         assertEquals(70, outcome.code());

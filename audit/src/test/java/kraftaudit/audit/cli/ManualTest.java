@@ -54,12 +54,14 @@ class ManualTest {
         WORD.matcher(example).results().map(found -> Stream.of(1, 2, 3).map(found::group).filter(Objects::nonNull).findFirst()
             .orElseThrow())
             .forEach(word -> args.add(args.isEmpty() ? word : real(args.get(args.size() - 1), word)));
+        // With this option, the command would never end.
+        args.remove("--follow");
         Ran ran = Ran.run(args.toArray(String[]::new));
         assertTrue(ran.code() <= ExitCode.FINDINGS && !ran.out().isBlank(), () -> ran.code() + " " + ran.err());
     }
 
     private String real(String before, String word) {
-        if (before.equals("--output") || before.equals("-o")) {
+        if (before.equals("--output") || before.equals("-o") || before.equals("--into")) {
             return folder.resolve("written").toString();
         }
         if (before.equals("verify")) {
@@ -68,6 +70,9 @@ class ManualTest {
         }
         if (word.equals("copies")) {
             return real(before, "COPIES");
+        }
+        if (word.equals("/var/log/kafka")) {
+            return ROOT.resolve("audit/src/test/logs/power-loss-after/node1/logs").toString();
         }
         if (word.equals("LOGS")) {
             return ROOT.resolve("audit/src/test/logs/disk-full").toString();

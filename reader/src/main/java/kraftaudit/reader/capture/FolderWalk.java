@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.FolderListing.Entry;
 import kraftaudit.reader.capture.FolderListing.Type;
+import kraftaudit.reader.stored.StoredFiles;
 
 /** Walks the folders below one PATH, tells log directories, topics and other folders apart, and lists their files. */
 final class FolderWalk {
@@ -270,6 +271,9 @@ final class FolderWalk {
         String name = join(parentName, own);
         if (entry.type() != Type.FOLDER) {
             return fileOrArchive(entry, parentName, parent == Role.LOG_DIRECTORY, depth);
+        }
+        if (own.equals(StoredFiles.COLLECTOR_WORK_FOLDER)) {
+            return Rest.of(new CapturedFile(entry.path(), name, FileKind.FOREIGN, 0, "work folder of collect: not entered"), 1);
         }
         if (parent != Role.PLAIN && FileNames.isTopicFolder(own) && !FileNames.isLikeMetadataFolder(own)
             && (withoutCopy.remove(entry.path()) || !holdsCopy(entry))) {

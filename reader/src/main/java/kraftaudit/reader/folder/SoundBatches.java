@@ -56,6 +56,11 @@ public final class SoundBatches implements AutoCloseable {
         return length;
     }
 
+    /** Begins at this position instead of the first byte. */
+    public void seek(long start) {
+        position = start;
+    }
+
     /** The next sound batch. Damage lies before it if it does not begin where the last one ended. */
     public Optional<Batch> next() throws IOException {
         for (long at = position; at + SHORTEST_OLD_MESSAGE <= length; at = candidateAfter(at)) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import kraftaudit.reader.identity.SmallFile.Refused;
@@ -21,6 +22,7 @@ final class CopyNotesFile {
 
     private String host = "";
     private String folder = "";
+    private Optional<Instant> followedSince = Optional.empty();
     private final List<Instant> looks = new ArrayList<>();
     private final List<String> locks = new ArrayList<>();
     private final List<SortedMap<String, Long>> files = new ArrayList<>();
@@ -65,6 +67,7 @@ final class CopyNotesFile {
                 files.add(new TreeMap<>());
             }
             case "failed" -> failed.add(line.substring(" failed ".length()));
+            case "followed-since" -> followedSince = Optional.of(Instant.parse(words[2]));
             case "lock" -> locks.add(line);
             case "file" -> files.get(files.size() - 1).put(words[3], Long.parseLong(words[2]));
             default -> {
@@ -84,6 +87,7 @@ final class CopyNotesFile {
         file.says("host", host);
         file.says("directory", folder);
         file.says("kafka", kafka.name().toLowerCase(Locale.ROOT));
+        followedSince.ifPresent(time -> file.says("followed-since", time.toString()));
         return new CopyNotes(host, folder, looks.get(0), looks.get(1), kafka, inOrder, files.get(0), files.get(1),
             read.stream().map(name -> name.substring(name.lastIndexOf('/') + 1)).toList(), failed);
     }

@@ -23,6 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * other file. The first bytes of the real file follow, so that a look at them need not rebuild the file.
  */
 public final class StoredFiles {
+    /** Where {@code collect --into} has its lock and its unfinished files. They are no evidence. */
+    public static final String COLLECTOR_WORK_FOLDER = ".kraft-audit-collector";
     /** How many bytes of the real file a placeholder has. */
     public static final int HEAD = 1 << 14;
     private static final int NOTICE = 64;

@@ -1,0 +1,83 @@
+package kraftaudit.audit.cli;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import kraftaudit.audit.report.Escape;
+import kraftaudit.reader.collect.Collector;
+import kraftaudit.reader.collect.Notice;
+
+/** Runs the rounds of {@code collect --into}, and prints their notices. */
+final class CollectInto {
+    /** Kafka's default fetch timeout. A leader that loses its followers keeps its tail for at least about that long. */
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    /** Well within the minute for which Kafka keeps a deleted segment. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+    private static final Duration REMINDER = Duration.ofHours(1);
+
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private final Map<Notice, Instant> printed = new HashMap<>();
+
+    CollectInto(PrintWriter out, PrintWriter err) {
+        this.out = out;
+        this.err = err;
+    }
+
+    int run(Path into, List<Path> paths, Optional<Path> logs, boolean follow) throws WrongUsage, InterruptedException {
+        if (paths.isEmpty() || Stream.concat(paths.stream(), Stream.of(into)).anyMatch(path -> path.toString().isBlank())) {
+            throw new WrongUsage("--into needs a folder and a log directory: kraft-audit collect --into FOLDER /var/lib/kafka");
+        }
+        Optional<Path> file = paths.stream().filter(Files::isRegularFile).findFirst();
+        if (file.isPresent()) {
+            throw new WrongUsage(file.get() + " is a file; with --into, give only log directories");
+        }
+        try (Collector collector = new Collector(into, paths, logs)) {
+            int code = report(collector.collect(Instant.now()));
+            while (follow) {
+                Thread.sleep(INTERVAL.toMillis());
+                long begun = System.nanoTime();
+                if (report(collector.collect(Instant.now())) == ExitCode.INPUT) {
+                    // On a full disk, each round can copy a whole segment in vain.
+                    TimeUnit.NANOSECONDS.sleep(Math.min(LONGEST_PAUSE.toNanos(), 10 * (System.nanoTime() - begun)));
+                }
+            }
+            if (code != ExitCode.INPUT) {
+                out.print(Escape.text(into + " is up to date.") + "\n");
+            }
+            return code;
+        } catch (Collector.Refused refused) {
+            throw new WrongUsage(refused.getMessage());
+        } catch (IOException failure) {
+            return report(List.of(Notice.failure(into, failure)));
+        }
+    }
+
+    /** A failure that lasts is printed once an hour. Returns the exit code. */
+    private int report(List<Notice> notices) {
+        Instant now = Instant.now();
+        printed.values().removeIf(time -> time.plus(REMINDER).isBefore(now));
+        int code = ExitCode.NOTHING;
+        for (Notice notice : notices) {
+            if (printed.putIfAbsent(notice, now) == null) {
+                CommandLineTool.problem(err, notice.text());
+            }
+            code = Math.max(code, switch (notice.kind()) {
+                case EVENT -> ExitCode.NOTHING;
+                case FINDING -> ExitCode.FINDINGS;
+                case FAILURE -> ExitCode.INPUT;
+            });
+        }
+        err.flush();
+        return code;
+    }
+}

@@ -1,0 +1,142 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.written.Samples;
+import kraftaudit.written.WrittenLog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the commands make of a folder of {@code collect --into}. */
+class CollectIntoTest {
+    private static final String CLUSTER = "kRaftAuditSampleClust0";
+    private static final WrittenLog START = WrittenLog.of("static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 10");
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void everyCommandReadsARealCapture() throws Exception {
+        String sample = Samples.folder("dynamic-4.1").toString();
+        assertEquals(0, Ran.run("collect", "--into", into(), sample).code());
+        for (List<String> question : Questions.all().stream().filter(words -> words.contains("json")).toList()) {
+            assertEquals(ask(question, sample).code(), ask(question, into()).code(), question::toString);
+        }
+        assertEquals(check(sample).findValues("committedVoters"), check(into()).findValues("committedVoters"));
+    }
+
+    @Test
+    void aLostChangeIsShownByItsOwnRecord() throws Exception {
+        collect(1, START.then("voters 1 2"), 1);
+        collectAll(START.then("lead 2; noop 10"), 2);
+        JsonNode answer = check(into());
+        assertEquals("FAIL", answer.get("verdict").asText());
+        assertTrue(answer.findValuesAsText("outcome").contains("LOST"), answer::toPrettyString);
+    }
+
+    @Test
+    void aHistoryStaysWholeAfterEachNodeHasTruncatedItsLog() throws Exception {
+        WrittenLog log = START;
+        for (int leader = 1; leader <= 3; leader++) {
+            collect(leader, log.then("noop 3"), leader);
+            int next = leader % 3 + 1;
+            log = log.then("lead " + next + "; noop 10");
+            collectAll(log, next);
+        }
+        JsonNode answer = check(into());
+        assertEquals("PASS", answer.get("verdict").asText(), answer::toPrettyString);
+        assertEquals(100, answer.at("/clusters/0/coveredPercent").asDouble());
+    }
+
+    @Test
+    void aFolderThatGrowsWhileItIsReadIsIntact() throws Exception {
+        collectAll(START, 1);
+        Pipe.Progress growing = new Pipe.Progress() {
+            @Override
+            public void total(long bytes) {
+                collectAll(START.then("lead 2; noop 5"), 2);
+            }
+
+            @Override
+            public void read(long bytes) {
+            }
+        };
+        CaptureInput capture = Pipe.load(CaptureFinder.find(List.of(Path.of(into()))), Pipe.Settings.defaults(), growing);
+        assertFalse(capture.files().changed().isEmpty());
+        assertEquals(List.of(),
+            Rules.check(capture).findings().stream().filter(found -> found.rule().id().startsWith("F")).toList());
+    }
+
+    @Test
+    void aFullDiskLeavesWholeBatchesAndTheNextRunContinues() throws Exception {
+        collectAll(START, 1);
+        WrittenLog longer = START.then("noop 200");
+        longer.node(CLUSTER, 1, 1).write(data(1));
+        Process limited = new ProcessBuilder("sh", "-c", "ulimit -f 8; exec \"$@\"", "sh",
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
+            "-cp", System.getProperty("java.class.path"), Main.class.getName(), "collect", "--into", into(), data(1).toString())
+            .start();
+        assertEquals(1, limited.errorReader().lines().filter(line -> line.startsWith("kraft-audit: ")).count());
+        assertEquals(3, limited.waitFor());
+        assertArrayEquals(START.bytes(), firstSegment());
+        collect(1, longer, 1);
+        assertArrayEquals(longer.bytes(), firstSegment());
+    }
+
+    @Test
+    void aMistakeGetsOneError() {
+        collect(1, START, 1);
+        Map.of(Ran.run("collect", "--follow", data(1).toString()), 2, Ran.run("collect", "--into", into()), 2,
+            Ran.run("collect", "--into", data(1).resolve("evidence").toString(), data(1).toString()), 2,
+            Ran.run("collect", "--into", into(), data(2).toString()), 3).forEach((ran, code) -> {
+                assertEquals(code, ran.code(), ran.err());
+                assertEquals(1, ran.err().lines().count(), ran.err());
+            });
+    }
+
+    private byte[] firstSegment() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of(into()))) {
+            return Files.readAllBytes(files.filter(file -> file.toString().endsWith(".log")).sorted().findFirst().orElseThrow());
+        }
+    }
+
+    private static Ran ask(List<String> question, String path) {
+        return Ran.run(Stream.concat(question.stream(), Stream.of(path)).toArray(String[]::new));
+    }
+
+    private static JsonNode check(String path) throws Exception {
+        return Ran.run("check", "--format", "json", path).json();
+    }
+
+    private String into() {
+        return folder.resolve("evidence").toString();
+    }
+
+    private Path data(int node) {
+        return folder.resolve("data" + node);
+    }
+
+    private void collectAll(WrittenLog log, int leader) {
+        List.of(1, 2, 3).forEach(node -> collect(node, log, leader));
+    }
+
+    private void collect(int node, WrittenLog log, int leader) {
+        log.node(CLUSTER, node, leader).write(data(node));
+        Ran ran = Ran.run("collect", "--into", into(), data(node).toString());
+        assertEquals(0, ran.code(), ran.err());
+    }
+}

@@ -1,0 +1,307 @@
+package kraftaudit.reader.collect;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import kraftaudit.reader.collect.CollectedCopy.Located;
+import kraftaudit.reader.collect.CollectedCopy.Position;
+import kraftaudit.reader.collect.Notice.Kind;
+
+/**
+ * Keeps a {@link CollectedCopy} up to date with one of Kafka's log directories. It repeats these steps until it has caught up:
+ *
+ * <ol>
+ * <li>Read the next chunk, and then {@code quorum-state} and {@code meta.properties}.
+ * <li>Check that Kafka's log still has that chunk and the batch before it. A file can shrink and grow between two reads.
+ * <li>Write {@code quorum-state}, and then the chunk. Wherever a kill strikes, the copy's state is no older than its log, which
+ *     the proof by a majority needs.
+ * </ol>
+ *
+ * <p>If Kafka has truncated its log, our tail moves to a small copy of its own. A copy lies on only one branch of the history, so
+ * the tail would otherwise take weeks of committed records with it. If the logs have nothing in common, a new copy begins.
+ */
+final class DirectoryFollower {
+    /** Kafka writes one every hour, and a daily run should not miss the next one by a few minutes. */
+    private static final Duration CHECKPOINT_INTERVAL = Duration.ofHours(23);
+
+    private final Destination destination;
+    private final Path source;
+    private final Consumer<Notice> notices;
+    private final String progressFile;
+    private Optional<CollectedCopy> current = Optional.empty();
+    private Instant since = Instant.EPOCH;
+
+    private enum Result {
+        CAUGHT_UP,
+        /** Kafka's log no longer continues the copy. */
+        DIVERGED,
+        /** The next segment belongs to a fetched snapshot, and Kafka has not yet deleted the earlier ones. */
+        SNAPSHOT
+    }
+
+    /** Bytes that were read from one of Kafka's segments. */
+    private record Read(long segment, Chunk chunk, byte[] bytes) {
+    }
+
+    DirectoryFollower(Destination destination, Path source, Consumer<Notice> notices) {
+        this.destination = destination;
+        this.source = source;
+        this.notices = notices;
+        progressFile = "directory-" + UUID.nameUUIDFromBytes(source.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    void collect(Instant now) throws IOException {
+        try {
+            if (current.isEmpty() || !current.get().isAsWritten()) {
+                resume();
+            }
+            if (current.isPresent()) {
+                advance(now);
+            } else {
+                begin(0, now);
+            }
+        } catch (IOException failure) {
+            // The next attempt reads from the files how far this one came.
+            current = Optional.empty();
+            throw failure;
+        }
+    }
+
+    /** The name of the node's folder within a month. */
+    String nodeFolder() throws IOException {
+        return (current.isPresent() ? current.get().state() : NodeState.of(source)).folderName();
+    }
+
+    private void resume() throws IOException {
+        current = Optional.empty();
+        Properties saved = destination.load(progressFile);
+        try {
+            Path directory = destination.root().resolve(saved.getProperty("copy", "")).normalize();
+            long segment = Long.parseLong(saved.getProperty("segment"));
+            Position origin = new Position(segment, Long.parseLong(saved.getProperty("byte")));
+            since = Instant.ofEpochMilli(Long.parseLong(saved.getProperty("since")));
+            if (directory.startsWith(destination.root()) && !LogListing.of(directory).segments().isEmpty()) {
+                current = Optional.of(new CollectedCopy(destination, directory, origin));
+            }
+        } catch (NoSuchFileException | IllegalArgumentException nothingToContinue) {
+            // This is the first run, or the month was deleted. A new copy begins.
+        }
+    }
+
+    private void advance(Instant now) throws IOException {
+        LogListing log = LogListing.of(source);
+        CollectedCopy copy = current.orElseThrow();
+        if (!isContinuedBy(copy, log)) {
+            if (copy.isPrefixOf(log.deletedSegment(copy.end().segment()))) {
+                pull(copy, log, true, now);
+            }
+            if (!followTruncation(copy, now)) {
+                begin(0, now);
+                return;
+            }
+            log = LogListing.of(source);
+        }
+        if (!copy.directory().startsWith(destination.month(now))) {
+            // The new month begins before the end of the old one, so it is complete when the old one is deleted.
+            keepCheckpoint(copy, copy.newerCheckpoint(log, copy.endOffset()));
+            Path unfinished = destination.cleared("copy");
+            copy = switchTo(unfinished, copy.writeExcerpt(unfinished), now);
+        }
+        switch (pull(copy, log, false, now)) {
+            case CAUGHT_UP -> {
+                keepDailyCheckpoint(copy, log);
+                writeNotes(copy, now);
+            }
+            case SNAPSHOT -> begin(log.segments().higherKey(copy.end().segment()), now);
+            default -> throw changed();
+        }
+    }
+
+    private boolean isContinuedBy(CollectedCopy copy, LogListing log) throws IOException {
+        return copy.isPrefixOf(log.segment(copy.end().segment())) && isSameDisk(copy, NodeState.of(source));
+    }
+
+    private static boolean isSameDisk(CollectedCopy copy, NodeState state) {
+        return state.identity().equals(copy.state().identity());
+    }
+
+    /** False if this is no truncation: the disk is another, nothing is in common, or the log went back behind a checkpoint. */
+    private boolean followTruncation(CollectedCopy copy, Instant now) throws IOException {
+        LogListing log = LogListing.of(source);
+        Optional<Located> common = isSameDisk(copy, NodeState.of(source)) ? copy.lastCommonBatch(log) : Optional.empty();
+        if (common.isEmpty() || common.get().batch().end() < copy.lastCheckpointEnd()) {
+            return false;
+        }
+        long offset = common.get().batch().end();
+        keepCheckpoint(copy, copy.newerCheckpoint(log, offset));
+        Path kept = setAside(copy, "-truncated", now);
+        copy.truncateAfter(common.get());
+        notices.accept(new Notice(Kind.EVENT,
+            source + ": Kafka truncated its log at offset " + offset + "; the tail is in " + kept));
+        return true;
+    }
+
+    private Path setAside(CollectedCopy copy, String suffix, Instant now) throws IOException {
+        Path unfinished = destination.cleared("excerpt");
+        copy.writeExcerpt(unfinished);
+        return publish(unfinished, suffix, now);
+    }
+
+    /** Starts a new copy with Kafka's first segment at or above an offset. */
+    private void begin(long offset, Instant now) throws IOException {
+        LogListing log = LogListing.of(source);
+        Long base = log.segments().ceilingKey(offset);
+        if (base == null || log.segments().lastKey() == 0 && Chunk.at(log.segment(0), 0, 0, true).isEmpty()) {
+            notices.accept(new Notice(Kind.FAILURE, source + ": the metadata log has no records yet"));
+            return;
+        }
+        Path unfinished = destination.cleared("copy");
+        for (String name : CollectedCopy.FIXED_FILES) {
+            if (Files.exists(source.resolve(name))) {
+                destination.copy(source.resolve(name), 0, unfinished.resolve(name));
+            }
+        }
+        destination.append(unfinished.resolve(source.relativize(log.segment(base))), new byte[0]);
+        Position origin = new Position(base, 0);
+        CollectedCopy copy = new CollectedCopy(destination, unfinished, origin);
+        // With the oldest checkpoint, the state is known for as much of the log as possible. A log from offset 0 needs none.
+        keepCheckpoint(copy, Optional.ofNullable(log.checkpoints().ceilingEntry(base))
+            .filter(oldest -> base > 0 || oldest.getKey() == 0).map(Map.Entry::getValue));
+        Result result = pull(copy, log, false, now);
+        if (result == Result.DIVERGED) {
+            throw changed();
+        }
+        Optional<CollectedCopy> before = current.filter(old -> isSameDisk(old, copy.state()));
+        since = now;
+        writeNotes(copy, now);
+        if (result == Result.CAUGHT_UP) {
+            keepDailyCheckpoint(copy, log);
+        }
+        switchTo(unfinished, origin, now);
+        before.filter(old -> old.endOffset() < base).ifPresent(old -> notices.accept(new Notice(Kind.FINDING, source
+            + ": offsets " + old.endOffset() + " to " + (base - 1) + " were missed; the node does not have them")));
+        if (result == Result.SNAPSHOT) {
+            begin(log.segments().higherKey(copy.end().segment()), now);
+        }
+    }
+
+    private CollectedCopy switchTo(Path unfinished, Position origin, Instant now) throws IOException {
+        Path directory = publish(unfinished, "", now);
+        Properties progress = new Properties();
+        progress.putAll(Map.of("copy", destination.root().relativize(directory).toString(), "segment", "" + origin.segment(),
+            "byte", "" + origin.bytes(), "since", "" + since.toEpochMilli()));
+        destination.save(progressFile, progress);
+        notices.accept(new Notice(Kind.EVENT, source + ": collecting into " + directory));
+        current = Optional.of(new CollectedCopy(destination, directory, origin));
+        return current.get();
+    }
+
+    private Path publish(Path unfinished, String suffix, Instant now) throws IOException {
+        Path node = destination.month(now).resolve(NodeState.of(unfinished).folderName());
+        Path name = Destination.unused(node.resolve(Destination.stamp(now) + suffix));
+        destination.publish(unfinished, name);
+        return name;
+    }
+
+    /** @param deleted whether to read only the rest of the current segment, which Kafka has renamed */
+    private Result pull(CollectedCopy copy, LogListing log, boolean deleted, Instant now) throws IOException {
+        long first = copy.end().segment();
+        LongFunction<Path> files = deleted ? log::deletedSegment : log::segment;
+        List<Long> segments = deleted ? List.of(first) : List.copyOf(log.segments().tailMap(first).keySet());
+        if (!segments.contains(first)) {
+            return Result.DIVERGED;
+        }
+        for (long segment : segments) {
+            if (segment != first && log.checkpointAt(segment).filter(id -> !copy.endsAt(id)).isPresent()) {
+                return Result.SNAPSHOT;
+            }
+            boolean active = segment == segments.get(segments.size() - 1);
+            // What a busy node appends in the meantime is left for the next round.
+            long length = Files.size(files.apply(segment));
+            Optional<Read> read;
+            do {
+                read = read(files.apply(segment), segment, segment == copy.end().segment() ? copy.end().bytes() : 0, active);
+                NodeState state = NodeState.of(source);
+                if (!copy.isPrefixOf(files.apply(copy.end().segment())) || !isSameDisk(copy, state)) {
+                    return Result.DIVERGED;
+                }
+                keepState(copy, state, now);
+                if (read.isPresent()) {
+                    keep(copy, read.get(), files.apply(segment));
+                }
+            } while (read.isPresent() && read.get().chunk().to() < length);
+        }
+        return Result.CAUGHT_UP;
+    }
+
+    /** Reads the bytes before and after it checks them, so that a truncation in between cannot look like damage. */
+    private Optional<Read> read(Path file, long segment, long position, boolean active) throws IOException {
+        Optional<Chunk> chunk = Chunk.at(file, segment, position, active);
+        if (chunk.isEmpty()) {
+            return Optional.empty();
+        }
+        long count = chunk.get().to() - position;
+        byte[] bytes = Chunk.read(file, position, count);
+        if (bytes.length < count || !chunk.get().isStillIn(file, segment, active)
+            || !Arrays.equals(bytes, Chunk.read(file, position, count))) {
+            throw changed();
+        }
+        return Optional.of(new Read(segment, chunk.get(), bytes));
+    }
+
+    private void keep(CollectedCopy copy, Read read, Path file) throws IOException {
+        copy.append(read.segment(), read.chunk(), read.bytes());
+        if (read.chunk().last().isEmpty()) {
+            reportDamage(file, read.chunk().from());
+        }
+    }
+
+    private void keepState(CollectedCopy copy, NodeState state, Instant now) throws IOException {
+        if (!state.quorumState().equals(copy.state().quorumState())) {
+            if (copy.stateIsOnlyProofOfVoters()) {
+                setAside(copy, "-leader", now);
+            }
+            copy.setState(state);
+        }
+    }
+
+    private void keepDailyCheckpoint(CollectedCopy copy, LogListing log) throws IOException {
+        Optional<Path> newer = copy.newerCheckpoint(log, copy.endOffset());
+        if (newer.isPresent()
+            && Files.getLastModifiedTime(newer.get()).toInstant().isAfter(copy.lastCheckpointTime().plus(CHECKPOINT_INTERVAL))) {
+            keepCheckpoint(copy, newer);
+        }
+    }
+
+    private void keepCheckpoint(CollectedCopy copy, Optional<Path> checkpoint) throws IOException {
+        if (checkpoint.isPresent()) {
+            Chunk.firstDamage(copy.addCheckpoint(checkpoint.get())).ifPresent(at -> reportDamage(checkpoint.get(), at));
+        }
+    }
+
+    private void reportDamage(Path file, long position) {
+        notices.accept(new Notice(Kind.FINDING, file + ": damaged at byte " + position + "; it was collected as it is"));
+    }
+
+    private void writeNotes(CollectedCopy copy, Instant now) throws IOException {
+        Path file = copy.directory().resolve(CollectedNotes.FILE);
+        destination.replace(file, CollectedNotes.of(source, since, now), Optional.empty());
+    }
+
+    private IOException changed() {
+        return new FileSystemException(source.toString(), null, "the log kept changing while it was read");
+    }
+}

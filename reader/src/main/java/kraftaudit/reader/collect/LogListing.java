@@ -1,0 +1,48 @@
+package kraftaudit.reader.collect;
+
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import kraftaudit.reader.capture.CheckpointId;
+import kraftaudit.reader.capture.FileNames;
+import kraftaudit.reader.folder.SegmentHeaders;
+
+/** The segments of a metadata log by their base offsets, and its checkpoints by their end offsets, at one moment. */
+record LogListing(Path folder, NavigableMap<Long, Path> segments, NavigableMap<Long, Path> checkpoints) {
+    private static final Pattern NAME = Pattern.compile("(00[0-9]{18})(?:(\\.log)|-0[0-9]{9}\\.checkpoint)");
+
+    static LogListing of(Path logDirectory) throws IOException {
+        LogListing listing = new LogListing(logDirectory.resolve(FileNames.METADATA_FOLDER), new TreeMap<>(), new TreeMap<>());
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(listing.folder)) {
+            for (Path file : files) {
+                Matcher name = NAME.matcher(file.getFileName().toString());
+                if (name.matches()) {
+                    (name.group(2) == null ? listing.checkpoints : listing.segments).put(Long.parseLong(name.group(1)), file);
+                }
+            }
+        } catch (DirectoryIteratorException failure) {
+            throw failure.getCause();
+        }
+        return listing;
+    }
+
+    Path segment(long base) {
+        return folder.resolve(SegmentHeaders.name(base, ".log"));
+    }
+
+    /** Kafka keeps a segment under this name for a minute before it removes it. */
+    Path deletedSegment(long base) {
+        return folder.resolve(SegmentHeaders.name(base, ".log.deleted"));
+    }
+
+    Optional<CheckpointId> checkpointAt(long endOffset) {
+        return Optional.ofNullable(checkpoints.get(endOffset)).flatMap(file -> CheckpointId.parse(file.getFileName().toString()));
+    }
+}
