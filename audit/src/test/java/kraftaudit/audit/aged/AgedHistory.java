@@ -233,10 +233,11 @@ final class AgedHistory {
         new LiveQuorum(quorum.clusterId(), splitOff).settle();
     }
 
-    /** Changes the last byte that was written. The checksum of its batch covers it. */
-    private static void damage(Controller node) throws IOException {
+    /** Changes the last byte of a batch once Kafka has applied it. A node that reads the damage would stop. */
+    private static void damage(Controller node) throws IOException, InterruptedException {
         try (RandomAccessFile segment = new RandomAccessFile(Collections.max(Segments.below(node.data())).toFile(), "rw")) {
             segment.seek(segment.length() - 1);
+            Thread.sleep(8000);
             segment.write(0x55);
         }
     }
