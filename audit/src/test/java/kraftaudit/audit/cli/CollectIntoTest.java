@@ -9,15 +9,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.reader.collect.Collector;
 import kraftaudit.written.Samples;
 import kraftaudit.written.WrittenLog;
+import kraftaudit.written.WrittenVoter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +64,19 @@ class CollectIntoTest {
         JsonNode answer = check(into());
         assertEquals("PASS", answer.get("verdict").asText(), answer::toPrettyString);
         assertEquals(100, answer.at("/clusters/0/coveredPercent").asDouble());
+    }
+
+    @Test
+    void twoMachinesWithOneIdAreNotTakenForOneNodeAtTwoTimes() throws Exception {
+        // Both write after the later collector has begun.
+        for (int machine = 1; machine <= 2; machine++) {
+            START.node(CLUSTER, 1, 1).identity(CLUSTER, 1, WrittenVoter.directory(1, machine)).write(data(machine));
+            try (Collector collector = new Collector(Path.of(into(), "" + machine), List.of(data(machine)), Optional.empty())) {
+                collector.collect(Instant.ofEpochMilli(WrittenLog.START).plusSeconds(machine));
+            }
+        }
+        assertTrue(Ran.run("audit", "--format", "csv", into()).csv().stream()
+            .anyMatch(row -> row.get("rule_id").equals("R04") && row.get("outcome").equals("broken")));
     }
 
     @Test

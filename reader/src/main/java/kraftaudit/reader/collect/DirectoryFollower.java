@@ -48,8 +48,8 @@ final class DirectoryFollower {
         CAUGHT_UP,
         /** Kafka's log no longer continues the copy. */
         DIVERGED,
-        /** The next segment belongs to a fetched snapshot, and Kafka has not yet deleted the earlier ones. */
-        SNAPSHOT
+        /** The next segment does not continue the earlier ones, as after a fetched snapshot. */
+        RESTARTED
     }
 
     /** Bytes that were read from one of Kafka's segments. */
@@ -102,7 +102,7 @@ final class DirectoryFollower {
     }
 
     private void advance(Instant now) throws IOException {
-        LogListing log = LogListing.of(source);
+        LogListing log = LogListing.withDeleted(source);
         CollectedCopy copy = current.orElseThrow();
         if (!isContinuedBy(copy, log)) {
             if (copy.isPrefixOf(log.deletedSegment(copy.end().segment()))) {
@@ -125,7 +125,7 @@ final class DirectoryFollower {
                 keepDailyCheckpoint(copy, log);
                 writeNotes(copy, now);
             }
-            case SNAPSHOT -> begin(log.segments().higherKey(copy.end().segment()), now);
+            case RESTARTED -> begin(log.segments().higherKey(copy.end().segment()), now);
             default -> throw changed();
         }
     }
@@ -193,7 +193,7 @@ final class DirectoryFollower {
         switchTo(unfinished, origin, now);
         before.filter(old -> old.endOffset() < base).ifPresent(old -> notices.accept(new Notice(Kind.FINDING, source
             + ": offsets " + old.endOffset() + " to " + (base - 1) + " were missed; the node does not have them")));
-        if (result == Result.SNAPSHOT) {
+        if (result == Result.RESTARTED) {
             begin(log.segments().higherKey(copy.end().segment()), now);
         }
     }
@@ -216,7 +216,7 @@ final class DirectoryFollower {
         return name;
     }
 
-    /** @param deleted whether to read only the rest of the current segment, which Kafka has renamed */
+    /** @param deleted whether to read only the rest of the current segment, which a truncation has deleted */
     private Result pull(CollectedCopy copy, LogListing log, boolean deleted, Instant now) throws IOException {
         long first = copy.end().segment();
         LongFunction<Path> files = deleted ? log::deletedSegment : log::segment;
@@ -225,8 +225,8 @@ final class DirectoryFollower {
             return Result.DIVERGED;
         }
         for (long segment : segments) {
-            if (segment != first && log.checkpointAt(segment).filter(id -> !copy.endsAt(id)).isPresent()) {
-                return Result.SNAPSHOT;
+            if (segment != first && !continues(copy, log, segment)) {
+                return Result.RESTARTED;
             }
             boolean active = segment == segments.get(segments.size() - 1);
             // What a busy node appends in the meantime is left for the next round.
@@ -245,6 +245,12 @@ final class DirectoryFollower {
             } while (read.isPresent() && read.get().chunk().to() < length);
         }
         return Result.CAUGHT_UP;
+    }
+
+    /** A hole between two live segments is a fault of the node, so the copy gets it too. */
+    private static boolean continues(CollectedCopy copy, LogListing log, long segment) {
+        boolean afterDeleted = LogListing.isDeleted(log.segment(copy.end().segment()));
+        return log.checkpointAt(segment).map(copy::endsAt).orElse(!afterDeleted || segment == copy.endOffset());
     }
 
     /** Reads the bytes before and after it checks them, so that a truncation in between cannot look like damage. */

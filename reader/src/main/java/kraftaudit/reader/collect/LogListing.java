@@ -16,25 +16,42 @@ import kraftaudit.reader.folder.SegmentHeaders;
 
 /** The segments of a metadata log by their base offsets, and its checkpoints by their end offsets, at one moment. */
 record LogListing(Path folder, NavigableMap<Long, Path> segments, NavigableMap<Long, Path> checkpoints) {
-    private static final Pattern NAME = Pattern.compile("(00[0-9]{18})(?:(\\.log)|-0[0-9]{9}\\.checkpoint)");
+    private static final Pattern NAME = Pattern.compile("(00[0-9]{18})(?:(\\.log(?:\\.deleted)?)|-0[0-9]{9}\\.checkpoint)");
 
     static LogListing of(Path logDirectory) throws IOException {
+        LogListing listing = withDeleted(logDirectory);
+        listing.segments.values().removeIf(LogListing::isDeleted);
+        return listing;
+    }
+
+    /** Also has the deleted segments before the log. Any others were cut off by a truncation, and are no part of it. */
+    static LogListing withDeleted(Path logDirectory) throws IOException {
+        NavigableMap<Long, Path> deleted = new TreeMap<>();
         LogListing listing = new LogListing(logDirectory.resolve(FileNames.METADATA_FOLDER), new TreeMap<>(), new TreeMap<>());
         try (DirectoryStream<Path> files = Files.newDirectoryStream(listing.folder)) {
             for (Path file : files) {
                 Matcher name = NAME.matcher(file.getFileName().toString());
-                if (name.matches()) {
+                if (name.matches() && isDeleted(file)) {
+                    deleted.put(Long.parseLong(name.group(1)), file);
+                } else if (name.matches()) {
                     (name.group(2) == null ? listing.checkpoints : listing.segments).put(Long.parseLong(name.group(1)), file);
                 }
             }
         } catch (DirectoryIteratorException failure) {
             throw failure.getCause();
         }
+        if (!listing.segments.isEmpty()) {
+            listing.segments.putAll(deleted.headMap(listing.segments.firstKey()));
+        }
         return listing;
     }
 
+    static boolean isDeleted(Path segment) {
+        return segment.toString().endsWith(".deleted");
+    }
+
     Path segment(long base) {
-        return folder.resolve(SegmentHeaders.name(base, ".log"));
+        return segments.containsKey(base) ? segments.get(base) : folder.resolve(SegmentHeaders.name(base, ".log"));
     }
 
     /** Kafka keeps a segment under this name for a minute before it removes it. */

@@ -73,18 +73,27 @@ class CollectorTest {
     }
 
     @Test
-    void readsTheRestOfARenamedSegment() throws Exception {
+    void readsSegmentsThatRetentionHasRenamed() throws Exception {
         collect(node(LOG.upTo(10)));
-        assertEquals(List.of(Kind.EVENT),
-            collect(node(LOG, 20).without(FIRST).file(FIRST + ".deleted", LOG.bytes(0, 20)).checkpoint(22, 1, CHECKPOINT)));
-        assertLogs(LOG.bytes(0, 20), LOG.bytes(20, 30));
+        assertEquals(List.of(), collect(node(LOG, 20).without(FIRST).file(FIRST + ".deleted", LOG.bytes(0, 15))
+            .inLog("00000000000000000015.log.deleted", LOG.bytes(15, 20)).checkpoint(22, 1, CHECKPOINT)));
+        assertLogs(LOG.bytes());
+    }
+
+    @Test
+    void readsTheRestOfASegmentThatATruncationHasRenamed() throws Exception {
+        WrittenLog next = LOG.upTo(22).then("lead 2; noop 20");
+        collect(node(LOG.upTo(27), 25));
+        collect(node(next, 30).inLog("00000000000000000025.log.deleted", LOG.bytes(25, 30)));
+        assertLogs(next.bytes(), LOG.bytes());
     }
 
     @Test
     void missedRecordsStartANewCopyAndAreReported() throws Exception {
         collect(node(LOG.upTo(10)));
-        assertTrue(collect(node(LOG, 20).without(FIRST).checkpoint(22, 1, CHECKPOINT)).contains(Kind.FINDING));
-        assertLogs(LOG.bytes(0, 10), LOG.bytes(20, 30));
+        assertTrue(collect(node(LOG, 20).without(FIRST).file(FIRST + ".deleted", LOG.bytes(0, 12)).checkpoint(22, 1, CHECKPOINT))
+            .contains(Kind.FINDING));
+        assertLogs(LOG.bytes(0, 12), LOG.bytes(20, 30));
     }
 
     @Test
