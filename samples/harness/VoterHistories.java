@@ -16,8 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kafka.server.KafkaConfig;
@@ -63,6 +68,10 @@ class VoterHistories {
     private final Map<Integer, Node> nodes = new TreeMap<>();
     private final List<String> seen = new ArrayList<>();
     private final List<String> processes = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> missed = new ArrayList<>();
+    private final Set<String> fetches = new ConcurrentSkipListSet<>();
+    private final Network network = new Network();
+    private final boolean isolates = Boolean.getBoolean("isolates");
     private int quotas;
     private enum Step { ADD, REMOVE, NEW_DISK, NEW_ADDRESS, ABORT, LOSE_ADDITION, LOSE_REMOVAL, LOSE_AND_REPEAT, INTERRUPT }
 
@@ -102,16 +111,21 @@ class VoterHistories {
         return seed % 3 == 0;
     }
 
+    /** Only a process of its own can be frozen. */
+    private boolean cutsNetwork() {
+        return isolates && !hasProcesses();
+    }
+
     private boolean deletesSegments() {
-        return seed % 5 == 3 || returnsBySnapshot();
+        return !isolates && seed % 5 == 3 || returnsBySnapshot();
     }
 
     private boolean returnsBySnapshot() {
-        return seed % 5 == 4;
+        return !isolates && seed % 5 == 4;
     }
 
     private boolean retriesAtSameOffset() {
-        return seed % 5 == 1;
+        return !isolates && seed % 5 == 1;
     }
 
     private void capture() throws Exception {
@@ -123,12 +137,16 @@ class VoterHistories {
         for (Node node : nodes.values()) {
             node.format(node.id <= 3 ? "--initial-controllers=" + initial : "--no-initial-controllers");
         }
-        try {
+        try (network) {
             heal();
-            for (Step step : steps()) {
-                take(step, heal());
+            if (isolates) {
+                isolateVoters();
+            } else {
+                for (Step step : steps()) {
+                    take(step, heal());
+                }
+                heal();
             }
-            heal();
             Thread.sleep(deletesSegments() && !returnsBySnapshot() ? CLEANING_MS : 1000);
         } finally {
             stop(nodes.keySet());
@@ -142,6 +160,68 @@ class VoterHistories {
         }
         Files.write(folder.resolve("processes.txt"), processes);
         Files.write(folder.resolve("seen.txt"), seen);
+    }
+
+    /** One voter drops out for a while, and two changes are lost. The nodes that had the second one stay down. */
+    private void isolateVoters() throws Exception {
+        ScheduledExecutorService watchers = Executors.newScheduledThreadPool(nodes.size());
+        nodes.keySet().forEach(id -> watchers.scheduleWithFixedDelay(() -> describe(id), 0, 500, TimeUnit.MILLISECONDS));
+        try {
+            for (int more = random.nextInt(3); more > 0; more--) {
+                take(Step.ADD, heal());
+            }
+            List<Integer> single = List.of(any(heal().voters()));
+            isolate(single, true);
+            Thread.sleep(3000 + random.nextInt(9000));
+            isolate(single, false);
+            loseInIsolation();
+            loseInIsolation();
+            Thread.sleep(3000);
+        } finally {
+            watchers.shutdownNow();
+        }
+        Files.write(folder.resolve("fetches.txt"), fetches);
+        Files.write(folder.resolve("missed.txt"), missed);
+    }
+
+    /** A majority of the voters misses a change, and elects the next leader while the other nodes are down. */
+    private void loseInIsolation() throws Exception {
+        heal();
+        // A voter that has just come back can still force an election.
+        Thread.sleep(5000);
+        Quorum before = heal();
+        List<Integer> observers = nodes.keySet().stream().filter(id -> !before.voters().contains(id)).toList();
+        String kind = observers.isEmpty() || random.nextInt(3) == 0 ? "REMOVE" : "ADD";
+        Node node = nodes.get(any(kind.equals("ADD") ? observers : before.voters()));
+        List<Integer> followers = new ArrayList<>(followers(before));
+        Collections.shuffle(followers, random);
+        List<Integer> isolated = followers.subList(0, before.voters().size() / 2 + 1);
+        isolate(isolated, true);
+        // A frozen voter still gets the answer to its last fetch, which must not hold the change.
+        Thread.sleep(1000 + random.nextInt(1000));
+        long from = System.currentTimeMillis();
+        try (Socket pending = send(before.leader(), request(kind, node))) {
+            Quorum appended = await(() -> Optional.of(describe(before.leader()).orElseThrow())
+                .filter(now -> !now.voters().equals(before.voters())));
+            Thread.sleep(500 + random.nextInt(6000));
+            stop(nodes.keySet().stream().filter(id -> !isolated.contains(id)).toList());
+            isolate(isolated, false);
+            boolean committed = settle().voters().equals(appended.voters());
+            note(from, kind, node, before.voters(), appended.voters(), committed ? "COMMITTED" : "LOST");
+            missed.add(from + appended.voters().stream().filter(isolated::contains).map(id -> " " + id)
+                .collect(Collectors.joining()));
+        }
+    }
+
+    private void isolate(List<Integer> ids, boolean isIsolated) throws Exception {
+        network.cutOff(isIsolated ? ids : List.of());
+        String how = hasProcesses() ? "FROZEN" : "CUT_OFF";
+        for (Node node : ids.stream().map(nodes::get).toList()) {
+            if (hasProcesses()) {
+                new ProcessBuilder("sh", "-c", "kill " + (isIsolated ? "-STOP " : "-CONT ") + node.process.pid()).start().waitFor();
+            }
+            node.noteProcess(isIsolated ? how : "RELEASED");
+        }
     }
 
     private List<Step> steps() {
@@ -364,6 +444,8 @@ class VoterHistories {
         DescribeQuorumResponseData.PartitionData quorum = answer.topics().get(0).partitions().get(0);
         Map<Integer, Long> ends = new TreeMap<>();
         quorum.currentVoters().forEach(voter -> ends.put(voter.replicaId(), voter.logEndOffset()));
+        quorum.currentVoters().stream().filter(voter -> voter.replicaId() != id && voter.lastFetchTimestamp() > 0)
+            .forEach(voter -> fetches.add(voter.lastFetchTimestamp() + " " + voter.replicaId()));
         List<Integer> voters = List.copyOf(ends.keySet());
         quorum.observers().forEach(observer -> ends.merge(observer.replicaId(), observer.logEndOffset(), Math::max));
         return Optional.of(new Quorum(id, voters, quorum.highWatermark(), ends,
@@ -388,7 +470,7 @@ class VoterHistories {
     /** The admin client would repeat a request by itself, and hide what each attempt did. */
     private Socket send(int id, AbstractRequest request) throws IOException {
         byte[] bytes = Utils.toArray(request.serializeWithHeader(header(request)));
-        Socket socket = new Socket(HOST, nodes.get(id).port);
+        Socket socket = new Socket(HOST, nodes.get(id).boundPort());
         socket.setSoTimeout(15_000);
         new DataOutputStream(socket.getOutputStream()).writeInt(bytes.length);
         socket.getOutputStream().write(bytes);
@@ -446,14 +528,24 @@ class VoterHistories {
             this.id = id;
             home = Files.createDirectory(folder.resolve("node" + id));
             port = basePort + id;
+            if (cutsNetwork()) {
+                network.connect(id, port, boundPort());
+            }
+        }
+
+        int boundPort() {
+            return cutsNetwork() ? port + 10 : port;
         }
 
         String settings() throws IOException {
             String servers = nodes.values().stream().map(node -> HOST + ":" + node.port).collect(Collectors.joining(","));
             List<String> lines = new ArrayList<>(List.of("node.id=" + id, "process.roles=controller",
-                "log.dirs=" + home.resolve("data"), "listeners=CONTROLLER://" + HOST + ":" + port,
+                "log.dirs=" + home.resolve("data"), "listeners=CONTROLLER://" + HOST + ":" + boundPort(),
                 "controller.listener.names=CONTROLLER", "controller.quorum.bootstrap.servers=" + servers,
                 "controller.quorum.fetch.timeout.ms=4000", "num.io.threads=2", "num.network.threads=1"));
+            if (cutsNetwork()) {
+                lines.add("advertised.listeners=CONTROLLER://" + HOST + ":" + port);
+            }
             if (deletesSegments()) {
                 lines.addAll(List.of("metadata.log.segment.ms=10000", "metadata.log.max.snapshot.interval.ms=7000",
                     "metadata.max.retention.ms=1000"));
