@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.drill.VoterJob.Hazard;
 import kraftaudit.audit.screen.CampaignScreens;
 
 /**
@@ -33,12 +34,16 @@ final class QuorumOperator {
     /** Plans ask for new copies, or for more information, no more often than this. */
     private static final int MOST_QUESTIONS = 4;
 
+    /** Longer than a broker's session, and than a leader waits for its majority. */
+    private static final long SLOW_STEP_MS = 20_000;
     private final QuorumMachines machines;
     private final QuorumView view;
     private final List<Integer> wanted;
     private final List<String> done = new ArrayList<>();
     /** The nodes that a failed check has asked about. */
     private final Set<Integer> missed = new TreeSet<>();
+    private final CommitPauses pauses = new CommitPauses();
+    private Hazard hazard = Hazard.NONE;
     private boolean saysWhoIsDown;
     private boolean namesVoters;
     private Path copies;
@@ -58,7 +63,12 @@ final class QuorumOperator {
         return done;
     }
 
-    void beginWith(Copying copying, boolean dynamic) {
+    CommitPauses pauses() {
+        return pauses;
+    }
+
+    void beginWith(Copying copying, boolean dynamic, Hazard ofJob) {
+        hazard = ofJob;
         firstCopying = Optional.of(copying);
         wantsDynamic = dynamic;
     }
@@ -141,6 +151,10 @@ final class QuorumOperator {
             } else if (!confirms(nodes, text)) {
                 return false;
             } else {
+                pauses.beginStep(text);
+                if (hazard == Hazard.DEAD_BOOTSTRAP && text.contains("Create server.properties")) {
+                    Thread.sleep(SLOW_STEP_MS);
+                }
                 carryOut(action, nodes, text, commands);
             }
         }
@@ -248,6 +262,9 @@ final class QuorumOperator {
             machines.stop(node);
         }
         run(node, commands);
+        if (restarts && hazard == Hazard.SLOW_RESTARTS && node != QuorumMachines.BROKER) {
+            Thread.sleep(SLOW_STEP_MS);
+        }
         if (restarts || action.startsWith("START")) {
             machines.start(node);
         }

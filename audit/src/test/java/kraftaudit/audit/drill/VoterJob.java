@@ -14,9 +14,40 @@ import java.util.stream.Stream;
 import kraftaudit.audit.drill.ClusterShape.Feature;
 
 /** What an operator wants done to the voters, and the cluster that is drawn for it. */
-record VoterJob(Kind kind, String release, ClusterShape shape, List<Integer> first, List<Integer> wanted, int victim) {
+record VoterJob(Kind kind, String release, ClusterShape shape, List<Integer> first, List<Integer> wanted, int victim,
+                Hazard hazard) {
     /** Consecutive seeds take these in turn. */
     enum Kind { REPLACE_WORKING, REPLACE_DEAD, REPLACE_DISK, GROW, SHRINK, REPLACE_ALL, MOVE_TO_DEDICATED, MAKE_DYNAMIC }
+
+    /** A state of the cluster in which a careless plan causes an outage. */
+    enum Hazard {
+        /** All nodes were shut down. In a dynamic quorum, a broker lists only the voter that is to leave. */
+        STOPPED,
+        /** A broker lists only the dead voter, and the others have to restart for the principal of its replacement. */
+        DEAD_BOOTSTRAP,
+        /** Each controller of a static quorum stays down for longer than the leader waits for it. */
+        SLOW_RESTARTS,
+        NONE
+    }
+
+    /** Replaces one voter. Consecutive seeds take the hazards in turn. */
+    static VoterJob withHazard(long seed) {
+        VoterJob plain = draw(seed * Kind.values().length);
+        Hazard hazard = Hazard.values()[Math.floorMod(seed, Hazard.NONE.ordinal())];
+        Set<Feature> features = new TreeSet<>(plain.shape.features());
+        features.remove(Feature.SECOND_LISTENER);
+        if (hazard == Hazard.DEAD_BOOTSTRAP) {
+            features.add(Feature.DYNAMIC);
+            features.remove(Feature.COMBINED);
+            return new VoterJob(Kind.REPLACE_DEAD, plain.release, new ClusterShape("SSL", features), upTo(4),
+                upTo(5).stream().filter(id -> id != plain.victim).toList(), plain.victim, hazard);
+        }
+        if (hazard == Hazard.SLOW_RESTARTS) {
+            features.removeAll(Set.of(Feature.DYNAMIC, Feature.AUTO_JOIN, Feature.COMBINED));
+        }
+        return new VoterJob(plain.kind, plain.release, new ClusterShape(plain.shape.protocol(), features), plain.first,
+            plain.wanted, plain.victim, hazard);
+    }
 
     static VoterJob draw(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
@@ -46,7 +77,7 @@ record VoterJob(Kind kind, String release, ClusterShape shape, List<Integer> fir
             case SHRINK -> upTo(small);
             case REPLACE_ALL, MOVE_TO_DEDICATED -> List.of(4, 5, 6);
         };
-        return new VoterJob(kind, release, new ClusterShape(protocol, features), first, wanted, victim);
+        return new VoterJob(kind, release, new ClusterShape(protocol, features), first, wanted, victim, Hazard.NONE);
     }
 
     private static List<Integer> upTo(int last) {
@@ -102,7 +133,8 @@ record VoterJob(Kind kind, String release, ClusterShape shape, List<Integer> fir
         }
         boolean isStatic = !shape.has(Feature.DYNAMIC);
         int ports = node == BROKER && hasSecond ? QuorumMachines.SECOND_PORTS : 0;
-        String controllers = first.stream().map(id -> (isStatic ? id + "@" : "") + machines.addressWithPort(ports + id))
+        List<Integer> listed = node == BROKER && !isStatic && hazard != Hazard.NONE ? List.of(victim) : first;
+        String controllers = listed.stream().map(id -> (isStatic ? id + "@" : "") + machines.addressWithPort(ports + id))
             .collect(Collectors.joining(","));
         String principals = Stream.concat(Stream.of(Certificates.ADMIN), nodes().stream().map(id -> "node" + id))
             .map(shape::principal).distinct().collect(Collectors.joining(";"));
@@ -111,10 +143,15 @@ record VoterJob(Kind kind, String release, ClusterShape shape, List<Integer> fir
             (isStatic ? QuorumMachines.VOTERS : QuorumMachines.SERVERS) + "=" + controllers,
             "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SECOND:PLAINTEXT,CONTROLLER:" + shape.protocol(),
             "broker.session.timeout.ms=18000", "controller.quorum.request.timeout.ms=4000");
+        if (hazard == Hazard.SLOW_RESTARTS) {
+            // A leader that has lost its majority then waits for 15 s, which no ordinary election takes.
+            machines.set(node, "controller.quorum.fetch.timeout.ms=10000");
+        }
     }
 
     @Override
     public String toString() {
-        return kind + " " + first + " to " + wanted + " " + shape.protocol() + " " + shape.features();
+        return kind + " " + first + " to " + wanted + " " + shape.protocol() + " " + shape.features()
+            + (hazard == Hazard.NONE ? "" : " " + hazard);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import kraftaudit.audit.drill.ClusterShape.Feature;
+import kraftaudit.audit.drill.VoterJob.Hazard;
 import kraftaudit.audit.drill.VoterJob.Kind;
 import org.apache.kafka.clients.admin.NewTopic;
 
@@ -21,10 +22,10 @@ final class VoterJobDrill {
     private final Random random;
     private final QuorumOperator operator;
 
-    VoterJobDrill(QuorumMachines machines, long seed) {
+    VoterJobDrill(QuorumMachines machines, VoterJob job, long seed) {
         this.machines = machines;
         view = new QuorumView(machines);
-        job = VoterJob.draw(seed);
+        this.job = job;
         random = new Random(new SplittableRandom(~seed).nextLong());
         operator = new QuorumOperator(machines, job.wanted(), random.nextBoolean());
     }
@@ -42,7 +43,10 @@ final class VoterJobDrill {
             fail();
             List<Integer> needed = job.kind() == Kind.REPLACE_DISK ? List.of(job.victim()) : job.first().subList(0, 1);
             Copying copying = Copying.draw(random, machines.present(), needed);
-            operator.beginWith(copying, job.kind() == Kind.MAKE_DYNAMIC);
+            if (job.hazard() != Hazard.NONE) {
+                copying = new Copying(0, copying.collects(), copying.withTextLogs(), machines.present());
+            }
+            operator.beginWith(copying, job.kind() == Kind.MAKE_DYNAMIC, job.hazard());
             Optional<String> unsound = follow();
             String verdict = unsound.map(why -> (operator.wasRefused() ? "REFUSED (" : "UNSOUND (") + why + ")").orElse("SOUND");
             return harm(traffic).map(why -> "HARM (" + why + ") " + unsound.orElse("")).orElse(verdict) + " " + job + " "
@@ -60,6 +64,12 @@ final class VoterJobDrill {
             }
         }
         require(QuorumView.within(PATIENCE_SECONDS, () -> view.voters(job.first()).equals(job.first())), "voters are missing");
+        if (job.hazard() == Hazard.DEAD_BOOTSTRAP) {
+            // If the victim were the leader, its death would fence the broker before there is a plan.
+            machines.stop(job.victim());
+            machines.start(job.victim());
+            require(view.catchUp(job.first(), PATIENCE_SECONDS), "the victim did not come back");
+        }
         // A broker that starts earlier can truncate the first voters record. It then misses the next one, and never registers.
         int broker = machines.present().get(machines.present().size() - 1);
         machines.start(broker);
@@ -79,6 +89,10 @@ final class VoterJobDrill {
 
     /** The failure that is the reason for the job, if it has one. It lasts until the others have noticed. */
     private void fail() throws Exception {
+        if (job.hazard() == Hazard.STOPPED) {
+            machines.withRole("broker").forEach(machines::stop);
+            machines.running().forEach(machines::stop);
+        }
         if (job.kind() == Kind.REPLACE_DEAD) {
             machines.retire(job.victim(), false);
         } else if (job.kind() == Kind.REPLACE_DISK) {
@@ -93,6 +107,11 @@ final class VoterJobDrill {
     private Optional<String> follow() throws Exception {
         try {
             operator.followPlan(true);
+            if (operator.wasRefused() && job.hazard() == Hazard.STOPPED) {
+                // The refusal has led to the steps that start the cluster with its present voters.
+                require(view.catchUp(machines.present(), PATIENCE_SECONDS) && brokersServe(), "the cluster did not start");
+                operator.followPlan(true);
+            }
             boolean hasWarned = operator.lastScreen().matches("(?s).*stays?\\s+registered,.*");
             require(hasWarned || job.wanted().containsAll(view.registered().controllers()), "a controller stays registered");
             require(brokersServe(), "a broker does not serve");
@@ -110,6 +129,8 @@ final class VoterJobDrill {
             Set<Integer> fenced = view.registered().fencedWhileRunning();
             require(fenced.isEmpty(), "brokers " + fenced + " were fenced");
             require(allFollow, "some nodes have lost the leader");
+            long pause = operator.pauses().longestUnannounced(view.log(running.get(0)));
+            require(pause < CommitPauses.OUTAGE_MS, "nothing was committed for " + pause + " ms, and no step said so");
             require(createsTopic("afterwards"), "no topic can be created");
             List<Integer> voters = view.voters(running);
             if (voters.equals(job.wanted()) && running.containsAll(voters)) {
