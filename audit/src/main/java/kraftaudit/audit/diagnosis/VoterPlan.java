@@ -14,7 +14,9 @@ import kraftaudit.audit.members.VoterRequest;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.Repair;
+import kraftaudit.replay.members.Ids;
 
 /**
  * The plan that leads to other voters. Its starts pass the same gate as those of any plan.
@@ -41,11 +43,20 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
         Plan plan = plan(cluster, repairs.actions());
         if (!plan.tasks().isEmpty() || plan.actions().stream().anyMatch(action -> action.type().holdsBack())) {
             // The plain plan need not start the nodes, so referring to it could lead back here.
-            return refusal(cluster, request, hold(request, whyStartFirst(cluster.analysis(), repairs)
-                + " Then plan this change from new copies."));
+            return refusal(cluster, request, hold(request, unseenDisks(request, repairs)
+                .orElseGet(() -> whyStartFirst(cluster.analysis(), repairs)) + " Then plan this change from new copies."));
         }
         return new VoterPlan(true, Stream.concat(request.warning().stream(), request.outlook().stream()).toList(),
             plan.steps());
+    }
+
+    /** Whether a broker's start loses messages is decided from its disks, also if they are new. */
+    private static Optional<String> unseenDisks(VoterRequest request, Repairs repairs) {
+        return repairs.repair().hold().filter(hold -> hold.obstacle() == Repair.Obstacle.LOGS_UNKNOWN)
+            .map(hold -> Ids.common(hold.nodes(), request.newMachines())).filter(nodes -> !nodes.isEmpty())
+            .map(nodes -> "The disks of " + Names.nodes("broker", nodes) + " were not copied, so it is unknown whether a start "
+                + "loses messages. Set up the new machine with its server.properties and empty log directories, but do not "
+                + "format or start it. Add its archive from `kraft-audit collect` to those of the other nodes.");
     }
 
     /** A plan that starts the quorum also starts the stopped brokers, which the route takes to be down throughout. */

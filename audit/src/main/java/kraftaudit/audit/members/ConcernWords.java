@@ -362,6 +362,7 @@ final class ConcernWords {
         return switch (obstacle) {
             case SPLIT -> "the quorum has split, and one side has to be chosen first";
             case STAYS_STATIC -> "only Kafka 4.1 or later can make a static quorum dynamic, at metadata.version 3.9 or above";
+            case CUT_OFF -> "a voter is cut off from the others, and its network connection has to be restored first";
             case NOT_A_CONTROLLER -> "a node that is only a broker cannot vote";
             case FORGETFUL_MAJORITY -> "a majority without the committed records could elect a leader during the change";
             case TWO_MAJORITIES -> "two majorities could each elect a leader during the change";

@@ -49,6 +49,22 @@ final class LastLines {
         return last > after && last >= end - RECENT_MS;
     }
 
+    /**
+     * Whether a voter's calls to several others time out at the end, and so do theirs to it, while they reach each other. All of
+     * them are asking for votes, so none is frozen.
+     */
+    boolean isCutOff(int node, List<Integer> voters) {
+        List<Integer> others = voters.stream().filter(id -> id != node && seeksLeader(id)).toList();
+        return seeksLeader(node) && others.size() > 1 && others.stream().allMatch(other -> timesOut(node, other)
+            && timesOut(other, node) && others.stream().noneMatch(third -> timesOut(other, third)));
+    }
+
+    private boolean timesOut(int caller, int peer) {
+        return analysis.textLogs().ofNode(caller).stream().flatMap(log -> log.failedCalls().stream())
+            .anyMatch(calls -> calls.purpose() == FailedCalls.Purpose.QUORUM && calls.peer() == peer && calls.timedOut()
+                && calls.last().utc().orElse(-1) >= end - RECENT_MS);
+    }
+
     /** When a node's last process had finished starting, or else when it began; negative if its text log does not say. */
     long started(int node) {
         return analysis.textLogs().ofNode(node).stream().flatMap(log -> log.current().stream())

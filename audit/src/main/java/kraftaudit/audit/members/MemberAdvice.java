@@ -156,6 +156,11 @@ public final class MemberAdvice {
             return List.of(Action.of(Action.Type.HOLD, exchanged, "These machines have each other's disks or settings. With "
                 + "Kafka stopped, give each machine its own again, and repeat the audit. Do not edit meta.properties."));
         }
+        if (route.obstacle().equals(Optional.of(Route.Obstacle.CUT_OFF))) {
+            String who = members.name(quorum.voters(voter -> voter.has(Member.Trait.CUT_OFF)));
+            return List.of(Action.of(Action.Type.HOLD, "Change no setting yet: " + who + " is cut off from the other voters. "
+                + "Restore that network connection, so that they can elect a leader. Then repeat the audit with new copies."));
+        }
         PlannedAddresses addresses = new PlannedAddresses(members.addresses(), Map.of());
         RouteSteps steps = new RouteSteps(members, route, addresses);
         Limits limits = new Limits(members, route);

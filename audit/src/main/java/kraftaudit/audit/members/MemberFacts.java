@@ -339,6 +339,7 @@ final class MemberFacts {
         traits.put(Trait.FORGOT_LEADING, machine.filter(own -> !own.hasRecords()).isPresent() && isTakenForLeader(id));
         traits.put(Trait.LONG_TAIL, disk != Disk.FOREIGN
             && machine.filter(own -> own.logEnd() > analysis.last().offset() + 1).isPresent());
+        traits.put(Trait.CUT_OFF, isVoter && lines.isCutOff(id, voters));
         traits.put(Trait.PRESUMED_RUNNING, analysis.replicas().liveness(id) != Liveness.RUNNING);
         traits.put(Trait.UNGATED, mayHoldMessages(id) && !analysis.replicas().liveness(id).mayBeDown());
         traits.put(Trait.AUTO_JOIN, autoJoin);

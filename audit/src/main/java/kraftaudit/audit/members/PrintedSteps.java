@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Invariants;
+import kraftaudit.replay.members.Member;
 import kraftaudit.replay.members.Move;
 import kraftaudit.replay.members.Move.Kind;
 import kraftaudit.replay.members.Quorum;
@@ -42,12 +44,23 @@ public record PrintedSteps(List<Action> actions, Optional<String> objection) {
                 if (broken.isPresent() && ofRoute.isPresent()) {
                     return new PrintedSteps(plan, broken.map(ConcernWords::of));
                 }
+                if (action.isOfRoute() && overlooksStart(move, here)) {
+                    return new PrintedSteps(plan, Optional.of("the steps would start a node and then treat it as stopped"));
+                }
                 interrupts |= !action.isOfRoute() && move.kind() == Kind.RESTART && takesMajority(quorum, move.nodes());
                 quorum = after;
             }
             checked.add(interrupts ? announcingOutage(action) : action);
         }
         return new PrintedSteps(checked, Optional.empty());
+    }
+
+    /** Whether a voter change assumes that a node is down, although that node has been started and is affected by the change. */
+    private static boolean overlooksStart(Move planned, Move printed) {
+        List<Integer> started = Ids.common(planned.before().ids(member -> member.process() == Member.Process.DOWN),
+            printed.before().ids(Member::isRunning));
+        return planned.kind() == Kind.REMOVE
+            && !Collections.disjoint(started, Ids.union(planned.nodes(), printed.before().strandedBrokers()));
     }
 
     /** Another diagnosis restarts its nodes one at a time. */

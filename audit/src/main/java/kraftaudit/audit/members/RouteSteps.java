@@ -179,7 +179,7 @@ final class RouteSteps {
             case BRING_BACK -> one(bringBack(move));
             case RESTART -> each(move, node -> restart(move, node));
             case ROLL -> one(Action.of(Type.RESTART, move.nodes(), "Restart " + who + ", one at a time, and the current leader "
-                + "last. Let each catch up with the quorum." + IN_SYNC));
+                + "last. Let each catch up with the quorum." + IN_SYNC + RouteSummary.outage(move)));
             case ADD -> List.of(addVoter(move));
             case REMOVE -> List.of(remove(move));
             case UNREGISTER -> one(Action.of(Type.ADMINISTER, "Unregister controller " + member.id() + ", so that it cannot "
@@ -325,7 +325,7 @@ final class RouteSteps {
         boolean areDown = move.before().ids(member -> member.process() == Process.DOWN).containsAll(move.nodes());
         String them = move.nodes().size() == 1 ? "it" : "them";
         return Action.of(Type.SHUT_DOWN, move.nodes(), (areDown ? "Keep " + who + " stopped" : "Stop " + who)
-            + ", and make sure that nothing restarts " + them + "." + (move.interrupts() ? Action.OUTAGE : ""));
+            + ", and make sure that nothing restarts " + them + "." + RouteSummary.outage(move));
     }
 
     private Step setAside(Move move) {
@@ -405,7 +405,7 @@ final class RouteSteps {
         boolean hasNewDisk = member.has(Trait.HAS_REPLICAS) && !member.has(Trait.NEEDS_RESTART) && route.moves(Kind.FORMAT)
             .stream().anyMatch(format -> format.nodes().equals(move.nodes()));
         String why = hasNewDisk ? " After a format, an offline partition only gets its leader at the second start." : "";
-        String more = why + inSync(move) + (move.interrupts() ? Action.OUTAGE : "");
+        String more = why + inSync(move) + RouteSummary.outage(move);
         if (!move.before().refusesStoredVoters(member)) {
             return new Step(Action.of(Type.RESTART, "Restart " + who + "." + more));
         }

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.members.Ids;
@@ -64,6 +65,11 @@ record RouteSummary(Members members, Route route) {
         if (interruptions > 0) {
             sentences.add("The quorum has no leader during " + Names.count(interruptions, "step") + ", as marked below.");
         }
+        long pauses = route.moves().stream().filter(Move::pauses).count();
+        if (pauses > 0) {
+            sentences.add("Metadata changes can pause during " + Names.count(pauses, "step") + ", as marked below, because the "
+                + "leader counts only the voters in its own list.");
+        }
         if (sentences.isEmpty()) {
             sentences.add("A majority of the voters keeps working throughout.");
         }
@@ -84,6 +90,14 @@ record RouteSummary(Members members, Route route) {
         return "Outages: " + String.join(" ", sentences);
     }
 
+    /** The sentence that marks a step with an outage, after a space; empty for any other step. */
+    static String outage(Move move) {
+        if (move.interrupts()) {
+            return Action.OUTAGE;
+        }
+        return move.pauses() ? " Metadata changes can pause until the leader has its majority back, or another is elected." : "";
+    }
+
     private static boolean hasBrokerWithOldList(Move move) {
         return !move.before().isDynamic() && move.nodes().stream().map(move.before()::member).anyMatch(member ->
             member.role() == Role.COMBINED && !member.inForce().containsAll(member.configured())
@@ -96,6 +110,25 @@ record RouteSummary(Members members, Route route) {
         return members.analysis().end().stream().flatMap(end -> end.entities(kraftaudit.replay.state.Kind.PARTITION))
             .map(partition -> partition.partitionState().isr())
             .filter(inSync -> inSync.count() == replicas && brokers.stream().anyMatch(inSync::has)).count();
+    }
+
+    /** Sentences on what an earlier or interrupted change has left to do for the nodes that it removed. */
+    List<String> unfinished(Quorum quorum) {
+        List<Integer> former = Ids.those(Ids.minus(members.listings().controllers(), route.target().voters()),
+            id -> !quorum.voters().contains(id) && members.listings().hasVoted(id, Optional.empty()));
+        List<Integer> combined = Ids.common(former, quorum.ids(node -> quorum.isDynamic() && node.role() == Role.COMBINED
+            && members.machines().settings(node.id()).isPresent()));
+        List<Integer> registered = Ids.those(former, id -> members.listings().registration(id).isPresent());
+        List<String> sentences = new ArrayList<>();
+        if (!combined.isEmpty()) {
+            sentences.add("Take the controller role from " + members.name(combined) + ": set process.roles=broker, remove the "
+                + "controller listeners from listeners and advertised.listeners, and restart Kafka.");
+        }
+        // A route that removes a voter ends with this warning.
+        if (!registered.isEmpty() && route.target().voters().containsAll(quorum.voters())) {
+            sentences.add(stillRegistered(quorum, registered));
+        }
+        return sentences;
     }
 
     /** A warning about the former voters that the route cannot unregister. */
@@ -111,14 +144,15 @@ record RouteSummary(Members members, Route route) {
             && end.find(id).filter(node -> node.isController() && node.isRunning()).isEmpty());
         List<Integer> left = Ids.those(Ids.union(leaving, earlier), id -> end.find(id).map(node -> node.has(Trait.REGISTERED))
             .orElse(members.listings().registration(id).isPresent()));
-        if (left.isEmpty()) {
-            return Optional.empty();
-        }
+        return left.isEmpty() ? Optional.empty() : Optional.of(stillRegistered(end, left));
+    }
+
+    private static String stillRegistered(Quorum end, List<Integer> left) {
         String remedy = end.can(Ability.UNREGISTERS) ? "Once a controller has stopped for good, unregister it with the "
             + "subcommand unregister-controller of kafka-cluster.sh."
             : "Kafka can only unregister a controller from metadata.version 4.4-IV2 on. Before the next upgrade, `kraft-audit "
                 + "audit --upgrade-to RELEASE` gives the steps.";
-        return Optional.of(IncidentWords.sentence(Names.nodes("controller", left) + Names.verb(left.size(), "stays", "stay")
-            + " registered, which will block the metadata.version of a newer release") + " " + remedy);
+        return IncidentWords.sentence(Names.nodes("controller", left) + Names.verb(left.size(), "stays", "stay")
+            + " registered, which will block the metadata.version of a newer release") + " " + remedy;
     }
 }

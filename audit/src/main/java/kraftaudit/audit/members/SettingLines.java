@@ -42,6 +42,7 @@ final class SettingLines {
     private final Set<String> byHand = new HashSet<>();
     private final List<String> remarks = new ArrayList<>();
 
+    private boolean lacksAddress;
     SettingLines(Members members, Move move, Member member, PlannedAddresses addresses) {
         this.members = members;
         this.move = move;
@@ -87,10 +88,9 @@ final class SettingLines {
 
     private SettingsEdit edit() {
         removed.forEach(key -> remarks.add("Remove `" + key + "` if it is there."));
-        if (Stream.concat(values.values().stream(), remarks.stream()).anyMatch(text -> text.contains(UNKNOWN))) {
+        if (lacksAddress) {
             remarks.add("The files do not show every address, so replace " + UNKNOWN + " with that controller's.");
         }
-        values.keySet().stream().filter(key -> values.get(key).contains(UNKNOWN)).forEach(byHand::add);
         return new SettingsEdit(template, values, removed, byHand, remarks);
     }
 
@@ -159,14 +159,14 @@ final class SettingLines {
     }
 
     private String advertised(String name) {
-        return name + "://" + text(addresses.of(member.id(), name));
+        return name + "://" + text(Addresses.ADVERTISED, addresses.of(member.id(), name));
     }
 
     /** A listener that binds all interfaces goes on doing so. */
     private String bound(String name) {
         Optional<Endpoint> wildcard = own.flatMap(file -> Addresses.inSetting(file, Addresses.BOUND, name))
             .filter(bound -> !Addresses.hasHost(bound));
-        return name + "://" + text(addresses.of(member.id(), name)
+        return name + "://" + text(Addresses.BOUND, addresses.of(member.id(), name)
             .map(to -> new Endpoint(name, wildcard.orElse(to).host(), to.port())));
     }
 
@@ -202,7 +202,7 @@ final class SettingLines {
     }
 
     private void nameControllers() {
-        String key = isDynamic ? Addresses.SERVERS : Addresses.VOTERS;
+        String key = listKey();
         String otherKey = isDynamic ? Addresses.VOTERS : Addresses.SERVERS;
         Optional<String> listener = member.isController() ? Optional.of(members.addresses().listener())
             : members.addresses().listenerUsedBy(member.id());
@@ -229,11 +229,20 @@ final class SettingLines {
     }
 
     private String list(String listener) {
-        return move.list().stream().map(id -> (isDynamic ? "" : id + "@") + text(addresses.of(id, listener)))
+        return move.list().stream().map(id -> (isDynamic ? "" : id + "@") + text(listKey(), addresses.of(id, listener)))
             .collect(Collectors.joining(","));
     }
 
-    private static String text(Optional<Endpoint> address) {
+    private String listKey() {
+        return isDynamic ? Addresses.SERVERS : Addresses.VOTERS;
+    }
+
+    /** An address for the value of a key. If it is unknown, the operator has to complete that value. */
+    private String text(String key, Optional<Endpoint> address) {
+        if (address.isEmpty()) {
+            lacksAddress = true;
+            byHand.add(key);
+        }
         return address.map(KafkaTools::hostAndPort).orElse(UNKNOWN);
     }
 }

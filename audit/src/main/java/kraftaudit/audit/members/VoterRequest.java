@@ -213,6 +213,11 @@ public final class VoterRequest {
             + new RouteSummary(members, route).leftRegistered().map(warning -> " " + warning).orElse("");
     }
 
+    /** The wanted voters whose machines do not exist yet. */
+    public List<Integer> newMachines() {
+        return quorum.ids(member -> member.has(Trait.NEW_MACHINE));
+    }
+
     public List<Action> actions() {
         return steps.actions();
     }
@@ -233,9 +238,12 @@ public final class VoterRequest {
     public List<String> outlook() {
         List<Integer> wanted = route.target().voters();
         ConcernWords words = new ConcernWords(members);
+        RouteSummary summary = new RouteSummary(members, route);
+        List<String> unfinished = summary.unfinished(quorum);
+        String leftOver = "Left over from an earlier change: " + String.join(" ", unfinished);
         if (route.moves().stream().allMatch(move -> move.kind() == Kind.VERIFY)) {
-            return List.of("The quorum already has " + (wanted.size() == 1 ? "this voter" : "these voters")
-                + ", so nothing has to change.");
+            String reached = "The quorum already has " + (wanted.size() == 1 ? "this voter" : "these voters");
+            return unfinished.isEmpty() ? List.of(reached + ", so nothing has to change.") : List.of(reached + ".", leftOver);
         }
         List<String> sentences = new ArrayList<>(List.of(IncidentWords.sentence(change())));
         if (route.recovers()) {
@@ -261,8 +269,10 @@ public final class VoterRequest {
                 : "After an upgrade to Kafka 4.1 or later, including its metadata.version, you")
                 + " could add --dynamic to make the quorum dynamic first. That saves restarts, but cannot be undone.");
         }
-        RouteSummary summary = new RouteSummary(members, route);
         List<String> paragraphs = new ArrayList<>(List.of(String.join(" ", sentences), summary.restarts(), summary.outages()));
+        if (!unfinished.isEmpty()) {
+            paragraphs.add(leftOver);
+        }
         if (!steps.legend().isEmpty()) {
             paragraphs.add("Shell variables: " + steps.legend() + (new KafkaTools(members.analysis()).securesControllers()
                 ? " With an authorizer, the client needs the permission Alter on the cluster." : ""));
@@ -279,6 +289,11 @@ public final class VoterRequest {
         if (!brokers.isEmpty()) {
             sentences.add("The steps move no partitions, so " + members.name(brokers)
                 + Names.verb(brokers.size(), "is still needed as a broker.", "are still needed as brokers."));
+        }
+        List<Integer> stopped = Ids.common(brokers, route.moves().get(route.moves().size() - 1).after().ids(Member::isAway));
+        if (!stopped.isEmpty()) {
+            sentences.add("No step starts " + members.name(stopped) + ", so a partition with no other replica in sync stays "
+                + "offline. After the last step, run `kraft-audit plan` on new copies for a safe start.");
         }
         if (!leftOut.isEmpty()) {
             sentences.add("The steps leave " + members.name(leftOut) + " stopped, so the replicas there stay offline. To get "

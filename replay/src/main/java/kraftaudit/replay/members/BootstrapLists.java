@@ -3,6 +3,7 @@ package kraftaudit.replay.members;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.replay.members.Member.Process;
 import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Move.Kind;
@@ -57,9 +58,32 @@ final class BootstrapLists {
             && (member.configured().isEmpty() || member.configured().containsAll(expected))), expected);
     }
 
-    /** A broker that knows no voter is fenced, or will be at the next election, so it cannot wait for the voter changes. */
+    /** The stopped brokers start together with the quorum, so each has to know a voter that starts too, and stays. */
+    void prepareStoppedBrokers(List<Integer> electors) {
+        List<Integer> lasting = Ids.common(electors, target.voters());
+        if (changesMembers()) {
+            draft.take(Kind.CONFIGURE, first.ids(member -> member.role() == Role.BROKER && member.process() == Process.DOWN
+                && !member.hasWrongSettings() && Collections.disjoint(member.configured(), lasting)), including(electors));
+        }
+    }
+
+    /** A broker that knows no running voter is fenced, or will be at the next election, so it cannot wait for the changes. */
     void reconnectBrokers() {
-        draft.redirect(draft.now().ids(first::hasStaleBootstrap), current());
+        Quorum now = draft.now();
+        List<Integer> stranded = Ids.union(now.ids(first::hasStaleBootstrap), now.strandedBrokers());
+        draft.redirect(Ids.union(stranded, draft.among(now.observingBrokers(), this::mayMissElection)), current());
+    }
+
+    /** Whether a broker that needs a new list anyway could lose the leader before its turn, when one voter restarts. */
+    private boolean mayMissElection(Member broker) {
+        if (!losesTouch(broker)) {
+            return false;
+        }
+        List<Integer> known = broker.inForce().isEmpty() ? broker.configured() : broker.inForce();
+        if (known.isEmpty()) {
+            return !draft.now().missing().isEmpty();
+        }
+        return draft.now().counting(Ids.common(known, first.voters())).size() < Math.min(2, draft.now().working().size());
     }
 
     /** Every broker has to know another working voter. That includes the broker of the node that is removed. */

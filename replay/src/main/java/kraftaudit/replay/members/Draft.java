@@ -121,8 +121,7 @@ final class Draft {
     /** A registration limits metadata.version to what its controller supported, even when that is gone. */
     void unregister(int node) {
         Member member = quorum.member(node);
-        boolean hasEnded = member.process() == Process.DOWN || !member.isController() && !member.has(Trait.NEEDS_RESTART);
-        if (hasEnded && quorum.can(Ability.UNREGISTERS) && member.has(Trait.REGISTERED)) {
+        if (member.hasNoControllerProcess() && quorum.can(Ability.UNREGISTERS) && member.has(Trait.REGISTERED)) {
             take(Kind.UNREGISTER, node);
         }
     }

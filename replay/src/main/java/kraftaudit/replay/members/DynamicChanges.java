@@ -32,8 +32,8 @@ final class DynamicChanges {
         lists.verifyUnknown();
         correctDeadAddresses();
         bringBackVoters();
-        revealLeader();
         lists.reconnectBrokers();
+        revealLeader();
         removeFailedVoters();
         addVoters();
         correctWorkingVoters();

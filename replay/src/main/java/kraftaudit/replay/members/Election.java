@@ -4,6 +4,7 @@ import java.util.List;
 import kraftaudit.replay.members.Member.Disk;
 import kraftaudit.replay.members.Member.Log;
 import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Move.Kind;
 
@@ -44,6 +45,9 @@ final class Election {
                 draft.prepare(id, quorum.voters());
             }
         }
+        if (quorum.isDynamic()) {
+            new BootstrapLists(draft).prepareStoppedBrokers(electors);
+        }
         draft.run(electors);
         draft.take(Kind.AWAIT, electors);
         return true;
@@ -61,12 +65,13 @@ final class Election {
     /**
      * The voters to start; none if they are too few. A voter that was not copied counts only if it is still wanted. Of an even
      * number of voters, half have every committed record between them, so an empty one may complete their majority. That does not
-     * hold during a voter change.
+     * hold during a voter change. A stopped combined node starts even if it is to leave, because its broker is needed.
      */
     private static List<Integer> electors(Quorum quorum, Target target) {
         int majority = Quorum.majorityOf(quorum.voters());
         List<Integer> holders = quorum.holders();
-        List<Integer> willing = Ids.common(holders, quorum.ids(member -> member.isRunning() || target.wants(member)));
+        List<Integer> willing = Ids.common(holders, quorum.ids(member -> member.isRunning() || target.wants(member)
+            || member.role() == Role.COMBINED && member.process() == Process.DOWN));
         List<Integer> withUncopied = Ids.union(holders,
             quorum.voters(voter -> voter.disk() == Disk.NOT_COPIED && target.wants(voter)));
         for (List<Integer> some : List.of(willing, holders, withUncopied)) {

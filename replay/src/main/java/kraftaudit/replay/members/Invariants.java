@@ -148,6 +148,36 @@ public final class Invariants {
     }
 
     /**
+     * Whether a static leader can be left without a majority of its own list during a step. The voters with another list may be
+     * able to elect a successor, but they follow the old leader until it resigns. Any voter can be the leader by then.
+     */
+    static boolean stallsLeader(Move move) {
+        Quorum quorum = move.before();
+        // After an announced outage, the voters can elect a leader before the plan waits for one.
+        boolean mayBeLed = quorum.phase() == Phase.LED || !quorum.ids(member -> member.log() == Log.CAUGHT_UP).isEmpty();
+        if (quorum.isDynamic() || !mayBeLed) {
+            return false;
+        }
+        return switch (move.kind()) {
+            case STOP -> stallsLeader(quorum, move.nodes());
+            // Halfway through a rolling restart, the leader can have either list.
+            case RESTART, ROLL -> move.nodes().stream()
+                .anyMatch(id -> stallsLeader(quorum, List.of(id)) || stallsLeader(move.after(), List.of(id)));
+            default -> false;
+        };
+    }
+
+    private static boolean stallsLeader(Quorum quorum, List<Integer> stopped) {
+        return takesMajorityOfAnyList(quorum, stopped) || takesMajorityOfAnyList(withUnseenRunning(quorum), stopped);
+    }
+
+    private static boolean takesMajorityOfAnyList(Quorum quorum, List<Integer> stopped) {
+        Quorum meanwhile = quorum.changing(stopped, member -> member.with(Process.DOWN));
+        return meanwhile.listsInForce().stream().anyMatch(list -> quorum.counting(list).size() >= Quorum.majorityOf(list)
+            && meanwhile.counting(list).size() < Quorum.majorityOf(list));
+    }
+
+    /**
      * The lists with a running majority that may lack a committed record. Such a majority has nobody who is known to have caught
      * up, and too few of the old voters to meet every majority that can have committed something.
      */
@@ -185,8 +215,7 @@ public final class Invariants {
             case ADD -> takesChanges && !quorum.isVoter(member) && member.counts() && member.log() == Log.CAUGHT_UP;
             case REMOVE -> takesChanges && quorum.isVoter(member) && quorum.voters().size() > 1
                 && (isDown || !member.has(Trait.AUTO_JOIN));
-            case UNREGISTER -> quorum.can(Ability.UNREGISTERS) && (isDown || !member.isController())
-                && !quorum.isVoter(member);
+            case UNREGISTER -> quorum.can(Ability.UNREGISTERS) && member.hasNoControllerProcess() && !quorum.isVoter(member);
             case DEMOTE -> !quorum.isVoter(member);
             case MAKE_DYNAMIC -> quorum.can(Ability.BECOMES_DYNAMIC) && member.counts();
             case SET_ASIDE, REWRITE_STATE -> isDown;

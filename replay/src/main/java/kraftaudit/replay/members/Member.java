@@ -75,6 +75,8 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         FORGOT_LEADING,
         /** Its log may go on beyond the leader's. Kafka does not read a voters record at an offset that it has truncated. */
         LONG_TAIL,
+        /** It asks for votes, but the network lets no request pass between it and the other voters. */
+        CUT_OFF,
         /** It only seems to run. Without a leader no log grows, so the files of a killed node look the same. */
         PRESUMED_RUNNING,
         /** It may hold messages, and is not known to be down. So the crash gate has not examined whether its start loses any. */
@@ -168,6 +170,11 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
     /** Whether it may have crashed unnoticed, so that a start could lose messages. */
     boolean mayHaveCrashed() {
         return has(Trait.UNGATED) && !isRunning();
+    }
+
+    /** A node that has lost its controller role in the settings runs a controller until it restarts. */
+    boolean hasNoControllerProcess() {
+        return process == Process.DOWN || !isController() && !has(Trait.NEEDS_RESTART);
     }
 
     boolean needsNewDisk() {

@@ -85,6 +85,11 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
         return kind == Kind.START || kind == Kind.BRING_BACK || kind == Kind.RESTART || kind == Kind.ROLL;
     }
 
+    /** Whether commits can pause during this step, although enough voters are left to elect a leader. */
+    public boolean pauses() {
+        return !interrupts && Invariants.stallsLeader(this);
+    }
+
     /** Whether Kafka writes a voters record during this step, or can do so by itself right after it. */
     boolean changesVoters() {
         return switch (kind) {

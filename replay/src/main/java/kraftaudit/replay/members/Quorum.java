@@ -167,7 +167,7 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
      * The brokers that may not find the next leader. In a dynamic quorum, a broker asks its bootstrap servers, so one of them has
      * to be a running voter. In a static quorum, it can only use a leader that is in its list.
      */
-    List<Integer> strandedBrokers() {
+    public List<Integer> strandedBrokers() {
         List<Integer> mayLead = isDynamic ? voters(voter -> !voter.isAway() && voter.disk() != Disk.FOREIGN)
             : ids(member -> member.counts() && member.inForce().contains(member.id()));
         return Ids.those(observingBrokers(), id -> {

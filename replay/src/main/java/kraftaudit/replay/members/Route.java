@@ -14,12 +14,14 @@ public record Route(Target target, List<Move> moves, Optional<Obstacle> obstacle
         moves = List.copyOf(moves);
     }
 
-    /** What stands in the way. All but the first three are invariants that the next step would break. */
+    /** What stands in the way. All but the first four are invariants that the next step would break. */
     public enum Obstacle {
         SPLIT,
         STAYS_STATIC,
         /** One of the wanted voters is only a broker. */
         NOT_A_CONTROLLER,
+        /** There is no leader, and the steps would wait for a voter that the network has cut off. */
+        CUT_OFF,
         /** A majority could form that lacks a committed record. */
         FORGETFUL_MAJORITY,
         TWO_MAJORITIES,

@@ -61,6 +61,10 @@ public final class RoutePlanner {
         if (target.becomesDynamic() && !quorum.isDynamic() && !quorum.can(Ability.BECOMES_DYNAMIC)) {
             return Optional.of(Obstacle.STAYS_STATIC);
         }
+        List<Integer> cutOff = quorum.voters(voter -> voter.has(Trait.CUT_OFF));
+        if (quorum.phase() == Phase.LEADERLESS && !cutOff.isEmpty()) {
+            return Optional.of(Obstacle.CUT_OFF);
+        }
         return Optional.empty();
     }
 

@@ -295,12 +295,15 @@ final class Judge {
 
     private void stop(Move move, int nodes) {
         boolean counted = lists().stream().anyMatch(list -> (list & counting() & nodes) != 0);
+        List<Integer> committing = lists().stream().filter(list -> !majorities(list, counting()).isEmpty()).toList();
         running &= ~nodes;
         caughtUp &= ~nodes;
         if (led && counted && electorates(unreachable | misdirected).isEmpty()) {
             require(move.interrupts(), "an outage is not announced at " + move.kind() + move.nodes());
             led = false;
         }
+        boolean stalls = lists().stream().anyMatch(list -> committing.contains(list) && majorities(list, counting()).isEmpty());
+        require(!led || !stalls || move.interrupts() || move.pauses(), "a pause is not announced at " + move.kind() + move.nodes());
     }
 
     private void setAside(Move move, int nodes) {

@@ -109,8 +109,8 @@ class RoutePlannerTest {
         }
 
         assertEquals(Set.of(), unseen);
-        // No route exists for these two.
-        outcomes.keySet().removeAll(Set.of("SPLIT", "MISSING_LISTENER"));
+        // No route exists for these three.
+        outcomes.keySet().removeAll(Set.of("SPLIT", "MISSING_LISTENER", "CUT_OFF"));
         assertSafeAndRarelyBlocked();
     }
 

@@ -109,6 +109,7 @@ final class States {
         return switch (trait) {
             case TWIN, CLONE, EPOCH_AHEAD, LONG_TAIL, AUTO_JOIN, NEW_PORT, NEW_HOST, WRONG_ADDRESSES, LOOPBACK, REGISTERED,
                 UNGATED -> false;
+            case CUT_OFF -> isVoter && member.isRunning();
             case PRESUMED_RUNNING, NEEDS_RESTART, UNNAMED, LACKS_LISTENER -> isCopied;
             case MOVING, BORROWED_ADDRESS, DEAD_ADDRESS -> isCopied && isVoter;
             case REFUSED, OTHER_ID -> isDown;
