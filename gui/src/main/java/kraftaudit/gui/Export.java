@@ -62,7 +62,7 @@ enum Export {
             case PNG -> png(titled(view, palette));
             case SVG -> TimelineSvg.svg(pane.wholePicture(), palette).getBytes(StandardCharsets.UTF_8);
             case CSV -> TimelineCsv.render(model.whole(), chosen(model), false).getBytes(StandardCharsets.UTF_8);
-            case JSON -> Json.write(chosen(model).stream().map(c -> TimelineDocuments.item(c.item())).toList())
+            case JSON -> Json.write(chosen(model).stream().map(c -> TimelineDocuments.onLane(c.lane(), c.item())).toList())
                 .getBytes(StandardCharsets.UTF_8);
         };
     }

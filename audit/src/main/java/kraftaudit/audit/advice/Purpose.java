@@ -61,4 +61,8 @@ public sealed interface Purpose {
             return voters.isEmpty() ? "IDS" : voters.stream().map(String::valueOf).collect(Collectors.joining(","));
         }
     }
+
+    /** Finding out why the leader of an epoch lost its followers. A lost change and the outage after it share this step. */
+    record LostMajority(int epoch) implements Purpose {
+    }
 }

@@ -21,10 +21,15 @@ import kraftaudit.replay.copy.Cause;
  */
 public record LastChange(String answer, Optional<Transition> change, String reason) implements Answer {
     public static LastChange of(CaptureHistory history) {
-        Optional<Transition> last = Transitions.of(history).stream().filter(t -> !what(t).isEmpty())
+        Optional<Transition> last = Transitions.of(history).stream().filter(LastChange::changesVoters)
             .max(Comparator.comparingInt((Transition t) -> t.appended().epoch()).thenComparingLong(Transition::offset));
         return last.map(change -> new LastChange(what(change), last, reason(change)))
             .orElseGet(() -> ofSettings(history));
+    }
+
+    private static boolean changesVoters(Transition transition) {
+        return transition.change() instanceof Transition.Voters voters
+            && (!voters.fixed().isEmpty() || voters.difference().filter(difference -> !difference.isEmpty()).isPresent());
     }
 
     /** The voters of a static quorum change without a record of their own. */
@@ -94,6 +99,11 @@ public record LastChange(String answer, Optional<Transition> change, String reas
     /** A whole sentence about a change that was lost. */
     public static String lost(CaptureHistory history, Transition change) {
         return VoterChangeWords.lost(history, change);
+    }
+
+    /** The same sentence with a given reason, which is a clause. */
+    public static String lostBecause(Transition change, String reason) {
+        return VoterChangeWords.subject(change) + " was lost: " + reason + ".";
     }
 
     /** Whether it is known that the change was committed or lost. */

@@ -30,7 +30,7 @@ final class VoterChangeWords {
             .orElse("the quorum continued without it") + ".";
     }
 
-    private static String subject(Transition change) {
+    static String subject(Transition change) {
         if (!change.onlyAdded().isEmpty()) {
             return "The change that added " + Names.nodes("controller", change.onlyAdded())
                 + (change.onlyAdded().size() == 1 ? " as a voter" : " as voters");

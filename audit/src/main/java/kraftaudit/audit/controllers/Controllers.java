@@ -29,10 +29,6 @@ public record Controllers(List<Side> sides) {
         return new Controllers(analysis.cluster().main().isEmpty() ? List.of() : new SideFinder(analysis).sides(apart));
     }
 
-    public List<ControllerState> statesOf(int node) {
-        return sides.stream().flatMap(side -> side.states().getOrDefault(node, List.of()).stream()).toList();
-    }
-
     /** Timestamps before 2000 and after 2199 are missing or damaged. */
     public static boolean isTime(long timestamp) {
         return timestamp >= 946_684_800_000L && timestamp <= 7_258_118_400_000L;

@@ -47,6 +47,10 @@ public record Leadership(long from, long until, OptionalInt leader, int epoch, b
         return all;
     }
 
+    Leadership between(long first, long last) {
+        return new Leadership(first, last, leader, epoch, stalled);
+    }
+
     private Optional<Leadership> pauseUntil(long next, Optional<Term> term) {
         if (next <= until || term.filter(Term::wasHandedOver).isPresent()) {
             return Optional.empty();

@@ -28,6 +28,7 @@ import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.NodeEnd.State;
 import kraftaudit.replay.nodes.NodeHistory;
+import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.Notice;
 
 /** Collects the outages of one controller from its processes, its faults and its state at the end. They can overlap. */
@@ -63,6 +64,8 @@ final class Outages {
     List<Outage> until(long end) {
         betweenProcesses();
         faults.forEach(this::unreachable);
+        LostRecords.of(analysis).tails().stream().filter(tail -> tail.isLong() && tail.missedBy().contains(node))
+            .forEach(tail -> add(Type.NOT_FOLLOWING, tail.firstLost(), tail.elected(), CauseKind.NOT_SHOWN, Optional.empty()));
         Histories.of(analysis).node(node).absences().forEach(this::withoutTextLog);
         ClusterEnd.of(analysis).nodes().stream().filter(state -> state.id() == node).forEach(state -> atEnd(state, end));
         return found;
@@ -107,6 +110,8 @@ final class Outages {
             long until = fault.frozenFor().isPresent() ? fault.from() + fault.frozenFor().getAsLong()
                 : fault.notice().back().orElse(Outage.OPEN);
             add(Type.UNREACHABLE, fault.from(), until, fault.cause(), line(fault));
+        } else if (fault.isHeldBack()) {
+            add(Type.NOT_FOLLOWING, fault.from(), fault.notice().back().orElse(Outage.OPEN), fault.cause(), line(fault));
         }
     }
 
@@ -142,6 +147,9 @@ final class Outages {
         boolean isOnlyFenced = state.state() == State.DOWN && state.broker() == Broker.Phase.FENCED && !state.cause().isShown();
         if (ENDED.contains(state.state()) && !isOnlyFenced) {
             down(Math.min(lastSign, end), since, Outage.OPEN, state.cause(), line);
+        } else if (state.vote() == NodeEnd.Vote.STUCK) {
+            NodeSigns copy = analysis.replicas().states().signs(node).orElseThrow();
+            add(Type.NOT_FOLLOWING, Math.max(copy.lastRecord(), copy.lastStart()), Outage.OPEN, CauseKind.NOT_SHOWN, line);
         } else if (isOnlyFenced || state.state() == State.UNHEARD || state.state() == State.UNANSWERED || isSilent(state)) {
             Optional<FailedCalls> calls = lastFailedCalls()
                 .filter(failed -> state.since() < 0 && failed.last().millis() > lastSign);

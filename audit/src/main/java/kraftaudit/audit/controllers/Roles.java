@@ -2,34 +2,43 @@ package kraftaudit.audit.controllers;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kraftaudit.audit.controllers.ControllerState.Role;
+import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.traces.EmptiedVoters;
 
 /** Who was a voter on one branch at each time. A committed change counts from the time of its record. */
 final class Roles {
     private final NavigableMap<Long, VoterSpan> spans = new TreeMap<>();
+    private final List<CopyHistory> copies;
 
     Roles(CaptureHistory cluster, Branch branch) throws IOException {
+        copies = cluster.series().current();
         LogClock clock = new LogClock(cluster, branch);
         long fork = branch.forkOffset().orElse(0);
         List<VoterSpan> all = new ArrayList<>();
         if (!branch.isMain()) {
             cluster.main().orElseThrow().spans().stream().filter(span -> span.from() <= fork).forEach(all::add);
         }
-        all.addAll(cluster.spansOf(branch));
+        all.addAll(branch.isMain() && !cluster.conflict() ? new Watermarks(cluster, branch).spans() : cluster.spansOf(branch));
         long latest = Long.MIN_VALUE;
         for (VoterSpan span : all) {
             if (span.from() <= span.to() && !span.status().equals(Optional.of(Status.LOST))) {
@@ -43,8 +52,13 @@ final class Roles {
     /** In a gap, the voters become unknown with the last record before it, and known with the first one after it. */
     private static long beginning(VoterSpan span, Branch branch, LogClock clock) throws IOException {
         long offset = span.from() - 1;
+        if (span.record().filter(record -> record.kind() == Cause.Kind.RECORD && record.offset() == offset).isPresent()) {
+            return span.record().get().timestamp();
+        }
         if (offset <= branch.held().startOffset()) {
-            return Long.MIN_VALUE;
+            // An older copy can show earlier times, for which the voters at the start of this branch do not hold.
+            boolean startsBranch = span.to() > branch.held().startOffset();
+            return startsBranch ? clock.timeAt(branch.held().startOffset()) : Long.MIN_VALUE;
         }
         if (offset >= branch.held().endOffset()) {
             return Long.MAX_VALUE;
@@ -54,9 +68,7 @@ final class Roles {
                 return clock.timeAt(span.voters().isEmpty() ? gap.baseOffset() - 1 : gap.endOffset());
             }
         }
-        boolean hasRecord = span.record().filter(record -> record.kind() == Cause.Kind.RECORD && record.offset() == offset)
-            .isPresent();
-        return hasRecord ? span.record().orElseThrow().timestamp() : clock.timeAt(offset);
+        return clock.timeAt(offset);
     }
 
     Set<Integer> votersEver() {
@@ -76,6 +88,27 @@ final class Roles {
             }
             roles.put(entry.getKey(), role == settled ? role : Role.UNKNOWN);
         }
+        copies.stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(node)))
+            .max(Comparator.comparingLong(copy -> copy.held().endOffset())).ifPresent(copy -> observeWithNewDisk(copy, roles));
         return roles;
+    }
+
+    /** From its format on, a node only observes for as long as the voters record has its old directory id. */
+    private void observeWithNewDisk(CopyHistory copy, NavigableMap<Long, Role> roles) {
+        int node = copy.id().nodeId().orElseThrow();
+        long formatted = EmptiedVoters.formatted(copy);
+        Optional<DirectoryId> old = Optional.ofNullable(spans.floorEntry(formatted))
+            .flatMap(span -> listedDisk(span.getValue(), node));
+        boolean isReplaced = old.isPresent() && copy.id().directoryId().filter(own -> !own.equals(old.get())).isPresent();
+        if (isReplaced && Controllers.isTime(formatted)) {
+            roles.put(formatted, Role.OBSERVER);
+            spans.tailMap(formatted).entrySet().stream().takeWhile(span -> listedDisk(span.getValue(), node).equals(old))
+                .forEach(span -> roles.put(span.getKey(), Role.OBSERVER));
+        }
+    }
+
+    private static Optional<DirectoryId> listedDisk(VoterSpan span, int node) {
+        return span.voters().stream().flatMap(set -> set.voters().stream()).filter(voter -> voter.id() == node)
+            .map(Voter::directoryId).filter(disk -> !disk.isZero()).findFirst();
     }
 }

@@ -78,17 +78,27 @@ final class SideFinder {
         });
     }
 
-    /** A leader that wrote a lost change led for longer than the surviving records show. */
+    /** A leader that wrote a lost change, or aborted one, led for longer than the surviving records show. */
     private void attempted(Reconfiguration change) {
         change.voterId().ifPresent(controllers::add);
-        if (change.outcome() != Reconfiguration.Outcome.LOST || change.timestamp().isEmpty()) {
+        if (change.source() == Reconfiguration.Source.CHECKPOINT || change.timestamp().isEmpty()) {
             return;
         }
-        long written = change.timestamp().getAsLong();
-        for (Leadership term : leaders.get(cluster.main().orElseThrow())) {
-            if (change.epoch().equals(OptionalInt.of(term.epoch())) && written > term.until()
-                && written - term.until() <= Histories.OUTLIVED_MS) {
-                led(term, written);
+        long acted = change.timestamp().getAsLong();
+        List<Leadership> periods = leaders.get(cluster.main().orElseThrow());
+        for (int i = 0; i < periods.size(); i++) {
+            Leadership term = periods.get(i);
+            if (term.leader().isEmpty() || !change.epoch().equals(OptionalInt.of(term.epoch())) || acted <= term.until()) {
+                continue;
+            }
+            Optional<Leadership> pause = periods.stream().skip(i + 1L).findFirst()
+                .filter(next -> next.leader().isEmpty() && next.epoch() == term.epoch() && acted < next.until());
+            if (pause.isPresent() || acted - term.until() <= Histories.OUTLIVED_MS) {
+                led(term, acted);
+            }
+            if (pause.filter(next -> !next.stalled()).isPresent()) {
+                periods.set(i, term.between(term.from(), acted));
+                periods.set(i + 1, pause.get().between(acted, pause.get().until()));
             }
         }
     }

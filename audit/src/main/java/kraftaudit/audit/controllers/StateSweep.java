@@ -68,7 +68,16 @@ final class StateSweep {
 
     private void add(long from, long until, Role role, Optional<Outage> outage) {
         int last = states.size() - 1;
-        boolean continues = last >= 0 && states.get(last).role() == role && states.get(last).outage().equals(outage);
-        states.add(new ControllerState(node, continues ? states.remove(last).from() : from, until, role, outage));
+        if (last < 0 || states.get(last).role() != role || !looksAlike(states.get(last).outage(), outage)) {
+            states.add(new ControllerState(node, from, until, role, outage));
+            return;
+        }
+        ControllerState earlier = states.remove(last);
+        states.add(new ControllerState(node, earlier.from(), until, role,
+            earlier.outage().map(first -> first.through(outage.orElseThrow()))));
+    }
+
+    private static boolean looksAlike(Optional<Outage> earlier, Optional<Outage> later) {
+        return earlier.equals(later) || earlier.isPresent() && later.filter(earlier.get()::isContinuedBy).isPresent();
     }
 }

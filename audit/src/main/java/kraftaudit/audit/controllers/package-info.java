@@ -1,2 +1,2 @@
-/** The role of each controller over time, and when it was down. It selects from the model of the nodes, and has no words. */
+/** The role of each controller over time, when it was down, and which records it missed. */
 package kraftaudit.audit.controllers;

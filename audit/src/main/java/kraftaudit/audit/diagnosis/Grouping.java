@@ -23,6 +23,7 @@ import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.RuleDefaults.Headline;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.health.Incident;
@@ -197,6 +198,13 @@ final class Grouping {
             urgencies.put(group, urgency);
             order.put(group, group.incident().map(places::get).orElse(urgency == Urgency.OVER ? Integer.MAX_VALUE : -1));
         }
+        // A lost voter change explains the incident in which it happened, so it takes that place.
+        Set<Group> lostChanges = ranked.stream().filter(group -> urgencies.get(group) == Urgency.OVER
+            && group.leadingRule().equals(Optional.of(RuleId.V10))).collect(Collectors.toSet());
+        for (Group lost : lostChanges) {
+            places.keySet().stream().filter(incident -> isDuring(lost.lead(), incident))
+                .forEach(incident -> order.merge(lost, places.get(incident), Math::min));
+        }
         Set<Group> leading = ranked.stream().filter(group -> urgencies.get(group).isPressing() || group.isGraveDoubt())
             .collect(Collectors.toSet());
         ranked.sort(Comparator.comparing((Group group) -> !leading.contains(group))
@@ -204,7 +212,12 @@ final class Grouping {
             .thenComparing(group -> urgencies.get(group) == Urgency.OVER && group.lead().role() == Role.CONSEQUENCE)
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && !group.stopsQuorum())
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && group.isOnlyLoggedByNodesThatAreUp())
-            .thenComparing(order::get));
+            .thenComparing(order::get).thenComparing(group -> !lostChanges.contains(group)));
         return ranked;
+    }
+
+    private static boolean isDuring(Assessment assessment, Incident incident) {
+        return assessment.time().stream().anyMatch(time -> incident.began() - Histories.OUTLIVED_MS <= time
+            && time <= incident.until().timestamp());
     }
 }

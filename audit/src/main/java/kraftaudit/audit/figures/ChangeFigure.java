@@ -6,12 +6,23 @@ import java.util.Locale;
 import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.controllers.MajorityWords;
+import kraftaudit.audit.controllers.Shortfall;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.LogLine;
 
-/** The mark of a row of {@code voters --changes}. */
-public record ChangeFigure(Reconfiguration change) implements Figure {
+/**
+ * The mark of a row of {@code voters --changes}.
+ *
+ * @param shortfall empty unless the change was lost
+ */
+public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall) implements Figure {
+    @Override
+    public RowKind kind() {
+        return RowKind.VOTER_CHANGE;
+    }
+
     @Override
     public Symbol symbol() {
         return switch (change.outcome()) {
@@ -52,6 +63,10 @@ public record ChangeFigure(Reconfiguration change) implements Figure {
             case TO_DYNAMIC -> "to dynamic";
             case OTHER -> "new voters";
         };
+        if (!missedBy().isEmpty()) {
+            String missed = "lost, missed by " + English.and(missedBy());
+            return List.of(what + ": " + missed, missed, what + ": " + outcome(), outcome());
+        }
         return done ? List.of(what) : List.of(what + ": " + outcome(), outcome());
     }
 
@@ -67,7 +82,10 @@ public record ChangeFigure(Reconfiguration change) implements Figure {
         String bound = change.source() == Reconfiguration.Source.CHECKPOINT ? "at most " : "";
         change.offset().ifPresent(offset -> fields.add(new Figure.Field("Offset", bound + Names.number(offset))));
         fields.add(new Figure.Field("Voters", ids(change.before()) + " → " + ids(change.after())));
-        if (!change.reason().isEmpty()) {
+        if (!missedBy().isEmpty()) {
+            fields.add(new Figure.Field("Why", "it " + MajorityWords.majority(shortfall.orElseThrow()) + "; "
+                + Names.nodes("controller", missedBy()) + " missed it"));
+        } else if (!change.reason().isEmpty()) {
             fields.add(new Figure.Field("Why", change.reason()));
         }
         return fields;
@@ -76,6 +94,10 @@ public record ChangeFigure(Reconfiguration change) implements Figure {
     @Override
     public Optional<LogLine> line() {
         return change.line();
+    }
+
+    private List<Integer> missedBy() {
+        return shortfall.map(Shortfall::missedBy).orElse(List.of());
     }
 
     private static String ids(List<Integer> voters) {

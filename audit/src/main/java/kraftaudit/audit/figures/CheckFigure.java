@@ -10,6 +10,16 @@ import kraftaudit.audit.words.Names;
 /** A bar for consecutive rows of {@code voters} with the same cluster id check and metadata.version. */
 public record CheckFigure(QuorumRow first, QuorumRow last) implements Figure {
     @Override
+    public RowKind kind() {
+        return switch (first.clusterIdResult()) {
+            case PASS -> RowKind.CHECK_PASSED;
+            case FAIL -> RowKind.CHECK_FAILED;
+            case NOT_APPLICABLE -> RowKind.CHECK_NOT_APPLICABLE;
+            case UNDECIDED -> RowKind.CHECK_UNDECIDED;
+        };
+    }
+
+    @Override
     public Symbol symbol() {
         return switch (first.clusterIdResult()) {
             case PASS -> Symbol.PASSED;

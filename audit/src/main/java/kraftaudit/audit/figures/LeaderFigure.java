@@ -12,6 +12,11 @@ import kraftaudit.audit.words.TimeWords;
  */
 public record LeaderFigure(Leadership period, boolean isLast, boolean isSplit) implements Figure {
     @Override
+    public RowKind kind() {
+        return RowKind.LEADER;
+    }
+
+    @Override
     public Symbol symbol() {
         if (period.stalled()) {
             return Symbol.DOWN;

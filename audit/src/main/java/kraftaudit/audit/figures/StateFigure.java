@@ -13,11 +13,17 @@ import kraftaudit.replay.nodes.CauseKind;
 /** A bar on a controller's lane. */
 public record StateFigure(ControllerState state, boolean isLast) implements Figure {
     @Override
+    public RowKind kind() {
+        return RowKind.CONTROLLER_STATE;
+    }
+
+    @Override
     public Symbol symbol() {
         if (state.outage().isPresent()) {
             return switch (state.outage().get().type()) {
                 case DOWN, UNREACHABLE -> Symbol.DOWN;
                 case WENT_DOWN -> Symbol.WENT_DOWN;
+                case NOT_FOLLOWING -> Symbol.NOT_FOLLOWING;
                 case RESTARTED -> Symbol.RESTARTED;
                 case UNKNOWN -> Symbol.UNKNOWN;
             };
@@ -51,6 +57,7 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
             case DOWN -> "down";
             case UNREACHABLE -> namesCause ? words(outage.cause()) : "unreachable";
             case WENT_DOWN -> "went down";
+            case NOT_FOLLOWING -> "not following";
             case RESTARTED -> "restarted";
             case UNKNOWN -> "may be down";
         };

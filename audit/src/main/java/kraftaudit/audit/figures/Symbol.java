@@ -9,6 +9,7 @@ public enum Symbol {
     OBSERVER("observer", "#aab3bd #434b54", "#66717d #bcc5cd"),
     DOWN("down", "#f9c9c5 #a4132a", "#5f1f1f #ffaaa2"),
     WENT_DOWN("went down in this period", "#e88f88 #a4132a", "#a8463f #ffaaa2"),
+    NOT_FOLLOWING("not following", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
     RESTARTED("restarted", "#e6f1fb #12304d", "#35658f #dcebfa"),
     UNKNOWN("unknown", "#b9c1ca #434b54", "#56616d #bcc5cd"),
     FAILED("check failed", "#b3202c #ffffff", "#ff8a80 #2b0605"),
@@ -59,7 +60,7 @@ public enum Symbol {
 
     /** Whether it has to stay visible at every zoom level. */
     public boolean isAlarm() {
-        return this == DOWN || this == FAILED || this == SPLIT || this == LOST;
+        return this == DOWN || this == NOT_FOLLOWING || this == FAILED || this == SPLIT || this == LOST;
     }
 
     public String colour(Ink ink) {
@@ -107,6 +108,10 @@ public enum Symbol {
                 ink.fill(x, y + height - edge, width, edge, LOST.colour(ink));
             }
             case WENT_DOWN -> ink.fill(x, y + height - 1, width, 1, LOST.colour(ink));
+            case NOT_FOLLOWING -> {
+                ink.fill(x, y, width, 1.5, INCIDENT.textColour(ink));
+                ink.fill(x, y + height - 1.5, width, 1.5, INCIDENT.textColour(ink));
+            }
             case INCIDENT -> ink.fill(x, y, width, 3, textColour(ink));
             case FAILED -> ink.fill(x + 2, y + 2, Math.min(2, width), height - 4, paper(ink));
             default -> { }

@@ -40,7 +40,7 @@ public final class TimelineCsv {
 
     private static void row(Cells cells, Timeline timeline, Lane lane, Item item) {
         cells.text(timeline.clusterId()).text(lane.copy().isEmpty() ? item.locator().copy() : lane.copy())
-            .text(lane.name()).text(item.kind().name());
+            .text(lane.name()).text(lane.kindOf(item));
         if (item.isPlaced()) {
             cells.number(item.offsetFrom()).number(item.offsetTo());
         } else {

@@ -1,5 +1,7 @@
 package kraftaudit.audit.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -44,13 +46,24 @@ public final class TimelineDocuments {
     }
 
     /**
+     * @param kind       how it is drawn
+     * @param kindName   the kind that is printed; see {@link Lane#kindOf}
      * @param offsetFrom inclusive; null for a finding without a place in the log
      * @param offsetTo   exclusive
      * @param locator    for {@code dump} and {@code gui}
      */
-    public record ItemDocument(Kind kind, OptionalLong offsetFrom, OptionalLong offsetTo, Optional<String> timestampFrom,
-                               Optional<String> timestampTo, Optional<Status> status, String label, Optional<String> locator,
-                               String copy, Optional<String> file, OptionalLong position) {
+    @SuppressWarnings("exports")
+    public record ItemDocument(@JsonIgnore Kind kind, @JsonProperty("kind") String kindName, OptionalLong offsetFrom,
+                               OptionalLong offsetTo, Optional<String> timestampFrom, Optional<String> timestampTo,
+                               Optional<Status> status, String label, Optional<String> locator, String copy,
+                               Optional<String> file, OptionalLong position) {
+        /** An item that is printed with the name of its kind. */
+        public ItemDocument(Kind kind, OptionalLong offsetFrom, OptionalLong offsetTo, Optional<String> timestampFrom,
+            Optional<String> timestampTo, Optional<Status> status, String label, Optional<String> locator, String copy,
+            Optional<String> file, OptionalLong position) {
+            this(kind, kind.name(), offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, copy, file, position);
+        }
+
         /** @deprecated use {@link #copy()} */
         @Deprecated
         public String replica() {
@@ -81,14 +94,23 @@ public final class TimelineDocuments {
 
     private static LaneDocument lane(Lane lane) {
         return new LaneDocument(lane.group(), lane.row(), lane.name(), lane.copy(),
-            lane.items().stream().map(TimelineDocuments::item).toList());
+            lane.items().stream().map(item -> onLane(lane, item)).toList());
     }
 
     /** One item. */
     public static ItemDocument item(Item item) {
+        return document(item, item.kind().name());
+    }
+
+    /** One item, with the kind that it has on its lane. */
+    public static ItemDocument onLane(Lane lane, Item item) {
+        return document(item, lane.kindOf(item));
+    }
+
+    private static ItemDocument document(Item item, String kindName) {
         Locator locator = item.locator();
         boolean file = !locator.file().isEmpty();
-        return new ItemDocument(item.kind(), offset(item, item.offsetFrom()), offset(item, item.offsetTo()),
+        return new ItemDocument(item.kind(), kindName, offset(item, item.offsetFrom()), offset(item, item.offsetTo()),
             Times.iso(item.timestampFrom()), Times.iso(item.timestampTo()), item.status(), item.label(),
             locator.isEmpty() ? Optional.empty()
             : Optional.of(locator.text()),

@@ -3,6 +3,7 @@ package kraftaudit.audit.rules;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
@@ -16,7 +17,9 @@ import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.LastChange;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.answers.When;
+import kraftaudit.audit.controllers.LostRecords;
+import kraftaudit.audit.controllers.MajorityWords;
+import kraftaudit.audit.controllers.Shortfall;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.MemberAdvice;
@@ -155,14 +158,25 @@ final class LostBranches {
         boolean open = last.change().filter(latest -> latest.appended().equals(change.appended())).isPresent();
         RootCause cause = incident(analysis, branch, Incident.Type.LOST_CHANGES).map(RootCause::of)
             .orElse(RootCause.own(LostBranches.class, change));
-        String writer = change.leader().isPresent() ? "Controller " + change.leader().getAsInt() : "A leader";
-        Assessment assessment = Assessment.of(open ? Urgency.LOST : Urgency.OVER, cause, LastChange.lost(history, change))
+        Optional<Shortfall> shortfall = LostRecords.of(analysis).shortfalls().stream()
+            .filter(one -> one.change().offset().equals(OptionalLong.of(change.offset()))
+                && one.change().epoch().equals(OptionalInt.of(change.appended().epoch()))).findFirst();
+        String summary = shortfall.flatMap(MajorityWords::neverReached).map(reason -> LastChange.lostBecause(change, reason))
+            .orElseGet(() -> LastChange.lost(history, change));
+        Assessment assessment = explained(Assessment.of(open ? Urgency.LOST : Urgency.OVER, cause, summary), analysis, shortfall)
             .as(Assessment.Role.CAUSE).at(change.appended().timestamp())
-            .because(writer + " wrote the change" + When.text(" at ", change.appended().timestamp()) + " (metadata offset "
-                + change.offset() + "). The files of " + Copies.owners(analysis, change.holders())
+            .because("The files of " + Copies.owners(analysis, change.holders())
                 + " still contain the lost change, so do not use those files to recover the quorum. A node discards the lost "
                 + "change when it rejoins the quorum.");
         return !open ? assessment : assessment.needs(MemberAdvice.repeat(analysis, change.onlyAdded(), change.onlyRemoved()));
+    }
+
+    /** Adds why a voter change was lost, and where to look for what the files do not show. */
+    static Assessment explained(Assessment lost, Analysis analysis, Optional<Shortfall> shortfall) {
+        MajorityWords words = new MajorityWords(analysis);
+        Assessment explained = lost.because(shortfall.map(words::why).orElse(List.of()));
+        return shortfall.flatMap(Shortfall::tail).map(tail -> explained.about(tail.bothSides()).needs(words.steps(tail)))
+            .orElse(explained);
     }
 
     /** Controllers that were formatted again overwrite the old history on every node that follows them. */

@@ -11,7 +11,9 @@ import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.answers.When;
+import kraftaudit.audit.controllers.LostRecords;
+import kraftaudit.audit.controllers.MajorityWords;
+import kraftaudit.audit.controllers.Shortfall;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
@@ -54,12 +56,13 @@ final class TruncatedChanges {
         // A voter asks for an update of its own entry until it has one.
         boolean open = !change.before().equals(change.after())
             && later.stream().allMatch(next -> next.before().equals(next.after()));
+        Optional<Shortfall> shortfall = LostRecords.of(analysis).shortfallOf(change);
+        String reason = shortfall.flatMap(MajorityWords::neverReached).orElse(change.reason());
         Assessment assessment = Assessment.of(open ? Urgency.LOST : Urgency.OVER, RootCause.own(TruncatedChanges.class, change),
-                "A voter change (" + change.summary() + ") was lost" + (repeated ? ", and later repeated with success."
-                    : ": " + change.reason() + "."))
-            .because("A leader wrote it" + When.text(" at ", change.timestamp().orElse(-1)) + " (metadata offset "
-                + change.offset().getAsLong() + "). No copied metadata log has it any more, but the text logs do; "
-                + "`kraft-audit voters --changes` names the lines.");
+                "A voter change (" + change.summary() + ") was lost: " + reason + "."
+                    + (repeated ? " It was later repeated with success." : ""));
+        assessment = LostBranches.explained(assessment, analysis, shortfall).because("No copied metadata log has the change any "
+            + "more, but the text logs do; `kraft-audit voters --changes` names the lines.");
         if (change.timestamp().isPresent()) {
             assessment = assessment.at(change.timestamp().getAsLong());
         }

@@ -140,7 +140,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
     private void marks(double y) {
         List<List<Placed>> groups = new ArrayList<>();
         for (Placed mark : inView()) {
-            if (groups.isEmpty() || mark.left - groups.get(groups.size() - 1).get(0).left > Symbol.MARK * 0.7) {
+            if (groups.isEmpty() || mark.left - groups.get(groups.size() - 1).get(0).left > Symbol.MARK) {
                 groups.add(new ArrayList<>());
             }
             groups.get(groups.size() - 1).add(mark);
@@ -156,7 +156,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
     private double mark(List<Placed> group, double y, double free, double next) {
         Placed worst = Collections.max(group, Comparator.comparingInt(mark -> weight(mark.symbol())));
         Symbol symbol = worst.symbol();
-        ink.titled(worst.figure::tooltip, () -> {
+        ink.titled(() -> group.stream().limit(CROWD).map(mark -> mark.figure.tooltip()).collect(Collectors.joining(". ")), () -> {
             if (hasExactPlace(worst)) {
                 ink.fill(worst.left - 1, y + Symbol.MARK, 2, PADDING, symbol.colour(ink));
             }
@@ -164,9 +164,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         });
         double after = worst.left + Symbol.MARK / 2 + 4;
         double before = worst.left - Symbol.MARK / 2 - 4;
-        String others = group.size() > 1 ? " (+" + (group.size() - 1) + " more)" : "";
-        List<String> captions = worst.figure.captions().stream().map(caption -> caption + others).toList();
-        Optional<String> text = fitting(captions, Math.max(next - after, before - free));
+        Optional<String> text = fitting(captions(group, worst), Math.max(next - after, before - free));
         if (text.isEmpty()) {
             return after;
         }
@@ -175,6 +173,20 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         double left = goesLeft ? before - width(text.get()) : after;
         ink.caption(left, y + 12, text.get(), symbol.textColour(ink));
         return Math.max(after, left + width(text.get()) + PADDING);
+    }
+
+    /** Two marks in one place are both named, such as the removal and the addition that replace a disk. */
+    private static List<String> captions(List<Placed> group, Placed worst) {
+        if (group.size() == 1) {
+            return worst.figure.captions();
+        }
+        List<String> captions = new ArrayList<>();
+        if (group.size() == 2) {
+            captions.add(group.get(0).figure.captions().get(0) + ", then " + group.get(1).figure.captions().get(0));
+        }
+        worst.figure.captions().forEach(caption -> captions.add(caption + " (+" + (group.size() - 1) + " more)"));
+        captions.add("+" + (group.size() - 1));
+        return captions;
     }
 
     /** A change without a time stands near the surviving record at its offset, which can be much later. */

@@ -16,6 +16,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.controllers.ControllerState;
 import kraftaudit.audit.controllers.Controllers;
 import kraftaudit.audit.controllers.Leadership;
+import kraftaudit.audit.controllers.LostRecords;
 import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.figures.IncidentFigure;
@@ -33,7 +34,8 @@ import kraftaudit.replay.health.Incident;
 
 /**
  * The lanes of the leader, the controllers, the voter changes and the incidents. {@link Kind} cannot grow, so their bars are
- * of the kind LEVEL and their marks of the kind RECORD. Each item's {@link Figure} has its meaning.
+ * of the kind LEVEL and their marks of the kind RECORD. Each item's {@link Figure} has its meaning, and the kind
+ * that is printed.
  */
 final class FigureLanes {
     private final Timeline timeline;
@@ -58,6 +60,7 @@ final class FigureLanes {
         timeline.lanes()
             .forEach(lane -> added.lanes.add(lane.group() == Group.FINDINGS ? lane.mapped(added::atItsOffset) : lane));
         QuorumTable table = QuorumTable.of(report);
+        added.lanes.replaceAll(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS) ? CommittedLane.of(table, lane) : lane);
         added.quorum(table.controllers().sides());
         added.incidents();
         added.lanes.add(new AnswerLanes(timeline, table).clusterIdCheck());
@@ -142,7 +145,7 @@ final class FigureLanes {
                 long time = change.timestamp().orElse(-1);
                 // An aborted change has no record, so it stands between those of its time.
                 long offset = change.offset().orElseGet(() -> time < 0 ? -1 : offsets.at(time));
-                Figure figure = new ChangeFigure(change);
+                Figure figure = new ChangeFigure(change, LostRecords.of(analysis).shortfallOf(change));
                 // Without a time, only their lines tell two attempts apart.
                 String where = time < 0 ? change.line().map(line -> " (" + line + ")").orElse("") : "";
                 marks.put(new Item(Kind.RECORD, offset, change.offset().isPresent() ? offset + 1 : offset, time, time,

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import kraftaudit.audit.controllers.Shortfall;
+import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.batch.Sorted;
@@ -88,6 +90,11 @@ public final class Lane {
     @SuppressWarnings("exports")
     public Optional<Figure> figure(Item item) {
         return hasFigures() ? Optional.ofNullable(figures.get(item)) : Optional.empty();
+    }
+
+    /** The kind of an item in CSV and JSON. For one with a figure, {@link Item#kind} only says how it is drawn. */
+    public String kindOf(Item item) {
+        return figure(item).map(figure -> figure.kind().name()).orElse(item.kind().name());
     }
 
     boolean shows(Class<? extends Figure> type) {
@@ -187,15 +194,23 @@ public final class Lane {
         return item.kind() == Kind.DAMAGE && group() != Group.COPIES ? Look.LEADERLESS : planned.look(item, index);
     }
 
+    /** The offset of a lost change now belongs to the next leader. Its mark stands just before that leader's first record. */
+    private double drawnAt(Item item, long offset) {
+        if (item.kind() == Kind.RECORD && hasFigures() && figures.get(item) instanceof ChangeFigure mark) {
+            return mark.shortfall().flatMap(Shortfall::tail).map(tail -> tail.offset() - 0.5).orElse((double) offset);
+        }
+        return offset;
+    }
+
     /** Where an item begins on an axis. */
     public double from(Item item, Axis axis) {
-        return axis == Axis.OFFSET ? item.offsetFrom()
+        return axis == Axis.OFFSET ? drawnAt(item, item.offsetFrom())
             : Clock.isUsable(item.timestampFrom()) ? item.timestampFrom() : clock.timeAt(item.offsetFrom());
     }
 
     /** Where an item ends on an axis; never before it begins. */
     public double to(Item item, Axis axis) {
-        double to = axis == Axis.OFFSET ? item.offsetTo()
+        double to = axis == Axis.OFFSET ? drawnAt(item, item.offsetTo())
             : Clock.isUsable(item.timestampTo()) ? item.timestampTo() : clock.timeAt(item.offsetTo());
         return Math.max(to, from(item, axis));
     }
@@ -227,7 +242,7 @@ public final class Lane {
 
         Order(Lane lane, Axis axis) {
             items = lane.items.stream().filter(Item::isPlaced).toArray(Item[]::new);
-            if (axis == Axis.TIME) {
+            if (axis == Axis.TIME || lane.shows(ChangeFigure.class)) {
                 Arrays.sort(items, Comparator.comparingDouble((Item item) -> lane.from(item, axis))
                     .thenComparing(Comparator.comparingDouble((Item item) -> lane.to(item, axis)).reversed()));
             }

@@ -1,5 +1,7 @@
 package kraftaudit.audit.cli;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -50,8 +52,13 @@ final class JsonSchemas {
         ObjectNode properties = object.putObject("properties");
         var required = object.putArray("required");
         for (RecordComponent component : record.getRecordComponents()) {
-            properties.set(component.getName(), type(component.getGenericType()));
-            required.add(component.getName());
+            if (component.getAccessor().isAnnotationPresent(JsonIgnore.class)) {
+                continue;
+            }
+            JsonProperty printed = component.getAccessor().getAnnotation(JsonProperty.class);
+            String name = printed == null ? component.getName() : printed.value();
+            properties.set(name, type(component.getGenericType()));
+            required.add(name);
             OldNames.field(record).filter(renamed -> renamed.name().equals(component.getName()))
                 .ifPresent(renamed -> properties.set(renamed.old(), type(component.getGenericType()).put("deprecated", true)
                     .put("description", "the old name of " + renamed.name())));

@@ -104,6 +104,7 @@ public final class LaneJudge {
                 case "STOPPING" -> stopping.put(node, time);
                 case "STOPPED" -> lives.add(new Life(node, launched.remove(node), stopping.remove(node), time));
                 case "KILLED" -> lives.add(new Life(node, launched.remove(node), time, time));
+                case "FROZEN", "CUT_OFF", "RELEASED" -> { }
                 default -> throw new IllegalArgumentException(line);
             }
         }
@@ -119,7 +120,7 @@ public final class LaneJudge {
             .toList();
     }
 
-    private static List<Path> children(Path folder) throws IOException {
+    static List<Path> children(Path folder) throws IOException {
         try (Stream<Path> all = Files.list(folder)) {
             return all.sorted().toList();
         }

@@ -78,7 +78,7 @@ public final class EmptiedVoters {
     }
 
     /** Formatting writes the bootstrap files, with the time in their batches. -1 if they are gone. */
-    private static long formatted(CopyHistory copy) {
+    public static long formatted(CopyHistory copy) {
         return copy.bootstraps().stream().flatMap(file -> file.scan().stream()).flatMap(scan -> scan.regions().stream())
             .filter(Run.class::isInstance).mapToLong(run -> ((Run) run).lastTimestamp()).max().orElse(-1);
     }

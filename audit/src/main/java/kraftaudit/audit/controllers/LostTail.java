@@ -1,0 +1,29 @@
+package kraftaudit.audit.controllers;
+
+import java.util.List;
+import java.util.OptionalInt;
+import kraftaudit.replay.members.Ids;
+
+/**
+ * The last records of a leader, which its successor did not have. Times are in milliseconds since 1970.
+ *
+ * @param offset    that of the first lost record, where the successor's epoch begins
+ * @param lastKept  when the record before it was written
+ * @param firstLost when the first lost record that the files show was written; negative if they show no time
+ * @param elected   when the successor was elected
+ * @param missedBy  the voters that are shown to have had none of these records
+ * @param fetchedBy the other controllers that are shown to have fetched some of them
+ * @param isLong    whether the leader went on writing for longer than a healthy follower lags
+ */
+public record LostTail(int epoch, OptionalInt leader, long offset, long lastKept, long firstLost, long elected,
+                       List<Integer> missedBy, List<Integer> fetchedBy, boolean isLong) {
+    public LostTail {
+        missedBy = List.copyOf(missedBy);
+        fetchedBy = List.copyOf(fetchedBy);
+    }
+
+    /** The leader, and the voters that it lacked. */
+    public List<Integer> bothSides() {
+        return Ids.union(leader.stream().boxed().toList(), missedBy);
+    }
+}

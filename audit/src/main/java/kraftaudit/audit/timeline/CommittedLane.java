@@ -1,0 +1,70 @@
+package kraftaudit.audit.timeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import kraftaudit.audit.Locator;
+import kraftaudit.audit.quorum.QuorumLines;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow.Place;
+import kraftaudit.audit.watermarks.Standing;
+import kraftaudit.replay.Status;
+
+/** The lane of the committed voters, with the high watermarks, times and outcomes of the rows that {@code voters} prints. */
+final class CommittedLane {
+    private static final Set<Place> ON_AXIS = Set.of(Place.IN_LOG, Place.GAP, Place.DIVERGED);
+
+    private CommittedLane() {
+    }
+
+    /** @param sets the sets of voters on the main branch, which give each bar its label, its colour and its record */
+    static Lane of(QuorumTable table, Lane sets) {
+        Set<OptionalLong> printed = QuorumLines.ofVoters(table).stream().flatMap(line -> line.row().stream())
+            .map(QuorumRow::first).collect(Collectors.toSet());
+        List<Item> bars = new ArrayList<>();
+        Optional<Item> previousSet = Optional.empty();
+        Standing previous = Standing.NOT_EXAMINED;
+        for (QuorumRow row : table.rows()) {
+            if (!ON_AXIS.contains(row.place()) || row.last().orElseThrow() == 0) {
+                continue;
+            }
+            Optional<Item> set = row.facts().flatMap(any -> setAt(sets, row.last().orElseThrow()));
+            boolean becomesUndecided = printed.contains(row.first()) && row.standing() == Standing.UNDECIDED
+                && previous != Standing.UNDECIDED;
+            if (set.isPresent() && set.equals(previousSet) && !becomesUndecided) {
+                bars.add(extended(bars.remove(bars.size() - 1), row));
+            } else {
+                bars.add(bar(row, set));
+            }
+            previousSet = set;
+            previous = row.standing();
+        }
+        return new Lane(sets.subject(), sets.row(), sets.name(), sets.detail(), sets.copy(), sets.clock(), bars);
+    }
+
+    private static Optional<Item> setAt(Lane sets, long highWatermark) {
+        int index = sets.firstAt(highWatermark) - 1;
+        return index < 0 ? Optional.empty() : Optional.of(sets.items().get(index)).filter(set -> highWatermark <= set.offsetTo());
+    }
+
+    private static Item bar(QuorumRow row, Optional<Item> known) {
+        long from = Math.max(0, row.first().orElseThrow() - 1);
+        if (known.isEmpty()) {
+            return new Item(Kind.UNKNOWN, from, row.last().orElseThrow(), row.from(), row.until(), Optional.empty(),
+                row.standing().word(), Locator.offset("", from));
+        }
+        Item set = known.get();
+        Optional<Status> status = set.status().map(own -> row.standing() == Standing.UNDECIDED ? Status.UNPROVEN : own);
+        return new Item(set.kind(), from, row.last().orElseThrow(), set.fact().fromZeroCheckpoint() ? -1 : row.from(), row.until(),
+            status, set.label(), set.locator()).with(set.fact());
+    }
+
+    private static Item extended(Item bar, QuorumRow row) {
+        return new Item(bar.kind(), bar.offsetFrom(), row.last().orElseThrow(), bar.timestampFrom(), row.until(), bar.status(),
+            bar.label(), bar.locator()).with(bar.fact());
+    }
+}
