@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.Diagnosis;
@@ -111,8 +110,7 @@ final class Landmarks {
 
     /** The lines of text logs among its evidence. */
     List<LogEntry> linesOf(Diagnosis diagnosis) {
-        Set<String> evidence = Set.copyOf(diagnosis.evidence());
-        return explorer.logs().stream().filter(entry -> evidence.contains(entry.row().line().toString())).toList();
+        return explorer.references().evidenceOf(diagnosis);
     }
 
     Optional<Item> markOf(Finding finding) {
@@ -147,7 +145,7 @@ final class Landmarks {
         Optional<Story> story = switch (mark.kind()) {
             case VIOLATION, IRREGULAR, NOTE -> findingOf(mark).flatMap(finding -> told(one -> one.findings().contains(finding)));
             case STARTED, STOPPED, LOGGED_ERROR -> lineOf(mark)
-                .flatMap(entry -> told(one -> one.evidence().contains(entry.row().line().toString())));
+                .flatMap(entry -> told(one -> linesOf(one).contains(entry)));
             case LEADERLESS -> during(mark, Episode.Type.OFFLINE);
             case UNDER_MIN_ISR -> during(mark, Episode.Type.BELOW_MIN_ISR);
             case UNCLEAN_LEADER -> during(mark, Episode.Type.UNCLEAN_ELECTION);
@@ -299,6 +297,9 @@ final class Landmarks {
         worst.or(() -> explorer.quorumMarks().outageOf(Story.of(incident)))
             .ifPresentOrElse(model::show, () -> model.go(incident.from().offset() + 1));
         worst.filter(item -> !item.kind().isMark()).ifPresent(item -> model.cursor().set(middle(incident, item)));
+        model.showWithSelection(marks(lane -> lane.subject().is(Subject.Type.BROKER), incident.from().offset(),
+            incident.until().offset() + 1).filter(bar -> bar.kind() == Kind.FENCED && bar.planned() == incident.planned())
+            .toList());
         Origin first = incident.before().stream().limit(1).map(Change::at).findFirst().orElse(incident.from());
         Viewport now = model.viewport().get();
         boolean byTime = now.axis() == Axis.TIME;

@@ -213,7 +213,7 @@ final class TimelinePane extends Region {
         model.widen(plotWidth());
         if (revealing && viewHeight() >= 40) {
             revealing = false;
-            model.selected().get().ifPresent(this::reveal);
+            model.toReveal().forEach(this::reveal);
         }
         redraw.ask();
     }

@@ -1,6 +1,7 @@
 package kraftaudit.audit.explore;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.English;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.replay.cluster.LogLevel;
@@ -40,6 +42,13 @@ public final class LogReferences {
     public List<LogEntry> citedIn(String text) {
         return NUMBER.matcher(text).results().flatMap(number -> at(number)
             .filter(entry -> text.substring(0, number.start()).endsWith(entry.row().line().file())).limit(1)).distinct().toList();
+    }
+
+    /** The events at the lines that are among the evidence of a diagnosis, in the order of time. */
+    public List<LogEntry> evidenceOf(Diagnosis diagnosis) {
+        return diagnosis.evidence().stream().flatMap(place -> NUMBER.matcher(place).results().flatMap(number -> at(number)
+                .filter(entry -> entry.row().line().file().equals(place.substring(0, number.start())))))
+            .distinct().sorted(Comparator.comparing(entry -> entry.row().first())).toList();
     }
 
     /** The events for what a user typed, which may leave out the folders. */

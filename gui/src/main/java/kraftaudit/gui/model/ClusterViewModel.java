@@ -1,10 +1,12 @@
 package kraftaudit.gui.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.beans.property.LongProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -49,6 +51,7 @@ public final class ClusterViewModel {
     private Timeline base;
     private Function<Item, OptionalLong> cursorOf =
         item -> item.isPlaced() ? OptionalLong.of(item.offsetFrom() + 1) : OptionalLong.empty();
+    private Map<Item, List<Item>> companions = Map.of();
     private final ObjectProperty<OptionalLong> askedTime = new SimpleObjectProperty<>(OptionalLong.empty());
     private final Rows rows;
     private final Planned planned;
@@ -243,6 +246,17 @@ public final class ClusterViewModel {
         } else {
             jump(new Place(view, h, Optional.of(item), OptionalLong.empty()));
         }
+    }
+
+    /** Asks for more items to be scrolled into view with the selected one, as far as there is room. */
+    public void showWithSelection(List<Item> items) {
+        companions = selected.get().map(item -> Map.of(item, items)).orElse(Map.of());
+    }
+
+    /** What to scroll into view, the most important last. */
+    public List<Item> toReveal() {
+        return selected.get().stream()
+            .flatMap(item -> Stream.concat(companions.getOrDefault(item, List.of()).stream(), Stream.of(item))).toList();
     }
 
     /** Moves the cursor to a time, in milliseconds since 1970, and scrolls to it. */

@@ -31,7 +31,8 @@ import kraftaudit.audit.words.Zone;
 /** Finds places by offset, time, locator, or words of an item or its lane. */
 public final class Search {
     private static final Pattern NUMBER = Pattern.compile(
-        "(?i)(?:(?<watermark>h|hw|high watermark)|(?<offset>o|offset))?\\s*[=:]?\\s*(?<digits>[0-9]{1,18})");
+        "(?i)(?:(?<watermark>h|hw|high watermark)|(?<offset>o|offset))?\\s*[=:]?\\s*"
+            + "(?<digits>[0-9]{1,18}|[0-9]{1,3}(?:,[0-9]{3}){1,5})");
     static final int MOST = 200;
 
     private Search() {
@@ -119,7 +120,7 @@ public final class Search {
         if (!typed.matches()) {
             return List.of();
         }
-        long number = Long.parseLong(typed.group("digits"));
+        long number = Long.parseLong(typed.group("digits").replace(",", ""));
         List<Result> results = new ArrayList<>();
         if (typed.group("offset") == null) {
             results.add(Result.at("go to high watermark " + number, number));
