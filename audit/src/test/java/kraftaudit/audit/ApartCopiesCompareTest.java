@@ -66,7 +66,7 @@ class ApartCopiesCompareTest {
         assertEquals(41, ranked(comparison, "node3").lacksProven(), "those to the start of epoch 4");
         assertTrue(ranked(comparison, "node3").atLeast());
         String text = text(comparison);
-        assertFalse(text.contains("does without") || text.contains("branches"), text);
+        assertFalse(text.contains("Recovering from it discards") || text.contains("branches"), text);
         assertTrue(text.contains("only the cluster id ties node1, node3 to each other"), text);
         assertTrue(Timeline.of(history, List.of()).lanes().stream()
             .filter(lane -> lane.name().equals("log") && lane.copy().equals("node3"))

@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
@@ -28,6 +30,9 @@ import kraftaudit.replay.state.Value;
 public final class StateText {
     /** Attributes that most readers do not need; {@code --details} shows them. */
     private static final Set<String> LEFT_OUT = Set.of("incarnationId", "brokerEpoch", "features", "logDirs");
+    private static final Pattern RANGE_ABOVE_ZERO = Pattern.compile("(\\S+) (?:\\d+-)?[1-9]\\d*");
+    /** Its level is in a control record, and not in the state. */
+    private static final String KRAFT_VERSION = "kraft.version";
     /** How many rows are laid out as one table. */
     private static final int TABLE = 1000;
 
@@ -64,8 +69,30 @@ public final class StateText {
             }
             table(kind, begun, rows);
             any |= begun[0];
+            if (kind == Kind.FEATURE && begun[0] && state.entities(kind).allMatch(wanted::wants)) {
+                writeUnusedFeatures(state);
+            }
         }
         return any;
+    }
+
+    /** A feature at level 0 has no record. Raising metadata.version leaves the other features as they are. */
+    private void writeUnusedFeatures(ClusterState state) {
+        List<List<String>> supported = Stream.concat(state.entities(Kind.BROKER), state.entities(Kind.CONTROLLER))
+            .map(StateText::supportedFeatures).toList();
+        List<String> unused = supported.stream().limit(1).flatMap(List::stream)
+            .filter(name -> !name.equals(KRAFT_VERSION) && supported.stream().allMatch(names -> names.contains(name)))
+            .filter(name -> state.entities(Kind.FEATURE).noneMatch(feature -> feature.name().equals(name))).sorted().toList();
+        if (!unused.isEmpty() && !state.isPartial()) {
+            out.accept(new Page(style).line(2, 2, "Supported by all registered nodes, but off (level 0): " + English.and(unused)
+                + ".").toString());
+        }
+    }
+
+    /** The features for which a node has registered a level above 0. */
+    private static List<String> supportedFeatures(Entity node) {
+        List<String> ranges = node.value("features") instanceof Value.Names features ? features.names() : List.of();
+        return ranges.stream().map(RANGE_ABOVE_ZERO::matcher).filter(Matcher::matches).map(range -> range.group(1)).toList();
     }
 
     private void table(Kind kind, boolean[] begun, List<List<String>> rows) {

@@ -84,6 +84,12 @@ public final class QuorumSigns {
             .filter(step -> step.known() && step.value().orElse(0) == 0).isPresent();
     }
 
+    /** Damage can hide the last voters, but kraft.version never goes down. */
+    public static boolean wasEverDynamic(CaptureHistory cluster) {
+        return cluster.main().stream().flatMap(main -> main.state().voters().steps().stream())
+            .anyMatch(step -> step.value().isPresent());
+    }
+
     /** The quorum-state of each node's newest copy. */
     public static Map<Integer, QuorumState> states(Analysis analysis) {
         Map<Integer, QuorumState> states = new TreeMap<>();

@@ -75,7 +75,7 @@ public record MemberRows(Members members) implements NodeTable.Membership {
         } else if (!quorum.isVoter(member)) {
             return member.log() == Log.CAUGHT_UP ? "observer" : "observer, not caught up";
         } else if (member.process() == Process.SILENT) {
-            return "not answering";
+            return members.isStuck(member.id()) ? "" : "not answering";
         }
         return member.hasMoved() ? "not at its address in the voters record" : "";
     }

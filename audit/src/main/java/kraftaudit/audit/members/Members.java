@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.repair.Traces;
@@ -18,6 +19,7 @@ import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.nodes.NodeEnd;
 
 /** The members of one cluster's quorum, what is wrong with them, and the safe way to the quorum that the files suggest. */
 public final class Members {
@@ -47,6 +49,12 @@ public final class Members {
     /** Worked out once for each analysis. */
     public static Members of(Analysis analysis) {
         return analysis.derived(Members.class, Members::new);
+    }
+
+    /** Whether a voter runs, but fails to fetch from the leader. */
+    boolean isStuck(int id) {
+        return ClusterEnd.of(analysis).voters().stream()
+            .anyMatch(voter -> voter.id() == id && voter.vote() == NodeEnd.Vote.STUCK);
     }
 
     /** Empty if the files do not show the voters. */

@@ -251,8 +251,14 @@ public final class Planner {
     // ---- what was in force at the end of the kept log ----
 
     private int kraftVersion(long end) {
-        return states().map(state -> state.kraftVersion().at(end - 1)).filter(Step::known).findFirst().flatMap(Step::value)
-            .orElse(0);
+        return states().map(state -> state.kraftVersion().at(end - 1)).filter(Step::known).findFirst()
+            .map(step -> step.value().orElse(0)).orElseGet(() -> lastKnownKraftVersion(end));
+    }
+
+    /** Damage makes the level unknown, but it never goes down. */
+    private int lastKnownKraftVersion(long end) {
+        return copy.state().kraftVersion().steps().stream().filter(step -> step.offset() < end)
+            .flatMap(step -> step.value().stream()).reduce(0, Math::max);
     }
 
     private OptionalInt metadataVersion(long end) {

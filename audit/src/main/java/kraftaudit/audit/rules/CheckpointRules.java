@@ -20,6 +20,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.start.StartRules;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
@@ -350,6 +351,7 @@ final class CheckpointRules {
                 }
             }
         }
+        StartRules.report(RuleId.C07.name(), input.analysis(), verdict);
         verdict.otherwise("no bootstrap file records a metadata.version");
     }
 

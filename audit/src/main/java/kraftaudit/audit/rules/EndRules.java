@@ -132,6 +132,8 @@ final class EndRules {
                 && away.isPartOfLoss(id) || last.isPresent() && away.of(id).contains(Shared.NODES_DOWN);
             boolean reported = withQuorum && (QuorumEnd.of(analysis) != QuorumEnd.NO_TROUBLE
                 || !Histories.of(analysis).isAnySeenRunning()) || !away.incidents(id).isEmpty();
+            // A voter that runs again and cannot catch up is no longer away because of its kill. H08 reports it.
+            reported |= end.vote() == NodeEnd.Vote.STUCK && last.flatMap(Absence::ending).isPresent();
             if (!reported && last.isPresent()) {
                 reportAway(analysis, node, last.get(), verdict);
             } else if (!withQuorum && !node.liveness().mayBeDown()) {

@@ -126,7 +126,12 @@ final class LoggedTrouble {
             broken(verdict, Severity.NOTE, trouble, List.of());
             return;
         }
-        if (sameEvent.isOfFormerLog(trouble)) {
+        Optional<Assessment> startedTwice = SecondProcess.of(trouble, input.analysis());
+        if (startedTwice.isPresent()) {
+            broken(verdict, Severity.IRREGULAR, trouble, List.of(startedTwice.get()));
+            return;
+        }
+        if (sameEvent.isOfFormerLog(trouble) || sameEvent.isFaultOfPeer(trouble) || sameEvent.isOfStuckVoter(trouble)) {
             broken(verdict, Severity.NOTE, trouble, List.of());
             return;
         }

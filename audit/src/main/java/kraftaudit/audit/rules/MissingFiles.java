@@ -18,6 +18,10 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Unread;
@@ -34,6 +38,7 @@ import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ProofKind;
+import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.MissingRecords.Trace;
@@ -129,7 +134,7 @@ public final class MissingFiles {
                             + "; nothing is known of its records");
             } else {
                 endsEarly(input, verdict, copy, missing);
-                beginsLate(verdict, copy, missing.before());
+                beginsLate(input, verdict, copy, missing.before());
             }
         }
         neverCopied(input, verdict);
@@ -187,7 +192,7 @@ public final class MissingFiles {
             && main.held().epochAt(proof.shownAt()).equals(proof.epoch()));
     }
 
-    private static void beginsLate(Verdict verdict, CopyHistory copy, List<Trace> before) {
+    private static void beginsLate(ClusterInput input, Verdict verdict, CopyHistory copy, List<Trace> before) {
         List<Trace> indexes = before.stream().filter(trace -> trace.weight() == Weight.CERTAIN).toList();
         String files = indexes.isEmpty() ? "Kafka has not cleaned up " + English.count(before.size(), "checkpoint")
             : "there are indexes of " + English.count(indexes.stream().map(Trace::offset).distinct().count(), "segment");
@@ -195,7 +200,23 @@ public final class MissingFiles {
             indexes.isEmpty() ? NOTE : IRREGULAR, Where.file(copy.id().name(), first.file()).atOffset(first.offset()),
             "beginning of the log", "the records from " + first.offset() + " on", "the log begins at offset "
             + copy.scan().segments().get(0).file().offset().orElse(-1) + ", but " + files
-            + " before it: not copied, or deleted by hand"));
+            + " before it: not copied, or deleted by hand", indexes.isEmpty() ? List.of() : onlyHistory(input, copy)));
+    }
+
+    /** Kafka starts from its newest checkpoint and the log after it. Empty unless the copy has both. */
+    private static List<Assessment> onlyHistory(ClusterInput input, CopyHistory copy) {
+        List<Integer> node = copy.id().nodeId().stream().boxed().toList();
+        long start = copy.held().startOffset();
+        String owner = Copies.owners(input.analysis(), List.of(copy.id().name()));
+        return copy.checkpoints().stream().max(Comparator.comparingLong(checkpoint -> checkpoint.id().endOffset()))
+            .filter(CheckpointFacts::usable).map(checkpoint -> checkpoint.id().endOffset())
+            .filter(end -> start <= end && end <= copy.held().endOffset())
+            .map(end -> Assessment.of(Urgency.AT_RISK, MissingFiles.class, "The older history of " + owner + " is missing from "
+                    + "the files that you copied: its metadata log begins at offset " + start + ".").about(node)
+                .because("Kafka needs only the checkpoint at offset " + end + " and the log after it, so this is no reason to "
+                    + "recover the quorum.")
+                .needs(Action.of(Action.Type.FOLLOW_UP, node, "To audit the earlier time too, copy the directory again with all "
+                    + "its segments."))).stream().toList();
     }
 
     private static String named(List<Trace> traces) {

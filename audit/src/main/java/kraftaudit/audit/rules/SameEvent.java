@@ -19,6 +19,7 @@ import kraftaudit.audit.logs.trouble.Symptoms;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.meaning.Subject;
 import kraftaudit.audit.nodes.AwayAtEnd;
+import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.start.NextStart;
@@ -36,8 +37,10 @@ import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.Meaning.Trait;
+import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.Reachability;
+import kraftaudit.replay.nodes.Unanswered;
 
 /** Finds what other rules report about the same event as a text log, so that it makes one diagnosis. */
 final class SameEvent {
@@ -115,6 +118,26 @@ final class SameEvent {
             && problems(trouble).isEmpty();
     }
 
+    /** Both sides log that their cluster ids differ. Whether the files show that only other nodes have the wrong one. */
+    boolean isFaultOfPeer(LogTrouble trouble) {
+        if (trouble.cause().filter(cause -> cause.is("CLUSTER_ID_REJECTED")).isEmpty() || trouble.node().nodeId().isEmpty()) {
+            return false;
+        }
+        int node = trouble.node().nodeId().getAsInt();
+        List<Integer> faulty = NextStart.of(analysis).of(RuleId.N01.name()).stream().map(Problem::node).toList();
+        return !faulty.isEmpty() && !faulty.contains(node) && hasVote(node, NodeEnd.Vote.LEADS, NodeEnd.Vote.FOLLOWS);
+    }
+
+    /** Whether a voter only logs that it waits for a leader, while the files show that it fails to fetch from one. */
+    boolean isOfStuckVoter(LogTrouble trouble) {
+        return trouble.cause().filter(cause -> cause.is("NO_HIGH_WATERMARK")).isPresent()
+            && hasVote(trouble.node().nodeId().orElse(-1), NodeEnd.Vote.STUCK);
+    }
+
+    private boolean hasVote(int node, NodeEnd.Vote... votes) {
+        return ClusterEnd.of(analysis).voters().stream().anyMatch(end -> end.id() == node && List.of(votes).contains(end.vote()));
+    }
+
     /** Whether a node failed on its metadata log, and has since been formatted again. No process has used the new one. */
     boolean isOfFormerLog(LogTrouble trouble) {
         boolean isOfLog = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule)
@@ -139,11 +162,22 @@ final class SameEvent {
             // The metadata log has the same event, and what became of the broker.
             return true;
         }
-        if (symptoms.include(trouble)) {
+        if (symptoms.include(trouble) || isCallToFormerController(trouble, event)) {
             return true;
         }
         return rootCauses(trouble, Urgency.AT_RISK).isEmpty()
             && analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident, AFTERMATH_MS));
+    }
+
+    /** A voter tries the last controller that it knew once more, although that node is now only a broker. */
+    private boolean isCallToFormerController(LogTrouble trouble, LogEvent call) {
+        int caller = trouble.node().nodeId().orElse(-1);
+        if (!call.is("NODE_UNREACHABLE") || !hasVote(caller, NodeEnd.Vote.LEADS, NodeEnd.Vote.FOLLOWS)) {
+            return false;
+        }
+        return nodes.all().stream().filter(id -> call.field(Field.NODE).equals(Optional.of(id.toString())))
+            .filter(id -> !nodes.quorum().voters().contains(id)).flatMap(id -> analysis.textLogs().ofNode(id).stream())
+            .anyMatch(called -> Unanswered.wentToFormerController(call.last(), trouble.node(), called));
     }
 
     /** If a start only waits for nodes that are gone, what reports the lost quorum or the first of them. */
@@ -190,7 +224,8 @@ final class SameEvent {
             && trouble.node().nodeId().stream().anyMatch(id -> Histories.of(analysis).chronicle().lasting(id).isPresent())) {
             return true;
         }
-        return problems(trouble).stream().anyMatch(problem -> isVague(trouble) || isAboutCredentials(problem));
+        boolean isAmbiguous = trouble.cause().filter(Trait.AMBIGUOUS::isIn).isPresent();
+        return problems(trouble).stream().anyMatch(problem -> isVague(trouble) || isAmbiguous || isAboutCredentials(problem));
     }
 
     private static boolean isAboutCredentials(Assessment problem) {
@@ -213,6 +248,10 @@ final class SameEvent {
         }
         if (trouble.kind() != LogTrouble.Kind.DOWN && trouble.kind() != LogTrouble.Kind.BLOCKED) {
             return List.of();
+        }
+        List<Assessment> ofBootstrap = on(node, start.of(RuleId.C07.name()).stream());
+        if (!ofBootstrap.isEmpty() && trouble.cause().filter(cause -> cause.is("UNSUPPORTED_LEVEL")).isPresent()) {
+            return ofBootstrap;
         }
         if (!isVague(trouble)) {
             Optional<String> named = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule);

@@ -20,6 +20,8 @@ import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.health.Episode;
@@ -128,6 +130,31 @@ final class UnfinishedNodes {
             assessment = assessment.because("The files do not show why.").needs(Action.of(Action.Type.CHECK, ids,
                 "Find out why it does not fetch from the leader."));
         }
-        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(assessment));
+        List<String> restart = Histories.of(analysis).chronicle().lasting(node).filter(fault -> fault.ending().isPresent())
+            .map(fault -> IncidentWords.sentence("before its last start, "
+                + AbsenceWords.clauses(List.of(fault), nodes::name).get(0))).stream().toList();
+        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found,
+            List.of(withElections(assessment.because(restart), node)));
+    }
+
+    /** Elections that still go on belong in the headline. They end when the voter that keeps starting them is stopped. */
+    private Assessment withElections(Assessment stuck, int node) {
+        Optional<Episode> storm = analysis.unplanned().stream()
+            .flatMap(incident -> incident.of(Episode.Type.ELECTION_STORM).stream()).filter(Episode::lasts).findFirst();
+        if (storm.isEmpty()) {
+            return stuck;
+        }
+        Assessment shown = stuck.saying(stuck.summary() + " The quorum has had " + Names.count(storm.get().amount(), "election")
+            + " since " + TimeWords.second(storm.get().began().time()) + ", and they are still going on.");
+        boolean campaigns = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.events().stream())
+            .anyMatch(event -> event.is("ELECTION") && analysis.last().timestamp() - event.last().millis() <= Absences.SLACK_MS);
+        List<Integer> others = ClusterEnd.of(analysis).voters().stream()
+            .filter(voter -> voter.state() == NodeEnd.State.UP && !voter.isLostVote() && voter.id() != node).map(NodeEnd::id)
+            .toList();
+        if (!campaigns || nodes.brokers().contains(node) || 2 * others.size() <= nodes.quorum().voters().size()) {
+            return shown;
+        }
+        return shown.needs(Action.of(Action.Type.STOP, List.of(node), "Stop Kafka until its link is repaired, because its "
+            + "elections unseat each leader. The remaining " + nodes.name(others) + " are a majority."));
     }
 }

@@ -130,7 +130,8 @@ public record Releases(List<Release> possible) {
     /** Whether the cluster runs a distribution of Confluent, whose tools have no {@code .sh} in their names. */
     public static boolean isConfluent(Analysis analysis) {
         return isConfluentServer(analysis) || analysis.textLogs().nodes().stream().flatMap(log -> log.release().stream())
-            .anyMatch(Releases::isConfluents);
+            .anyMatch(Releases::isConfluents) || analysis.settings().values().stream().flatMap(node -> node.launch().stream())
+            .anyMatch(launch -> launch.image() == Launch.Image.CONFLUENT);
     }
 
     public Release newest() {

@@ -51,6 +51,7 @@ final class AdmissionChecks {
         }
         AdmissionChecks checks = new AdmissionChecks(analysis, analysis.end().get(), node);
         checks.features();
+        BootstrapCheck.of(analysis, node).ifPresent(checks.found::add);
         DowngradeCheck.of(analysis, node).ifPresent(checks.found::add);
         node.node().disks().forEach(checks::directoryOfAnother);
         NodeSettings settings = ClusterSettings.of(analysis).byId().get(node.id());

@@ -24,6 +24,11 @@ import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.access.Acl;
+import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
@@ -36,6 +41,7 @@ import kraftaudit.replay.state.Kind;
 final class ConnectionChecks {
     static final String RULE = "N16";
     private static final String BROKER_MECHANISM = "sasl.mechanism.inter.broker.protocol";
+    private static final String MAPPING_RULES = "ssl.principal.mapping.rules";
     private static final String ANONYMOUS = Logins.ANONYMOUS;
     /** The codes of an ACL record for the resource type CLUSTER, and for the operations ALL and CLUSTER_ACTION. */
     private static final int CLUSTER = 4;
@@ -64,6 +70,7 @@ final class ConnectionChecks {
                 checks.toBrokers(node);
                 checks.forClients(node);
                 checks.authorizer(node);
+                checks.emptyPrincipal(node);
             }
         }
         return checks.found;
@@ -301,6 +308,29 @@ final class ConnectionChecks {
             add(withoutController(node), node, Clause.ofCluster("no broker can register, because " + who + " not in "
                 + "super.users, and no ACL allows ClusterAction"), fix);
         }
+    }
+
+    /** Mapping rules can reduce the subject of a certificate to nothing. They are not kept, but the log shows the result. */
+    private void emptyPrincipal(NodeSettings node) {
+        if (!controllerProtocol(node).equals(Optional.of("SSL"))) {
+            return;
+        }
+        for (NodeLog log : analysis.textLogs().ofNode(node.id())) {
+            log.current().filter(ConnectionChecks::endedUnauthorized).flatMap(process -> log.events().stream()
+                .filter(event -> deniesEmptyPrincipal(event) && event.last().compareTo(process.first()) >= 0).findFirst())
+                .ifPresent(denial -> add(withoutController(node), node, Clause.onNode("a certificate was mapped to an empty name "
+                    + "at the last start, so the authorizer denied the principal \"User:\" (" + denial.line() + ")"),
+                    "Correct " + MAPPING_RULES + ", so that each node's certificate gets a name that is in super.users."));
+        }
+    }
+
+    private static boolean endedUnauthorized(KafkaProcess process) {
+        return process.ending().flatMap(Ending::cause).filter(cause -> cause.is("NOT_AUTHORIZED")).isPresent();
+    }
+
+    private static boolean deniesEmptyPrincipal(LogEvent event) {
+        return event.is("DENIED") && !event.mayBeForged() && event.field(Field.PRINCIPAL).equals(Optional.of("User:"))
+            && event.field(Field.NAME).equals(Optional.of("CLUSTER_ACTION"));
     }
 
     private boolean isDenied(NodeSettings node, boolean anonymous) {

@@ -57,7 +57,7 @@ final class QuorumChecks {
 
     /** The last voters of a static quorum; none for a dynamic one. */
     private static List<Integer> staticVoters(Analysis analysis) {
-        return !voters(analysis).isEmpty() ? List.of() : analysis.cluster().main().stream()
+        return QuorumSigns.wasEverDynamic(analysis.cluster()) ? List.of() : analysis.cluster().main().stream()
             .flatMap(main -> main.state().events().only(Event.LeaderChange.class)).reduce((first, last) -> last).stream()
             .flatMap(change -> change.voters().stream()).map(VoterKey::id).sorted().toList();
     }
@@ -109,7 +109,7 @@ final class QuorumChecks {
         List<Integer> configured = settings.voterIds();
         List<Integer> known = staticVoters(analysis);
         Action fix = MemberAdvice.REFERRAL;
-        if (settings.isController() && !known.isEmpty() && !settings.has(VOTERS)) {
+        if (settings.isController() && !known.isEmpty() && !settings.has(VOTERS) && QuorumSigns.isStatic(analysis.cluster())) {
             return Optional.of(Problem.of("N02", Effect.BROKEN, node, Clause.it("does not vote, because the quorum is static and "
                 + VOTERS + " is not set"), fix));
         } else if (!configured.isEmpty() && !known.isEmpty() && !configured.equals(known)) {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Check;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.Verdict;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
@@ -105,12 +106,17 @@ public final class StartRules {
             .map(one -> waits ? one.needs(Action.start(List.of(problem.node()))) : one).toList();
     }
 
+    /** Reports the problems of the next start that belong to a rule. */
+    public static void report(String id, Analysis analysis, Verdict verdict) {
+        NextStart start = NextStart.of(analysis);
+        start.of(id).forEach(problem -> verdict.broken(problem.effect().severity(), problem.where(), "", "",
+            start.words(problem), assess(analysis, start, problem)));
+    }
+
     private static Check.OnCluster check(String id, String otherwise, ToLongFunction<Analysis> examined) {
         return (input, verdict) -> {
             Analysis analysis = input.analysis();
-            NextStart start = NextStart.of(analysis);
-            start.of(id).forEach(problem -> verdict.broken(problem.effect().severity(), problem.where(), "", "",
-                start.words(problem), assess(analysis, start, problem)));
+            report(id, analysis, verdict);
             verdict.examined(examined.applyAsLong(analysis));
             verdict.otherwise(otherwise);
             if (id.equals(LostMessages.RULE) && MissingMessages.isUndecided(analysis)) {

@@ -82,6 +82,10 @@ public final class AbsenceWords {
             return calls.map(line -> "The leader answered when " + node + " asked for its vote, but fetches timed out (" + line
                 + "). So the link is not cut, but too slow for larger messages.");
         }
+        if (absence.lackedBootstrapServer()) {
+            return calls.map(line -> "Connections to the bootstrap servers of " + node + " failed (" + line + "), until it was "
+                + "restarted with a different controller.quorum.bootstrap.servers.");
+        }
         if (absence.isKilledInShutdown()) {
             return reported.map(line -> log + " ends during the shutdown, and the next start had to recover the "
                 + "partitions (" + line + ").");
@@ -196,6 +200,9 @@ public final class AbsenceWords {
         }
         if (absence.ending().filter(Ending::isFailure).isPresent()) {
             return Optional.of("halted");
+        }
+        if (absence.lackedBootstrapServer()) {
+            return Optional.of("could not find the quorum's leader");
         }
         if (absence.isFailedRestart()) {
             return Optional.of("failed to restart");

@@ -44,6 +44,9 @@ public final class Cleaner {
         "Unable to resolve host " + HOST + " in hosts file",
         "(?:" + HOST + ": ){1,2}(?:Name does not resolve|Name or service not known|Temporary failure in name resolution)",
         "Cannot invoke \"[\\w.$]{1,120}\\([\\w.$, ]{0,60}\\)\" because \"[\\w.]{1,40}\" is null") + ")(?= |$)");
+    /** How Kafka prints a request, a response or a metadata record: the name of its generated class, and then its fields. */
+    private static final Pattern GENERATED_CLASS = Pattern.compile(
+        "((?:[A-Z][a-z]{1,20}){1,6}(?:RequestData|ResponseData|Record))\\([a-z][A-Za-z]{0,40}=");
     private static final Pattern IS_NAME = Pattern.compile(QUALIFIED_NAME);
     private static final Pattern JAAS_SECTION = Pattern.compile("(?:[a-z]{1,30}\\.)?Kafka(?:Server|Client)");
     private static final Set<String> KAFKAS_WORDS = Set.of("broker", "controller", "listeners", "lost+found");
@@ -104,6 +107,10 @@ public final class Cleaner {
         String core = parts.group(2);
         if (!sensitive && KNOWN.matcher(core).matches()) {
             return word;
+        }
+        Matcher generated = GENERATED_CLASS.matcher(core);
+        if (!sensitive && generated.lookingAt()) {
+            return generated.group(1) + HIDDEN;
         }
         int equals = core.indexOf('=');
         if (equals < 0) {

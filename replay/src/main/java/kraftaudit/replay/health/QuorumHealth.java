@@ -112,17 +112,31 @@ public final class QuorumHealth {
         }
         least = Math.max(Thresholds.NO_LEADER, 5 * (busy / batches));
         for (int i = 1; i < log.size(); i++) {
-            Run before = log.get(i - 1).run();
-            Run run = log.get(i).run();
-            if (run.baseOffset() != before.endOffset() || run.epoch() == before.epoch()) {
+            if (!beginsEpoch(i) || noOps && isIdleTerm(i - 1)) {
                 continue;
             }
+            Run before = log.get(i - 1).run();
+            Run run = log.get(i).run();
             long pause = run.stepAfter(before);
+            for (int term = i; noOps && isIdleTerm(term); term++) {
+                pause += log.get(term + 1).run().stepAfter(run);
+                run = log.get(term + 1).run();
+            }
             if (noOps ? pause >= least : pause >= Thresholds.NO_LEADER && beginsWithNewProcesses(run)) {
                 Cause began = new Cause(Cause.Type.LAST_RECORD, leaderOf(before.epoch()), last(before));
                 add(Episode.Type.NO_QUORUM_LEADER, noOps ? 0 : 1, began, cause(Cause.Type.QUORUM_LEADER, run.firstBatch()));
             }
         }
+    }
+
+    private boolean beginsEpoch(int piece) {
+        return piece > 0 && piece < log.size() && log.get(piece).run().baseOffset() == log.get(piece - 1).run().endOffset()
+            && log.get(piece).run().epoch() != log.get(piece - 1).run().epoch();
+    }
+
+    /** Whether a leader was replaced with nothing but its election in the log. The outage goes on through such a term. */
+    private boolean isIdleTerm(int piece) {
+        return beginsEpoch(piece) && beginsEpoch(piece + 1) && log.get(piece).run().batches() == 1;
     }
 
     /** Whether a leader and a majority of several voters register anew as soon as its epoch has begun. */

@@ -170,7 +170,7 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
 
     /** Whether it struck a process that went on or is the last, while the other absence is the end of one. */
     private boolean isOfOtherProcess(Absence other) {
-        return other.ending.isPresent() && (isUnheard() || lasts() && !other.lasts());
+        return other.ending.isPresent() && (isUnheard() || lackedBootstrapServer() || lasts() && !other.lasts());
     }
 
     /** A broker is only fenced when it has been silent for a while. */
@@ -272,6 +272,18 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         Optional<Long> worked = ending.map(end -> end.stated().map(LogEvent::first).orElse(end.at()).millis())
             .or(() -> reported.flatMap(Standstill::of).map(Standstill::from));
         return lostTerm.isPresent() && worked.orElse(0L) - lostTerm.get().last() > NodeStates.SAME_MOMENT_MS;
+    }
+
+    /** Whether its broker was fenced well before the process was stopped or killed. That end cannot be the cause. */
+    boolean wasFencedBeforeItsEnd() {
+        return notice.isOfFencing() && !lasts() && ending.filter(end -> !end.isFailure())
+            .map(end -> end.stated().map(LogEvent::first).orElse(end.at()).millis())
+            .filter(ended -> ended - notice.time() > Contacts.SOON_MS).isPresent();
+    }
+
+    /** Whether it ran, and did not find the leader through the bootstrap servers with which it had started. */
+    public boolean lackedBootstrapServer() {
+        return cause == CauseKind.SETTING && calls.isPresent();
     }
 
     /** Whether it was asked to stop, and was not given the time to finish. */

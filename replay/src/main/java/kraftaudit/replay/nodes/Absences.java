@@ -323,6 +323,9 @@ public final class Absences {
         boolean cameBack = open.notice().isEndOfCopy() && log.current()
             .filter(process -> process.ending().isEmpty() && process.first().millis() < open.notice().time()).isPresent();
         Absence left = cameBack ? open : left(open, log);
+        if (left.wasFencedBeforeItsEnd()) {
+            return stalls.withoutBootstrapServer(open, log).orElseGet(() -> stalls.ofBroker(open, log));
+        }
         return isTold(left) || !open.lasts() ? left
             : stalls.lasting(open, log, Optional.ofNullable(sightings.get(open.node())), missed);
     }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
@@ -52,6 +53,17 @@ final class Stalls {
             .or(() -> lateResignation(open, log).filter(frozen -> frozen.wasFrozenAt(notice.time())))
             .or(() -> throughout(open, notice.time())).or(() -> lateResignation(open, log))
             .or(() -> silentThroughout(open, log)).orElse(open);
+    }
+
+    /** A broker was fenced while its bootstrap servers refused connections, and it came back with other ones. */
+    Optional<Absence> withoutBootstrapServer(Absence open, NodeLog log) {
+        long fenced = open.notice().time();
+        long lists = Stream.of(fenced, open.notice().back().orElseThrow() + WAKING_MS)
+            .flatMap(time -> Ends.lastServing(log, time).flatMap(KafkaProcess::settings).stream())
+            .map(settings -> settings.list("controller.quorum.bootstrap.servers")).distinct().count();
+        return log.failedCalls().stream().filter(calls -> lists > 1 && calls.peer() < 0 && !calls.timedOut())
+            .filter(calls -> calls.first().millis() < fenced && fenced < calls.last().millis()).findFirst()
+            .map(calls -> open.shownAs(CauseKind.SETTING, calls));
     }
 
     /** The term of a leader broke off, and the same process noticed that. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
@@ -46,6 +47,7 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
         for (NodeLog other : logs.nodes()) {
             if (other.nodeId().isPresent() && other.last().utc().isPresent() && !failedEarlier(other, own.get())) {
                 Stream.concat(refusals(node, other), spells(node, other, end))
+                    .filter(failures -> !wentToFormerController(failures.last(), other, own.get()))
                     .filter(failures -> failures.last().millis() - since.millis() > RETRY_MS).findFirst()
                     .ifPresent(failures -> calls.put(other.nodeId().getAsInt(), failures));
             }
@@ -67,6 +69,17 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
             .anyMatch(failed -> failed.peer() == node
                 && since.millis() - failed.first().millis() > Contacts.SENT_AFTER_MS
                 && failed.last().millis() - since.millis() > RETRY_MS);
+    }
+
+    /** A node that has given up its controller role no longer listens on that port, which says nothing about its broker. */
+    public static boolean wentToFormerController(LogTime call, NodeLog caller, NodeLog called) {
+        boolean isOnlyBroker = called.current().flatMap(KafkaProcess::settings)
+            .filter(settings -> settings.isBroker() && !settings.isController()).isPresent();
+        List<FailedCalls.Purpose> purposes = caller.failedCalls().stream()
+            .filter(failed -> failed.peer() == called.nodeId().orElseThrow())
+            .filter(failed -> Math.abs(failed.last().millis() - call.millis()) <= RETRY_MS)
+            .map(FailedCalls::purpose).toList();
+        return isOnlyBroker && !purposes.isEmpty() && !purposes.contains(FailedCalls.Purpose.REPLICATION);
     }
 
     private static Stream<Failures> refusals(int node, NodeLog caller) {

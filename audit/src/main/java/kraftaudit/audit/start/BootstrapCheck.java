@@ -1,0 +1,43 @@
+package kraftaudit.audit.start;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.MetadataVersions;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.settings.Releases;
+import kraftaudit.audit.upgrades.Release;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.replay.copy.LogState;
+
+/** C07: Kafka parses bootstrap.checkpoint at every start, even when the log has long had a metadata.version of its own. */
+final class BootstrapCheck {
+    private BootstrapCheck() {
+    }
+
+    /** A format with a newer release can leave a level there that the node's own release does not know. */
+    static Optional<Problem> of(Analysis analysis, BrokerCopy node) {
+        int inLog = Releases.levels(analysis).getOrDefault(LogState.METADATA_VERSION, Integer.MAX_VALUE);
+        return BrokerCopy.history(node.node(), analysis.cluster()).stream().flatMap(copy -> copy.bootstraps().stream())
+            .filter(file -> file.file().kind() == FileKind.BOOTSTRAP_CHECKPOINT)
+            .flatMap(file -> Stream.ofNullable(file.features().get(LogState.METADATA_VERSION)))
+            .filter(level -> level > inLog && supports(Release.NEWEST, level))
+            .filter(level -> Releases.of(analysis, node.id()).possible().stream().noneMatch(own -> supports(own, level)))
+            .findFirst().map(level -> problem(analysis, node, level, inLog));
+    }
+
+    private static boolean supports(Release release, int level) {
+        return Releases.unsupported(release, Map.of(LogState.METADATA_VERSION, level)).isEmpty();
+    }
+
+    private static Problem problem(Analysis analysis, BrokerCopy node, int level, int inLog) {
+        Problem refusal = Problem.of(RuleId.C07.name(), Problem.Effect.REFUSES, node, "bootstrap.checkpoint has metadata.version "
+            + MetadataVersions.shown(level) + ", which " + Releases.of(analysis, node.id()) + " cannot read",
+            new DiskCommands(node, node.node().disks().get(0)).moveOut("bootstrap.checkpoint")
+                .repair("Move bootstrap.checkpoint aside. Only the first start of a cluster needs it"));
+        return SettingsChecks.atItsNextStart(analysis, node, refusal.assessed(one -> one.because("A newer release wrote that "
+            + "file. The cluster itself is at " + MetadataVersions.shown(inLog) + ".")));
+    }
+}
