@@ -41,7 +41,8 @@ final class Network implements AutoCloseable {
         try (caller; Socket called = new Socket(HOST, port)) {
             while (true) {
                 byte[] request = read(caller);
-                int source = Integer.parseInt("0" + RequestHeader.parse(ByteBuffer.wrap(request)).clientId().replaceAll("\\D", ""));
+                String client = RequestHeader.parse(ByteBuffer.wrap(request)).clientId();
+                int source = Integer.parseInt("0" + client.replaceAll("\\D", ""));
                 if (isOpen(source, target)) {
                     write(called, request);
                     byte[] response = read(called);

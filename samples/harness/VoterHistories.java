@@ -218,7 +218,8 @@ class VoterHistories {
         String how = hasProcesses() ? "FROZEN" : "CUT_OFF";
         for (Node node : ids.stream().map(nodes::get).toList()) {
             if (hasProcesses()) {
-                new ProcessBuilder("sh", "-c", "kill " + (isIsolated ? "-STOP " : "-CONT ") + node.process.pid()).start().waitFor();
+                new ProcessBuilder("sh", "-c", "kill " + (isIsolated ? "-STOP " : "-CONT ") + node.process.pid()).start()
+                    .waitFor();
             }
             node.noteProcess(isIsolated ? how : "RELEASED");
         }

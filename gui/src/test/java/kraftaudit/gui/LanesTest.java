@@ -219,7 +219,7 @@ class LanesTest extends LostVoterChange {
         robot.doubleClickOn(opened.get(() -> opened.window().lookup("#findings .badge")));
         opened.settle();
         Viewport view = model().viewport().get();
-        assertTrue(view.from() > 50 && view.from() < 54 && view.to() > 55 && view.to() < 59, "offset 54: " + view);
+        assertTrue(view.from() > 48 && view.from() < 51 && view.to() > 52 && view.to() < 55, "takeover at 52: " + view);
     }
 
     @Test

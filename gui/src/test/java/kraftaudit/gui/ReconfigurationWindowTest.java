@@ -14,6 +14,7 @@ import javafx.scene.control.TableView;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
+import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Item;
@@ -68,7 +69,7 @@ class ReconfigurationWindowTest {
 
     @Test
     void aReferenceOpensTheParsedEvent() {
-        opened.open(SAMPLE).shows("summary", "after 13 s");
+        opened.open(SAMPLE).shows("summary", "needed 3 of the 4 new voters");
         search("lost");
         opened.follow("summary", "Open server.log:636 of node 2");
         opened.shows("summary", "truncated its metadata log to offset 27");
@@ -91,6 +92,16 @@ class ReconfigurationWindowTest {
         List<String> rows = opened.get(() -> view.timeline().picture().layout().lines().stream()
             .flatMap(line -> line.row().stream()).map(row -> row.name()).toList());
         assertTrue(rows.containsAll(List.of("leader", "controller 1", "controller 5")), rows.toString());
+    }
+
+    @Test
+    void anIncidentShowsItsFailedBrokers() {
+        CaptureView view = opened.open("night-of-trouble").view();
+        opened.run(() -> view.exploration().tell(Story.of(view.model().report().analysis().unplanned().get(0))));
+        opened.settle();
+        List<String> rows = opened.get(() -> view.timeline().picture().layout().lines().stream()
+            .flatMap(line -> line.row().stream()).map(row -> row.name()).toList());
+        assertTrue(rows.containsAll(List.of("broker 12", "broker 13")), rows.toString());
     }
 
     @Test

@@ -38,7 +38,7 @@ class SearchTest {
 
     @ParameterizedTest
     @CsvSource({"54, 54", "high watermark 54, 54", "offset 54, 55", "offset=54, 55", "o54, 55", "h=55, 55", "hw 55, 55",
-        "node1:offset=54, 55", "0, 0"})
+        "node1:offset=54, 55", "0, 0", "'0,054', 54"})
     void places(String typed, long highWatermark) {
         assertEquals(OptionalLong.of(highWatermark), first(typed).highWatermark());
     }

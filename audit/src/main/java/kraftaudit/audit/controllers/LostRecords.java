@@ -125,7 +125,8 @@ public final class LostRecords {
     }
 
     /** By offset: the first and the last that each copy holds, and the voter changes. */
-    private NavigableMap<Long, Long> timesOfLostRecords(int epoch, long offset, List<Reconfiguration> changes) throws IOException {
+    private NavigableMap<Long, Long> timesOfLostRecords(int epoch, long offset, List<Reconfiguration> changes)
+        throws IOException {
         NavigableMap<Long, Long> written = new TreeMap<>();
         changes.forEach(change -> change.timestamp().ifPresent(time -> written.put(change.offset().orElseThrow(), time)));
         for (Branch branch : cluster.branches()) {

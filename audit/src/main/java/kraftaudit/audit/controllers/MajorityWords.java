@@ -12,6 +12,7 @@ import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
@@ -67,7 +68,9 @@ public record MajorityWords(Analysis analysis) {
         if (dropouts.containsKey(Dropout.KILLED)) {
             steps.add(Action.of(Action.Type.FOLLOW_UP, dropouts.get(Dropout.KILLED), AbsenceWords.advice(CauseKind.KILLED)));
         }
-        if (!Set.of(Dropout.DOWN, Dropout.KILLED, Dropout.FROZEN).containsAll(dropouts.keySet())) {
+        // The diagnosis of a quorum that keeps losing its leaders has its own steps.
+        boolean goesOn = Nodes.of(analysis).quorum().shortTerms().stream().anyMatch(term -> term.elected() <= tail.elected());
+        if (!goesOn && !Set.of(Dropout.DOWN, Dropout.KILLED, Dropout.FROZEN).containsAll(dropouts.keySet())) {
             steps.add(Action.of(Action.Type.FOLLOW_UP, tail.bothSides(), "Check server.log, the GC log and the system logs "
                 + "around " + TimeWords.second(tail.lastKept()) + ", for a pause or a network fault on either side.")
                 .about(new Purpose.LostMajority(tail.epoch())));
@@ -89,7 +92,7 @@ public record MajorityWords(Analysis analysis) {
             case FROZEN -> were + " frozen";
             case NO_CONTACT -> name(ids) + " kept running, but the requests to the leader timed out";
             case SILENT -> "the files do not show whether " + were + " frozen or cut off from the leader" + lag;
-            case NOT_SHOWN -> "the files do not show whether " + were + " down, frozen or cut off from the leader" + lag;
+            case NOT_SHOWN -> "the files do not show whether " + were + " down, frozen or cut off" + lag;
         };
     }
 

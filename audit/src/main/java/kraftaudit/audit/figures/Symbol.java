@@ -64,7 +64,11 @@ public enum Symbol {
     }
 
     public String colour(Ink ink) {
-        return (ink.isDark() ? dark : light).get(0);
+        return colour(ink.isDark());
+    }
+
+    public String colour(boolean isDark) {
+        return (isDark ? dark : light).get(0);
     }
 
     public String textColour(Ink ink) {

@@ -61,7 +61,8 @@ public final class TimelineDocuments {
         public ItemDocument(Kind kind, OptionalLong offsetFrom, OptionalLong offsetTo, Optional<String> timestampFrom,
             Optional<String> timestampTo, Optional<Status> status, String label, Optional<String> locator, String copy,
             Optional<String> file, OptionalLong position) {
-            this(kind, kind.name(), offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, copy, file, position);
+            this(kind, kind.name(), offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, copy, file,
+                position);
         }
 
         /** @deprecated use {@link #copy()} */

@@ -59,7 +59,8 @@ final class CommittedLane {
         }
         Item set = known.get();
         Optional<Status> status = set.status().map(own -> row.standing() == Standing.UNDECIDED ? Status.UNPROVEN : own);
-        return new Item(set.kind(), from, row.last().orElseThrow(), set.fact().fromZeroCheckpoint() ? -1 : row.from(), row.until(),
+        long since = set.fact().fromZeroCheckpoint() ? -1 : row.from();
+        return new Item(set.kind(), from, row.last().orElseThrow(), since, row.until(),
             status, set.label(), set.locator()).with(set.fact());
     }
 

@@ -33,7 +33,7 @@ class AnswersTest {
     void aLostVoterChange() throws Exception {
         Answers answers = answers("lost-voter-change");
         ClusterAnswers cluster = answers.clusters().get(0);
-        assertEquals("The change that added controller 4 as a voter was lost: it never reached the new leader, controller 3.",
+        assertEquals("The change that added controller 4 as a voter was lost: it never reached controllers 2 and 3.",
             answers.headline());
         assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());
         assertEquals(Optional.of(Status.LOST), cluster.lastChange().change().map(Transition::status));

@@ -100,7 +100,7 @@ class CutCopiesTest {
         delete("node1", "00000000000000000000.log", "00000000000000000167.log");
         Ran audit = Ran.run("audit", folder.toString());
         assertEquals(List.of(1, true), List.of(audit.code(),
-            audit.flat().contains("The log begins at offset 362, but there are indexes of 2 segments before it")), audit.out());
+            audit.flat().contains("missing from the files that you copied: its metadata log begins at offset 362")), audit.out());
     }
 
     /** Two of three disks come from an old backup: their nodes can elect each other without what was committed since. */

@@ -46,7 +46,7 @@ class ExplainCommandTest {
         "Socket server failed to bind to 0.0.0.0:9092: Address already in use. | Another process listens",
         "Failed to acquire lock on file .lock in /data. A Kafka instance in another process is using it. | Another Kafka process",
         "java.lang.OutOfMemoryError: Java heap space | could not allocate memory",
-        "Unexpected error INCONSISTENT_CLUSTER_ID in VOTE response | formatted with a cluster id that differs",
+        "Unexpected error INCONSISTENT_CLUSTER_ID in VOTE response | formatted with different cluster ids",
         "Invalid receive (size = 369295617 larger than 104857600) | TLS on a plaintext port",
         "java.net.UnknownHostException: kafka-2 | not in DNS",
         "the loader is still catching up because we still don't know the high water mark yet. | majority of the controllers",

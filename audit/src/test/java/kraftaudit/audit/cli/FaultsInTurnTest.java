@@ -23,7 +23,7 @@ class FaultsInTurnTest {
 
     @Test
     void aLengthGoesWithTheStartOfTheSameOutage() {
-        assertHas(Ran.run("audit", MANY, "--details").flat(), "no working leader for 59 s, starting at 2026-12-29 00:56:57Z",
+        assertHas(Ran.run("audit", MANY, "--details").flat(), "no working leader for 59 s, starting at 2026-12-29 00:56:56Z",
             "clicks-0 was offline on and off from 2026-12-29 00:56:15Z, and the longest outage lasted at least 2 min 21 s");
         assertHas(Ran.run("audit", ALL_NODES, "--details").flat(),
             "offline for up to 36 s at a time, on and off from 2026-12-29 01:04:16Z");

@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
 import kraftaudit.audit.cli.LaneJudge.Bar;
 import kraftaudit.audit.cli.LaneJudge.Life;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,6 +50,13 @@ class LaneJudgeTest {
     void onlyAnEndedProcessIsCalledDown(String capture, int node, String state) throws Exception {
         assertEquals(state, LaneJudge.bars(Stream.of("src/test/" + capture + ".tar.xz")).stream()
             .filter(bar -> bar.node() == node).max(Comparator.comparingLong(Bar::from)).orElseThrow().state());
+    }
+
+    @Test
+    void theVotersThatMissedAChangeAreNamed(@TempDir Path folder) throws Exception {
+        Captures.unpack(Path.of("src/test/resources/timeline/frozen-voters.tar.xz"), folder);
+        FollowerJudge.Score score = FollowerJudge.judge(folder);
+        assertTrue(score.passes() && score.marks() > 0 && score.lost() == 3, score.toString());
     }
 
     private static boolean passesWith(String state, String instead) {

@@ -38,11 +38,11 @@ class LoggedTroubleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"disk-full, no space left on device, server.log.xz:492", "new-broker-other-id, INCONSISTENT_CLUSTER_ID, node2/",
+    @CsvSource({"disk-full, no space left on device, server.log.xz:492", "new-broker-other-id, has the cluster id, node2/",
         "authorizer-no-super-user, the authorizer refuses requests, super.users", "offsets-rf-3, replication factor, node1/"})
     void theFirstDiagnosisNamesTheCause(String capture, String cause, String more) {
         Ran ran = Ran.run("audit", LOGS.resolve(capture).toString());
-        String headline = ran.flat().substring(0, ran.flat().indexOf("[H10"));
+        String headline = ran.flat().substring(0, ran.flat().indexOf("H10"));
         assertTrue(headline.startsWith("DOWN") && headline.contains(cause) && ran.flat().contains(more), ran.out());
         assertEquals(1, ran.code());
     }

@@ -70,7 +70,7 @@ class VoterChangesTest {
     @Test
     void aLostChangeThatWasRepeatedNeedsNoAction() {
         String text = Ran.run("audit", SAMPLE).flat();
-        assertTrue(text.contains("was lost, and later repeated with success"), text);
+        assertTrue(text.contains("never reached controllers 1 and 3. It was later repeated with success"), text);
         assertFalse(text.contains("If you still want"), text);
     }
 

@@ -94,9 +94,32 @@ class VoterPlansTest {
     }
 
     @Test
-    void aRefusalForAStoppedClusterGivesItsRealReason() {
+    void aStoppedBrokerGetsItsNewListBeforeItStarts() {
         assertInOrder(Ran.run("plan", Samples.all().resolve("reconfiguration").toString(), "--stopped", "--voters=1,3"),
-            "no safe plan", "broker could no longer find the leader", "start the cluster with its present voters");
+            "On broker 11: Put this", "Start controllers 1 and 2 and broker 11", "Remove controller 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        stopped-broker-lists-leaver | 2,3,4=kafka-4:23193     | On broker 11: Put this; and broker 11, in any order; Remove
+        started-but-taken-for-down  | 1,2,4=kafka-4:23793     | Start nodes 1, 2 and 3; process.roles=broker; Restart node 3
+        broker-lists-dead-voter     | 2,3,4,5,6=kafka-6:23193 | Restart broker 11; Remove controller 1; Restart controller 2
+        static-restart-stalls       | 1,3,4=kafka-4:23693     | can pause during 1 step; Restart controller 1. Metadata changes
+        resumed-after-removal       | 4,5,6                   | Take the controller role from node 1; 1, 2 and 3 stay registered
+        stopped-leaver-not-started  | 1,2,4=kafka-4:23593     | No step starts node 3; Remove node 3
+        dead-combined-refused       | 1,2,3=kafka-3:23593     | no safe plan; disks of broker 3 were not copied; new machine
+        """)
+    void aPlanAvoidsOrAnnouncesEachOutage(String capture, String voters, String parts) throws Exception {
+        given(capture);
+
+        assertInOrder(plan("--voters=" + voters), parts.split("; "));
+    }
+
+    @Test
+    void aMajorityIsCountedInTheLeadersListAndOverWorkingLinks() {
+        assertInOrder(Ran.run("audit", "src/test/members/phantom-voter.tar.xz"), "Restart controller 12001. Metadata changes");
+        assertInOrder(Ran.run("audit", "src/test/members/phantom-voter-during.tar.xz"), "Change no setting yet",
+            "11001 is cut off");
     }
 
     @Test

@@ -44,8 +44,25 @@ class ControllerLanesTest {
     void aCopyThatEndsEarlyIsNotCalledDown() throws Exception {
         Timeline timeline = timeline(Samples.folder("lost-voter-change"));
         assertEquals(List.of("leader", "may be down (voter)"), labels(timeline, "controller 1"));
-        assertEquals(List.of("observer", "voter", "leader"), labels(timeline, "controller 3"));
+        assertEquals(List.of("observer", "voter", "not following (voter)", "leader"), labels(timeline, "controller 3"));
         assertEquals(List.of("controller 1", "none", "controller 3"), labels(timeline, "leader"));
+    }
+
+    @Test
+    void theCommittedVotersHaveNoHoleAndNobodyVotesBeforeBeingAdded(@TempDir Path folder) throws Exception {
+        Captures.unpack(Path.of("src/test/voters/diverged-copy-hides-changes.tar.xz"), folder);
+        Timeline timeline = timeline(folder);
+        Lane committed = timeline.lanes().stream().filter(lane -> lane.subject().is(Subject.Type.VOTER_SETS)).findFirst()
+            .orElseThrow();
+        assertEquals(List.of(32L, 231L, 232L, 252L, 359L, 464L, 479L, 588L, 598L),
+            committed.items().stream().map(bar -> bar.offsetFrom() + 1).toList(), "where the rows of `voters` begin");
+        assertEquals("observer", labels(timeline, "controller 4").get(0));
+    }
+
+    @Test
+    void anIdleLeaderLeadsUntilItsLastAct(@TempDir Path folder) throws Exception {
+        Captures.unpack(Path.of("src/test/voters/leader-drawn-as-voter.tar.xz"), folder);
+        assertEquals(List.of("leader", "went down (voter)"), labels(timeline(folder), "controller 2").subList(0, 2));
     }
 
     @Test
@@ -92,7 +109,7 @@ class ControllerLanesTest {
             Reconfiguration.Kind.REMOVE, OptionalInt.of(3), Optional.empty(), List.of(1, 2, 3), List.of(1, 2),
             Reconfiguration.Outcome.LOST, Reconfiguration.Source.METADATA_LOG, "removing controller 3", "", "", Optional.empty());
         assertEquals(List.of("remove: lost (time unknown)", "lost, time unknown", "time unknown", "time?"),
-            new ChangeFigure(change).captions());
+            new ChangeFigure(change, Optional.empty()).captions());
     }
 
     @Test

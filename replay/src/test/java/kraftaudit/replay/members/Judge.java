@@ -303,7 +303,8 @@ final class Judge {
             led = false;
         }
         boolean stalls = lists().stream().anyMatch(list -> committing.contains(list) && majorities(list, counting()).isEmpty());
-        require(!led || !stalls || move.interrupts() || move.pauses(), "a pause is not announced at " + move.kind() + move.nodes());
+        require(!led || !stalls || move.interrupts() || move.pauses(),
+            "a pause is not announced at " + move.kind() + move.nodes());
     }
 
     private void setAside(Move move, int nodes) {
