@@ -22,6 +22,7 @@ import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.cluster.LogZones;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.lives.LoggedLists;
 import kraftaudit.replay.lives.NodeFolders;
 
 /** Loads a capture: finds its files, reads them and replays them. Every command and the window use this. */
@@ -143,8 +144,10 @@ public final class Pipe {
             : TextLogReading.read(textFiles, registrations, NodeFolders.of(scans), settings, progress::read);
         Witnessed files = look.again(taking, progress::read);
         progress.read(0);
-        List<CaptureHistory> clusters = CapturedNodes.withWholeNodes(Replay.replay(scans, reading, settings.options()),
+        List<CaptureHistory> replayed = CapturedNodes.withWholeNodes(Replay.replay(scans, reading, settings.options()),
             capture.others());
+        List<CaptureHistory> clusters = replayed.stream().map(cluster -> LoggedLists.areWanted(cluster)
+            ? LoggedLists.addedTo(cluster, ClusterLogs.of(textLogs, replayed, cluster)) : cluster).toList();
         List<Analysis> analyses = Analysis.ofEach(clusters, capture.others(), settings.schemas(),
             cluster -> FoundProfile.of(settings.profile(), reading.apiKey(), cluster),
             cluster -> ClusterLogs.settings(ClusterLogs.of(textLogs, clusters, cluster), registrations.keySet()),

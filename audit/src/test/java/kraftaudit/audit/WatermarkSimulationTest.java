@@ -59,19 +59,19 @@ class WatermarkSimulationTest {
     @Test
     void todaysStaticVotersForAllTimesAreCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.branch().asConfigured(answer.span()), answer.below(),
-            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.assumed(), answer.actedOn()));
+            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn()));
     }
 
     @Test
     void theProofOfTheVotersRecordForAllHighWatermarksIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.span().status().orElse(answer.below()),
-            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.assumed(), answer.actedOn()));
+            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn()));
     }
 
     @Test
     void takingDurableRecordsForAReachedHighWatermarkIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.below(), answer.below() == Status.PROVEN,
-            answer.disputed(), answer.bootstrap(), answer.assumed(), answer.actedOn()));
+            answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn()));
     }
 
     @Test

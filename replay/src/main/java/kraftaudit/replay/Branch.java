@@ -2,6 +2,7 @@ package kraftaudit.replay;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -10,6 +11,7 @@ import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.StaticList;
 
 /** One history of a cluster's log, from the first offset that any copy holds to the end of the longest copy. */
 public final class Branch {
@@ -25,6 +27,7 @@ public final class Branch {
     private final List<Long> contradictions;
     private final List<BranchRecords> parts;
     private final Series series;
+    private final Map<Integer, StaticList> loggedLists;
     private final ProofIndex index;
     private final long provenEnd;
     private final long exposedEnd;
@@ -34,7 +37,8 @@ public final class Branch {
 
     Branch(HeldOffsets held, LogState state, List<String> copies, List<String> holders, OptionalLong forkOffset, boolean apart,
         List<Proof> proofs, List<VoterSpan> spans, StaticVoters staticVoters, List<Long> contradictions,
-        List<BranchRecords> parts, Series series) {
+        List<BranchRecords> parts, Series series, Map<Integer, StaticList> loggedLists) {
+        this.loggedLists = Map.copyOf(loggedLists);
         this.series = series;
         this.parts = List.copyOf(parts);
         this.held = held;
@@ -162,6 +166,17 @@ public final class Branch {
      */
     public List<Long> looseEnds() {
         return parts.stream().skip(1).map(part -> part.held().endOffset()).sorted().toList();
+    }
+
+    /** The voters that leaders wrote to their text logs, by epoch. */
+    Map<Integer, StaticList> loggedLists() {
+        return loggedLists;
+    }
+
+    /** This branch with those lists, and without spans. */
+    Branch with(Map<Integer, StaticList> logged) {
+        return new Branch(held, state, copies, copies, OptionalLong.empty(), false, proofs, List.of(), staticVoters,
+            contradictions, parts, series, logged);
     }
 
     /** All copies of the cluster, by time. */

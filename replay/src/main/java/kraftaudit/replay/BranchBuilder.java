@@ -3,6 +3,7 @@ package kraftaudit.replay;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.traces.StaticList;
 
 /** Builds the history of a cluster: its branches, each with its proofs and voters. */
 final class BranchBuilder {
@@ -38,14 +40,28 @@ final class BranchBuilder {
             joinAcrossGaps(bare, copies, options);
         }
         CaptureHistory half = new CaptureHistory(clusterIds, copies, bare, others, conflict, tiedByIdOnly, options);
-        return new CaptureHistory(clusterIds, copies, withSpans(half), others, conflict, tiedByIdOnly, options);
+        return with(half, withSpans(half));
+    }
+
+    /** Finds the voters again. No proof depends on a text log. */
+    static CaptureHistory withLoggedLists(CaptureHistory history, Map<Integer, StaticList> logged) {
+        if (logged.isEmpty()) {
+            return history;
+        }
+        CaptureHistory half = with(history, history.branches().stream().map(branch -> branch.with(logged)).toList());
+        return with(half, withSpans(half));
+    }
+
+    private static CaptureHistory with(CaptureHistory history, List<Branch> branches) {
+        return new CaptureHistory(history.clusterIds(), history.copies(), branches, history.others(), history.conflict(),
+            history.tiedByIdOnly(), history.options());
     }
 
     private static Branch bare(BranchRecords records, List<Proof> proofs, StaticVoters fixed, List<BranchRecords> parts,
         Series series) {
         List<String> on = records.on().stream().map(r -> r.id().name()).toList();
         return new Branch(records.held(), records.state(), on, on, OptionalLong.empty(), false, ProofReach.needed(proofs),
-            List.of(), fixed, records.contradictions(), parts, series);
+            List.of(), fixed, records.contradictions(), parts, series, Map.of());
     }
 
     /** Makes the captures before a gap a part of the main branch. Each record keeps the status that it has without that. */
@@ -88,7 +104,7 @@ final class BranchBuilder {
             }
             branches.add(new Branch(branch.held(), branch.state(), branch.copies(), holders(half, branch, fork), fork,
                 fork.isPresent() && !parts(branch, branches), branch.proofs(), spans, branch.staticVoters(),
-                branch.contradictions(), branch.parts(), branch.series()));
+                branch.contradictions(), branch.parts(), branch.series(), branch.loggedLists()));
         }
         return branches;
     }

@@ -1,6 +1,7 @@
 package kraftaudit.replay;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
@@ -11,6 +12,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.traces.StaticList;
 
 /**
  * All copies of one cluster, replayed together.
@@ -63,6 +65,12 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     /** Which copies are the newest of their nodes. */
     public Series series() {
         return main().map(Branch::series).orElseGet(() -> new Series(copies));
+    }
+
+    /** The voters of the epochs of a branch, as far as they are known. They only apply while the quorum is static. */
+    @SuppressWarnings("exports")
+    public Map<Integer, StaticList> staticLists(Branch branch) {
+        return new LeaderLists(this, branch).byEpoch();
     }
 
     /** The main branch. */

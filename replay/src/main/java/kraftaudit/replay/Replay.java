@@ -2,6 +2,7 @@ package kraftaudit.replay;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Event;
@@ -15,6 +16,7 @@ import kraftaudit.replay.copy.LogEvents;
 import kraftaudit.replay.copy.LogReading;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.StateBuilder;
+import kraftaudit.replay.traces.StaticList;
 import kraftaudit.replay.traces.StrayElection;
 
 /** Turns scans into histories. This is the door of the module. */
@@ -58,8 +60,14 @@ public final class Replay {
 
     /** Replays the copies of one cluster with other options. Reuses everything that does not depend on them. */
     public static CaptureHistory again(CaptureHistory history, ReplayOptions options) {
-        return BranchBuilder.history(history.clusterIds(), history.copies(), history.others(), history.tiedByIdOnly(), options,
-            BranchFinder.of(history));
+        return withLoggedLists(BranchBuilder.history(history.clusterIds(), history.copies(), history.others(),
+            history.tiedByIdOnly(), options, BranchFinder.of(history)), history.main().map(Branch::loggedLists).orElse(Map.of()));
+    }
+
+    /** The same history with the static voters that its leaders wrote to their text logs, by epoch. */
+    @SuppressWarnings("exports")
+    public static CaptureHistory withLoggedLists(CaptureHistory history, Map<Integer, StaticList> logged) {
+        return BranchBuilder.withLoggedLists(history, logged);
     }
 
     /** The election that replaces a {@link StrayElection} at the start of a log. */

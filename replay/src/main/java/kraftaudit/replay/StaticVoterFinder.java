@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -17,12 +16,12 @@ import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.Steps;
-import kraftaudit.replay.traces.StrayElection;
+import kraftaudit.replay.traces.StaticList;
 
 /** Finds the voters of a static quorum, which the log does not record. */
 final class StaticVoterFinder {
     private static final StaticVoters.Claim NOT_SHOWN = new StaticVoters.Claim(List.of(),
-        "no copy holds the election that lists the static voters of that time");
+        "no copy has the election of that time, or its leader's own list of voters");
 
     private StaticVoterFinder() {
     }
@@ -34,8 +33,11 @@ final class StaticVoterFinder {
      */
     static StaticVoters of(BranchRecords branch, ReplayOptions options) {
         Optional<Event.LeaderChange> last = lastOfStatic(branch);
-        if (!options.staticVoters().isEmpty()) {
-            return claimed(new StaticVoters.Claim(sorted(options.staticVoters().stream()), "--static-voters"), last);
+        List<Integer> stated = sorted(options.staticVoters().stream());
+        boolean lacksElections = branch.held().startOffset() > 0 || !branch.held().gaps().isEmpty();
+        boolean isAboutEarlierEpoch = lacksElections && last.filter(change -> !listed(change).equals(stated)).isPresent();
+        if (!stated.isEmpty() && !isAboutEarlierEpoch) {
+            return claimed(new StaticVoters.Claim(stated, "--static-voters"), last);
         }
         List<String> names = new ArrayList<>();
         TreeSet<List<Integer>> sets = new TreeSet<>(Comparator.comparing(Object::toString));
@@ -81,12 +83,16 @@ final class StaticVoterFinder {
             epochs.put(range.baseOffset(), range.epoch());
             epochs.put(range.endOffset() - 1, range.epoch());
         }
-        Map<Integer, StaticVoters.Claim> lists = listsByEpoch(history, branch);
-        boolean given = !history.options().staticVoters().isEmpty() && branch.staticVoters().agree();
-        StaticVoters.Claim otherwise = given ? branch.staticVoters().claim().orElseThrow() : NOT_SHOWN;
+        LeaderLists leaders = new LeaderLists(history, branch);
+        Map<Integer, StaticVoters.Claim> lists = new HashMap<>();
+        leaders.byEpoch().forEach((epoch, list) -> lists.put(epoch, claim(list)));
+        StaticVoters.Claim otherwise = leaders.stated().map(StaticVoterFinder::claim)
+            .filter(stated -> branch.held().isEmpty() || lists.values().stream().anyMatch(one -> one.ids().equals(stated.ids())))
+            .orElse(NOT_SHOWN);
         NavigableMap<Long, StaticVoters.Claim> changes = new TreeMap<>(Map.of(-1L, otherwise));
         epochs.forEach((offset, epoch) -> {
-            change(changes, offset == 0 ? -1 : offset, lists.getOrDefault(epoch, otherwise));
+            boolean isHeld = branch.held().epochAt(offset).isPresent();
+            change(changes, offset == 0 ? -1 : offset, lists.getOrDefault(epoch, isHeld ? NOT_SHOWN : otherwise));
             Map.Entry<Long, Integer> next = epochs.higherEntry(offset);
             if (next != null && next.getKey() > offset + 1 && !next.getValue().equals(epoch)) {
                 change(changes, offset + 1, otherwise);
@@ -99,44 +105,18 @@ final class StaticVoterFinder {
         return changes;
     }
 
+    private static StaticVoters.Claim claim(StaticList list) {
+        return new StaticVoters.Claim(list.ids(), list.source());
+    }
+
     private static void change(NavigableMap<Long, StaticVoters.Claim> changes, long offset, StaticVoters.Claim list) {
         if (!changes.lastEntry().getValue().ids().equals(list.ids())) {
             changes.put(offset, list);
         }
     }
 
-    /**
-     * The voters of each epoch: those of its election, or else those that the nodes which are still in it have stored. Every
-     * start writes the list of that day beside the old epoch, so a list that cannot have elected its leader says nothing.
-     */
-    private static Map<Integer, StaticVoters.Claim> listsByEpoch(CaptureHistory history, Branch branch) {
-        Map<Integer, StaticVoters.Claim> lists = new HashMap<>();
-        for (CopyHistory copy : history.copies()) {
-            Quorum.quorumState(copy).filter(state -> !state.currentVoters().isEmpty())
-                .filter(state -> !omitsItsLeader(state) && !neverRan(state.currentVoters(), copy)).ifPresent(state -> lists.merge(
-                    state.leaderEpoch(), new StaticVoters.Claim(sorted(state.currentVoters().stream()),
-                        "currentVoters in quorum-state of " + copy.id().name()),
-                    (one, other) -> one.ids().equals(other.ids()) ? one : NOT_SHOWN));
-        }
-        List<Event.LeaderChange> elections = branch.state().events().only(Event.LeaderChange.class).toList();
-        elections.forEach(change -> lists.put(change.at().epoch(),
-            new StaticVoters.Claim(listed(change), "voters listed in the LeaderChange record at " + change.at().offset())));
-        if (elections.size() > 1 && !listed(elections.get(0)).equals(listed(elections.get(1)))
-            && StrayElection.mayBe(elections.get(0), history.copies())) {
-            lists.put(elections.get(0).at().epoch(), NOT_SHOWN);
-        }
-        return lists;
-    }
-
     static boolean omitsItsLeader(QuorumState state) {
         return !state.currentVoters().isEmpty() && state.leaderId().stream().anyMatch(id -> !state.currentVoters().contains(id));
-    }
-
-    /** Whether a checkpoint shows that controllers register in this cluster, and no majority of a list ever did. */
-    private static boolean neverRan(List<Integer> list, CopyHistory copy) {
-        Set<Integer> registered = Quorum.registeredControllers(List.of(copy));
-        return copy.checkpoints().stream().anyMatch(CheckpointFacts::usable) && !registered.isEmpty()
-            && list.stream().filter(registered::contains).count() <= list.size() / 2;
     }
 
     private static StaticVoters claimed(StaticVoters.Claim claim, Optional<Event.LeaderChange> last) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.English;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
@@ -13,6 +14,7 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.StaticList;
 
 /**
  * Who votes, as far as it is proven.
@@ -100,7 +102,10 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         if (span.source() == VoterSource.STATIC) {
             boolean fromFiles = main.staticVoters().claim().filter(claim -> claim.source().equals(span.why())).isPresent()
                 && history.options().staticVoters().isEmpty();
-            if (fromFiles && new Watermarks(history, main).evenIfLost(span.to()).filter(VoterAnswer::assumed).isPresent()) {
+            Optional<VoterAnswer> assumed = new Watermarks(history, main).evenIfLost(span.to()).filter(VoterAnswer::assumed);
+            if (assumed.filter(answer -> answer.restsOn(StaticList.Basis.OPERATOR)).isPresent()) {
+                return brief ? Standing.AS_STATED.word() : "a static quorum, as the operator stated with --static-voters";
+            } else if (assumed.isPresent()) {
                 return brief ? "by the settings" : "a static quorum, according to the setting at the last start";
             }
             String source = fromFiles ? "as listed in quorum-state" : "known from " + span.why();

@@ -24,6 +24,7 @@ import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.lives.LoggedLists;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -72,6 +73,11 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     /** Whether the answer uses text logs. */
     boolean readsTextLogs() {
         return true;
+    }
+
+    /** Whether it shows the voters. Those of an old static quorum can need the text logs, even if nothing else does. */
+    boolean showsVoters() {
+        return false;
     }
 
     /** Whether the answer itself says what could not be read. */
@@ -136,7 +142,12 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     /** Runs the command after its options were checked. */
     int run(Pipe.Settings settings) throws Exception {
         try (Archives archives = input.archives()) {
-            CaptureInput capture = load(find(archives), settings, hashes());
+            Capture found = find(archives);
+            CaptureInput capture = load(found, settings, hashes());
+            if (showsVoters() && !settings.readsTextLogs() && !found.textLogs().isEmpty()
+                && capture.clusters().stream().anyMatch(LoggedLists::areWanted)) {
+                capture = load(found, input.settings(), hashes());
+            }
             if (!tellsUnread()) {
                 tellOfMissing(Rules.unread(capture).stream().toList());
             }

@@ -52,6 +52,11 @@ final class DescribeCommand extends CaptureCommand {
     }
 
     @Override
+    boolean showsVoters() {
+        return true;
+    }
+
+    @Override
     int answer(CaptureInput capture) throws WrongUsage, IOException {
         OptionalLong high = at.highWatermark(capture.clusters(),
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));

@@ -79,7 +79,7 @@ final class VotersCommand extends CaptureCommand {
         }
     }
 
-    /** They show changes, but nothing about a high watermark. */
+    /** They mainly show changes, which the answer for one moment does not list. */
     @Override
     boolean readsTextLogs() {
         return !isGiven("--at");
@@ -88,6 +88,11 @@ final class VotersCommand extends CaptureCommand {
     @Override
     Capture find(Archives archives) throws WrongUsage, ArchiveRefused, NothingFound {
         return CaptureFinder.findGiven(archives.givenAsSeries(input().paths(), input().jobs()));
+    }
+
+    @Override
+    boolean showsVoters() {
+        return true;
     }
 
     @Override

@@ -71,6 +71,8 @@ public final class LogReferences {
             return Optional.of("saw the high watermark " + committed.endOffset() + " in epoch " + committed.epoch());
         } else if (message instanceof RaftMessage.Entered entered) {
             return Optional.of("became " + (entered.leads() ? "the leader" : "a follower") + " in epoch " + entered.epoch());
+        } else if (message instanceof RaftMessage.Led led) {
+            return Optional.of("led epoch " + led.epoch() + " with the voters " + English.list(led.voters()));
         } else if (message instanceof RaftMessage.Aborted aborted) {
             return Optional.of("aborted adding controller " + aborted.voter());
         } else if (message instanceof RaftMessage.WentBack back) {

@@ -33,6 +33,7 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.StaticList;
 
 /** The cells of the central table in words. */
 public final class QuorumWords {
@@ -53,7 +54,9 @@ public final class QuorumWords {
             reasons.add("a second quorum committed different records at the same offsets");
         }
         actedOn(facts.voters()).ifPresent(reasons::add);
-        if (facts.voters().assumed()) {
+        if (facts.voters().restsOn(StaticList.Basis.OPERATOR)) {
+            reasons.add("the operator stated these voters with --static-voters, and the copies do not show them");
+        } else if (facts.voters().assumed()) {
             reasons.add("no copy contains the election of that time, so these voters come from the setting at the last start");
         }
         if (!facts.nodesAreKnown()) {
@@ -177,6 +180,13 @@ public final class QuorumWords {
             + (answer.votersAreKnown() && !span.proofs().isEmpty() ? "; proven by " + ProofNames.of(span.proofs().get(0)) : "");
     }
 
+    /** The same for a row. A static list is shown by its own epoch, whatever the nodes have stored since. */
+    public static String source(QuorumRow row, Watermarks watermarks) {
+        VoterAnswer answer = row.facts().orElseThrow().voters();
+        return watermarks.staticList(row.last().orElseThrow()).filter(list -> answer.list().isPresent())
+            .map(StaticList::source).orElseGet(() -> source(answer));
+    }
+
     private static String terms(VoterAnswer answer, String proof) {
         List<String> terms = new ArrayList<>(answer.disputed() ? List.of("split") : List.of());
         terms.add(answer.ids().isEmpty() ? answer.span().why() : proof);
@@ -242,15 +252,19 @@ public final class QuorumWords {
 
     private static String proof(VoterAnswer answer) {
         if (answer.reached() == Status.UNPROVEN && answer.assumed()) {
-            return "by the settings, if reached";
+            return assumption(answer) + ", if reached";
         } else if (answer.reached() == Status.UNPROVEN) {
             return answer.isOnlyDurable() ? "cannot be lost" : "if it was reached";
         } else if (answer.bootstrap() || answer.span().isAsFormatted()) {
             return "as formatted";
         } else if (answer.span().source() == VoterSource.STATIC) {
-            return answer.assumed() ? "by the settings" : "static quorum";
+            return answer.assumed() ? assumption(answer) : "static quorum";
         }
         return answer.status().map(status -> status == Status.PROVEN ? "proven" : "not proven").orElse("none");
+    }
+
+    private static String assumption(VoterAnswer answer) {
+        return (answer.restsOn(StaticList.Basis.OPERATOR) ? Standing.AS_STATED : Standing.BY_THE_SETTINGS).word();
     }
 
     static String missing(QuorumRow.Place place) {

@@ -1,7 +1,9 @@
 package kraftaudit.audit.reconfiguration;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -17,20 +19,21 @@ import kraftaudit.audit.reconfiguration.Attempt.Fate;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.RecordAt;
-import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.EmptiedVoters;
 import kraftaudit.replay.traces.StaleVoters;
-import kraftaudit.replay.traces.StrayElection;
+import kraftaudit.replay.traces.StaticList;
 
 /** The voter changes that the segments and checkpoints of one branch hold. */
 final class RecordedChanges {
@@ -120,19 +123,36 @@ final class RecordedChanges {
     private List<Attempt> staticLists() {
         List<Attempt> attempts = new ArrayList<>();
         Watermarks watermarks = new Watermarks(cluster, branch);
+        Map<Integer, StaticList> lists = cluster.staticLists(branch);
+        Map<Integer, LogState.Sourced> elections = new HashMap<>();
+        branch.state().events().of(Event.LeaderChange.class).forEach(one -> elections.putIfAbsent(one.event().at().epoch(), one));
         List<Integer> before = List.of();
-        for (LogState.Sourced sourced : branch.state().events().of(Event.LeaderChange.class)) {
-            Event.LeaderChange election = (Event.LeaderChange) sourced.event();
-            RecordAt at = election.at();
-            List<Integer> after = election.voters().stream().map(VoterKey::id).sorted().distinct().toList();
-            if (!before.isEmpty() && !before.equals(after) && watermarks.evenIfLost(at.offset() + 1)
-                .filter(answer -> answer.span().source() == VoterSource.STATIC).isPresent()) {
-                attempts.add(ofRecord(at, new Effect(Kind.STATIC_LIST, Optional.empty(), before, after),
-                    "the election at " + Locator.offset(sourced.copy(), at.offset()).text(), branch.proofsOf(at.offset())));
+        for (EpochRange epoch : branch.held().ranges()) {
+            StaticList list = lists.get(epoch.epoch());
+            if (list == null || list.basis() == StaticList.Basis.LAST_START) {
+                continue;
             }
-            before = at.offset() == 0 && StrayElection.mayBe(election, cluster.copies()) ? List.of() : after;
+            if (!before.isEmpty() && !before.equals(list.ids()) && watermarks.evenIfLost(epoch.baseOffset() + 1)
+                .filter(answer -> answer.span().source() == VoterSource.STATIC).isPresent()) {
+                Effect effect = new Effect(Kind.STATIC_LIST, Optional.empty(), before, list.ids());
+                LogState.Sourced election = elections.get(epoch.epoch());
+                attempts.add(election == null ? inGap(epoch, effect, list) : ofElection(election, effect));
+            }
+            before = list.ids();
         }
         return attempts;
+    }
+
+    private Attempt ofElection(LogState.Sourced election, Effect effect) {
+        RecordAt at = election.event().at();
+        return ofRecord(at, effect, "the election at " + Locator.offset(election.copy(), at.offset()).text(),
+            branch.proofsOf(at.offset()));
+    }
+
+    /** The first copied record of the epoch stands for its missing election, whose time is unknown. */
+    private Attempt inGap(EpochRange epoch, Effect effect, StaticList list) {
+        return ofRecord(new RecordAt(new Place("", 0, 0), epoch.baseOffset(), epoch.epoch(), -1), effect,
+            "the list of epoch " + epoch.epoch() + " from " + list.source(), branch.proofsOf(epoch.baseOffset()));
     }
 
     private Attempt ofRecord(RecordAt at, Effect effect, String record, List<Proof> proofs) {

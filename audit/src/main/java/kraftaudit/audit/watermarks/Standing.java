@@ -10,6 +10,7 @@ public enum Standing {
     FAILS("FAILS"),
     AS_FORMATTED("as formatted"),
     BY_THE_SETTINGS("by the settings"),
+    AS_STATED("stated by the operator"),
     NOT_EXAMINED("not examined");
 
     private final String word;

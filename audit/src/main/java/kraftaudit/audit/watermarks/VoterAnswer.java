@@ -13,6 +13,7 @@ import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.traces.StaticList;
 
 /**
  * Who the committed voters are at a high watermark of one branch, and how far that is proven.
@@ -22,11 +23,20 @@ import kraftaudit.replay.VoterSpan;
  * @param exposed   whether a leader's high watermark is proven to have passed that record
  * @param disputed  whether another quorum committed other records below it
  * @param bootstrap whether it lies within the first batch of a new cluster, which writes the voters to the log
- * @param assumed   whether static voters are only known from later settings, because no copy holds the election of that epoch
+ * @param list      what shows the voters of a static quorum in this epoch; empty if they are unknown or dynamic
  * @param actedOn   the older voters that elected the leader, if it had missed those of its own log
  */
 public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean exposed, boolean disputed, boolean bootstrap,
-    boolean assumed, Optional<List<Integer>> actedOn) {
+    Optional<StaticList.Basis> list, Optional<List<Integer>> actedOn) {
+    /** Whether these static voters are only a later setting or the operator's statement. */
+    public boolean assumed() {
+        return restsOn(StaticList.Basis.LAST_START) || restsOn(StaticList.Basis.OPERATOR);
+    }
+
+    public boolean restsOn(StaticList.Basis basis) {
+        return list.equals(Optional.of(basis));
+    }
+
     /** Whether the high watermark got this far. UNPROVEN: these voters, if it did. */
     public Status reached() {
         return isOnlyDurable() ? Status.UNPROVEN : below;
@@ -79,15 +89,15 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
             return Standing.UNDECIDED;
         } else if (bootstrap || span.isAsFormatted()) {
             return Standing.AS_FORMATTED;
-        } else if (assumed) {
-            return Standing.BY_THE_SETTINGS;
+        } else if (assumed()) {
+            return restsOn(StaticList.Basis.OPERATOR) ? Standing.AS_STATED : Standing.BY_THE_SETTINGS;
         }
         return isProven() ? Standing.COMMITTED : Standing.UNDECIDED;
     }
 
-    /** Whether these are static voters, and the record of an election lists them. */
+    /** Whether these are static voters, and their election or their leader shows them. */
     public boolean isElected() {
-        return span.source() == VoterSource.STATIC && span.voters().isPresent() && !assumed;
+        return span.source() == VoterSource.STATIC && span.voters().isPresent() && !assumed();
     }
 
     /** The kinds of proof that reach a high watermark with this answer, the strongest first. */

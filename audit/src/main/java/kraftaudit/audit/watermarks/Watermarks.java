@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.VoterKey;
@@ -30,6 +31,9 @@ import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.traces.StaticList;
 
 /** The {@link VoterAnswer} for every high watermark of one branch. */
 public final class Watermarks {
@@ -40,7 +44,7 @@ public final class Watermarks {
     private final NavigableMap<Long, VoterSpan> spans = new TreeMap<>();
     private final Map<Integer, Event.LeaderChange> minorityLeaders = new HashMap<>();
     private final Map<Long, OptionalLong> searched = new ConcurrentHashMap<>();
-    private final Set<Integer> elected;
+    private final Map<Integer, StaticList> staticLists;
     /** The first offset at which another quorum committed other records. */
     private final long disputedFrom;
     /** The offset of the voters record in the first batch of the log; -1 if there is none. */
@@ -52,8 +56,8 @@ public final class Watermarks {
         cluster.spansOf(branch).stream().filter(span -> span.from() <= span.to()).forEach(span -> spans.put(span.from(), span));
         MinorityLeader.all(branch.state()).stream().map(leader -> (Event.LeaderChange) leader.at().event())
             .forEach(election -> minorityLeaders.put(election.at().epoch(), election));
-        elected = branch.state().events().only(Event.LeaderChange.class).map(election -> election.at().epoch())
-            .collect(Collectors.toSet());
+        boolean wasStatic = spans.values().stream().anyMatch(span -> span.source() == VoterSource.STATIC);
+        staticLists = wasStatic ? cluster.staticLists(branch) : Map.of();
         disputedFrom = !cluster.conflict() ? Long.MAX_VALUE
             : cluster.branches().stream().flatMapToLong(other -> other.forkOffset().stream()).min().orElse(Long.MAX_VALUE);
         firstVoters = branch.state().events().only(Event.Voters.class).map(Event::at).findFirst()
@@ -125,7 +129,7 @@ public final class Watermarks {
         return Optional.ofNullable(spans.floorEntry(highWatermark)).map(Map.Entry::getValue)
             .filter(span -> highWatermark <= span.to())
             .map(span -> new VoterAnswer(branch, span, below(highWatermark), isExposed(highWatermark),
-                highWatermark > disputedFrom, highWatermark <= firstVoters, isAssumed(span, highWatermark),
+                highWatermark > disputedFrom, highWatermark <= firstVoters, basis(span, highWatermark),
                 actedOn(span, highWatermark)));
     }
 
@@ -185,9 +189,35 @@ public final class Watermarks {
             .anyMatch(proof -> proof.kind().exposed());
     }
 
-    private boolean isAssumed(VoterSpan span, long highWatermark) {
-        return span.source() == VoterSource.STATIC && span.voters().isPresent()
-            && !elected.contains(branch.held().epochAt(Math.max(0, highWatermark - 1)).orElse(-1));
+    private Optional<StaticList.Basis> basis(VoterSpan span, long highWatermark) {
+        if (span.source() != VoterSource.STATIC || span.voters().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isStated = Set.copyOf(cluster.options().staticVoters()).equals(span.voters().get().ids());
+        return staticList(highWatermark).map(StaticList::basis)
+            .or(() -> Optional.of(isStated ? StaticList.Basis.OPERATOR : StaticList.Basis.LAST_START));
+    }
+
+    /** The list of the leader that wrote the record below a high watermark. It only applies if the quorum was static then. */
+    public Optional<StaticList> staticList(long highWatermark) {
+        return Optional.ofNullable(staticLists.get(epochBelow(highWatermark).orElse(-1)));
+    }
+
+    /** Epochs never fall, so a missing record between two records of one epoch has that epoch too. */
+    private OptionalInt epochBelow(long highWatermark) {
+        long offset = Math.max(0, highWatermark - 1);
+        HeldOffsets held = branch.held();
+        if (held.epochAt(offset).isPresent()) {
+            return held.epochAt(offset);
+        }
+        if (offset > held.startOffset() && offset < held.endOffset()) {
+            OptionalInt after = OptionalInt.of(held.atOrAbove(offset).epoch());
+            if (held.epochAt(held.endBelow(offset) - 1).equals(after)) {
+                return after;
+            }
+        }
+        return cluster.copies().stream().flatMap(copy -> copy.checkpoints().stream()).map(CheckpointFacts::id)
+            .filter(id -> id.endOffset() == highWatermark).mapToInt(CheckpointId::epoch).findFirst();
     }
 
     /** A leader that writes a voters record acts on that one from then on. */

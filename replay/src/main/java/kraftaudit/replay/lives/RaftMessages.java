@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.event.Voter;
@@ -35,6 +36,11 @@ final class RaftMessages {
     private static final Pattern NEW_CHECKPOINT =
         Pattern.compile("Creating new KRaft snapshot file snapshot 00" + NUMBER + "-" + INT + " ");
     private static final Pattern ENTERED = Pattern.compile("Completed transition to (Leader|FollowerState)\\(.*? epoch=" + INT);
+    private static final Pattern LEADER_STATE =
+        Pattern.compile(" (?:to|from) Leader\\(.*? epoch=([0-9]{1,9}), .*?voterStates=\\{([^{}]+)\\}\\)");
+    private static final Pattern RESIGNED = Pattern.compile(
+        " to ResignedState\\(localId=[0-9]+, epoch=([0-9]{1,9}), voters=\\[([0-9, ]+)\\].*? from Leader\\(");
+    private static final Pattern LISTED_ID = Pattern.compile("(?:^|, )([0-9]{1,10})(?==ReplicaState|,|$)");
     private static final Pattern ABORTED = Pattern.compile("Aborting add voter operation for " + KEY + ".*? since (\\w+)");
     private static final Pattern WENT_BACK =
         Pattern.compile("Detected non-monotonic update of fetch offset from nodeId (?:ReplicaKey\\(id=)?" + INT);
@@ -74,6 +80,20 @@ final class RaftMessages {
         // A voters record may be missing, as where a collector has cut long lines. Only a zero checkpoint has offset -1.
         boolean unread = entry.startsWith("Latest set of voters is ", from) && !entry.contains(" at offset -1");
         return unread ? Optional.of(RaftMessage.Break.UNREADABLE) : Optional.empty();
+    }
+
+    /** The voters in a transition to or from the leader's state. A restarted leader resigns too, but not from that state. */
+    static Optional<RaftMessage> leadership(String entry, int from) {
+        if (!entry.startsWith("Completed transition to ", from) || !entry.startsWith("[RaftManager ")) {
+            return Optional.empty();
+        }
+        try {
+            return Stream.of(RESIGNED, LEADER_STATE).map(form -> form.matcher(entry)).filter(Matcher::find).findFirst()
+                .map(line -> new RaftMessage.Led(Integer.parseInt(line.group(1)),
+                    LISTED_ID.matcher(line.group(2)).results().map(id -> Integer.valueOf(id.group(1))).sorted().toList()));
+        } catch (NumberFormatException tooLarge) {
+            return Optional.of(RaftMessage.Break.UNREADABLE);
+        }
     }
 
     private static RaftMessage voters(Matcher line) {

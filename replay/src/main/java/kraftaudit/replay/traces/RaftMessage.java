@@ -1,5 +1,6 @@
 package kraftaudit.replay.traces;
 
+import java.util.List;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -27,6 +28,10 @@ public sealed interface RaftMessage {
 
     /** It has begun to lead or to follow. */
     record Entered(int epoch, boolean leads) implements RaftMessage {
+    }
+
+    /** It led an epoch with these voters. It logs them when it becomes the leader, and again when it steps down. */
+    record Led(int epoch, List<Integer> voters) implements RaftMessage {
     }
 
     /** As the leader, it has given up adding a voter before it wrote anything. */
