@@ -20,6 +20,7 @@ import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.LogState;
@@ -46,6 +47,10 @@ final class FoundProfile {
      * still found. A checkpoint is no such place, since it holds the records of every other feature too.
      */
     static int key(Profile assumed, List<DirectoryScan> scans) {
+        if (ClusterIdRequirement.isWaived(assumed)) {
+            // The statement is false if the files have the record under any key.
+            return key(Profiles.builtIn().get(0), scans);
+        }
         if (!Profiles.isBuiltIn(assumed)) {
             return assumed.apiKey();
         }

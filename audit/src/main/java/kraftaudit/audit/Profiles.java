@@ -53,13 +53,16 @@ public final class Profiles {
     /**
      * The profile for the value of an option.
      *
-     * @param nameOrFile name of a built-in profile, numbers such as {@code key=29,level=31}, or path of a JSON file
+     * @param nameOrFile name of a built-in profile, {@code none}, numbers such as {@code key=29,level=31}, or path of a JSON file
      */
     public static Profile find(String nameOrFile) throws BadProfile {
         for (Profile profile : BUILT_IN) {
             if (profile.name().equalsIgnoreCase(nameOrFile)) {
                 return profile.byChoice();
             }
+        }
+        if (nameOrFile.equalsIgnoreCase("none")) {
+            return numbered("none", BUILT_IN.get(0).apiKey(), ClusterIdRequirement.NO_LEVEL, false).byChoice();
         }
         Matcher numbers = NUMBERS.matcher(nameOrFile);
         if (numbers.matches()) {

@@ -55,7 +55,8 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
         return switch (now.result()) {
             case FAIL -> new Readiness(State.BROKEN, List.of(), ClusterIdWords.whyItFails(table));
             case UNDECIDED -> new Readiness(State.UNKNOWN, List.of(), ClusterIdWords.whyUndecided(table));
-            case NOT_APPLICABLE -> notNeeded(level, analysis);
+            case NOT_APPLICABLE -> ClusterIdWords.exemption(table).map(why -> new Readiness(State.NOT_NEEDED, List.of(), why))
+                .orElseGet(() -> notNeeded(level, analysis));
             case PASS -> new Readiness(State.RECORDED, List.of(), "cluster id " + now.id().orElseThrow()
                 + now.level().map(known -> ", metadata.version " + level).orElse("")
                 + now.bootstrap().map(file -> ", in " + file.file().ownName()).orElse("")
@@ -84,13 +85,16 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
     /** For the first screen: what blocks an upgrade is the same for nearly every cluster. */
     Answer brief(ClusterReport report) {
         return new NodeAnswer(CHECK, asCheck().answer(), switch (state) {
-            case NOT_NEEDED -> ClusterIdNow.of(CheckedLog.undated(report)).level()
-                .map(level -> "metadata.version " + MetadataVersions.name(level))
-                .orElse("no metadata.version is set yet") + "; " + ClusterIdWords.agreement(report.analysis());
+            case NOT_NEEDED -> whyNotNeeded(CheckedLog.undated(report)) + "; " + ClusterIdWords.agreement(report.analysis());
             case RECORDED -> report.cluster().clusterIds().isEmpty() ? reason : "the cluster id is recorded as KIP-1262 requires";
             case BROKEN -> ClusterIdWords.reason(CheckedLog.undated(report)).orElse(reason);
             case UNKNOWN -> reason;
         });
+    }
+
+    private static String whyNotNeeded(CheckedLog table) {
+        return ClusterIdWords.exemption(table).orElseGet(() -> ClusterIdNow.of(table).level()
+            .map(level -> "metadata.version " + MetadataVersions.name(level)).orElse("no metadata.version is set yet"));
     }
 
     private static List<String> obstacles(Analysis analysis, int first) {

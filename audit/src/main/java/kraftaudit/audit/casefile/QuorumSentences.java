@@ -28,6 +28,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.clusterid.ClusterIdRequirement;
 
 /** The central table of one cluster, summed up in a sentence for each question of an auditor. */
 public final class QuorumSentences {
@@ -195,6 +196,9 @@ public final class QuorumSentences {
         Profile profile = cluster.report().analysis().profile();
         QuorumTable table = cluster.table();
         String summary = English.sentences(List.of(ClusterIdWords.summary(table))) + ".";
+        if (ClusterIdRequirement.isWaived(profile)) {
+            return summary;
+        }
         Optional<String> numbers = Lookalikes.found(profile);
         if (numbers.isPresent()) {
             return summary + " The record was " + numbers.get() + ".";

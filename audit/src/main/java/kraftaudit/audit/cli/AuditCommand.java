@@ -161,7 +161,7 @@ final class AuditCommand extends CaptureCommand {
     }
 
     @Override
-    CaptureInput load(Capture capture, Pipe.Settings settings, boolean hashes) {
+    CaptureInput load(Capture capture, Pipe.Settings settings, boolean hashes) throws WrongUsage {
         CaptureInput loaded = super.load(capture, settings, hashes);
         return upgrade.flatMap(Release::parse).map(loaded::upgradingTo).orElse(loaded);
     }

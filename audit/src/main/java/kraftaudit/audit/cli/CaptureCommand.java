@@ -23,6 +23,7 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.lives.LoggedLists;
 import picocli.CommandLine.Mixin;
@@ -192,7 +193,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     }
 
     /** Reads and replays, with a line of progress. */
-    CaptureInput load(Capture capture, Pipe.Settings settings, boolean hashes) {
+    CaptureInput load(Capture capture, Pipe.Settings settings, boolean hashes) throws WrongUsage {
         long begun = System.nanoTime();
         long files = capture.directories().stream().mapToLong(d -> d.files().size()).sum();
         long bytes = capture.directories().stream().flatMap(d -> d.files().stream()).filter(f -> f.kind().used())
@@ -204,6 +205,10 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
             loaded = Pipe.load(capture, settings, drawsProgress() ? line : Pipe.Progress.NONE, hashes);
         }
         remark(() -> String.format(Locale.ROOT, "read and replayed in %.1f s", (System.nanoTime() - begun) / 1e9));
+        if (ClusterIdRequirement.isWaived(settings.profile())
+            && loaded.clusters().stream().anyMatch(ClusterIdRequirement::isRecordedIn)) {
+            throw new WrongUsage("--profile none: these files contain a ClusterIdRecord, so this Kafka implements KIP-1262");
+        }
         boolean oneSeries = loaded.clusters().size() == 1 && loaded.clusters().get(0).series().hasSeveralTimes();
         boolean oneLargeCluster = loaded.clusters().size() == 1 && loaded.clusters().get(0).copies().stream()
             .map(copy -> copy.id().nodeId()).distinct().count() == loaded.clusters().get(0).copies().size();

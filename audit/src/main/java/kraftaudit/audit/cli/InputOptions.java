@@ -40,7 +40,8 @@ final class InputOptions {
     @Option(names = "--profile", paramLabel = "NAME|FILE",
         description = "which record key and metadata.version level carry KIP-1262: kip-1262, kip-1262-draft, "
             + "numbers such as key=29,level=31, or a JSON file with name, apiKey, schema, firstLevel. With a profile, a missing "
-            + "record fails the check; by default it fails only if the files show that this Kafka writes the record")
+            + "record fails the check; by default it fails only if the files show that this Kafka writes the record. "
+            + "The value none states that this Kafka does not implement KIP-1262")
     private Optional<String> profile = Optional.empty();
 
     @Option(names = "--schemas", paramLabel = "DIR",

@@ -107,7 +107,7 @@ public enum RuleId {
     M11(about(CLUSTER_ID).failing(CLUSTER_ID_RECORDED).symptomOf(M10, M13)),
     M12(about(CLUSTER_ID).failing(CLUSTER_ID_RECORDED)),
     M14(about(CLUSTER_ID).failing(CLUSTER_ID_RECORDED).symptomOf(M12)),
-    M15(about(CLUSTER_ID).failing(CLUSTER_ID_RECORDED)),
+    M15(about(CLUSTER_ID).leavingOpen(CLUSTER_ID_RECORDED)),
     N01(about(DIRECTORIES)),
     M16(about(CLUSTER_ID).under(CLUSTER_ID_SAME).symptomOf(N01)),
     C02(about(CHECKPOINTS).failing(FILES_INTACT)),

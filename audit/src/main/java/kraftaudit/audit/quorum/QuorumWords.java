@@ -286,7 +286,7 @@ public final class QuorumWords {
             case UNDECIDED -> row.facts().isEmpty() ? withoutRecords(row) : "undecided";
             case FAIL -> switch (row.facts().orElseThrow().check()) {
                 case MISSING -> "FAILS: missing";
-                case DIFFERS -> row.lacksIdOfVoter() ? "FAILS M15" : "FAILS: differs";
+                case DIFFERS -> "FAILS: differs";
                 case PREMATURE -> "FAILS: too early";
                 default -> "FAILS " + English.list(row.brokenRules(Family.M));
             };

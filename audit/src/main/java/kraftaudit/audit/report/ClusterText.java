@@ -16,6 +16,7 @@ import kraftaudit.audit.rules.ClusterIdRecords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
@@ -53,9 +54,11 @@ final class ClusterText {
         List<List<String>> facts = new ArrayList<>();
         facts.add(List.of("cluster id", identity(cluster)));
         cluster.main().ifPresent(branch -> facts(facts, cluster, branch));
-        facts.add(List.of("profile", report.profile().name() + (report.profile().provisional() ? ", provisional" : "")
-            + ": ClusterIdRecord is key "
-            + report.profile().apiKey() + ", from metadata.version " + report.profile().firstLevel() + " on"));
+        String numbers = ClusterIdRequirement.isWaived(report.profile()) ? "the operator stated that no ClusterIdRecord is needed"
+            : "ClusterIdRecord is key " + report.profile().apiKey() + ", from metadata.version " + report.profile().firstLevel()
+                + " on";
+        facts.add(List.of("profile", report.profile().name() + (report.profile().provisional() ? ", provisional" : "") + ": "
+            + numbers));
         return facts;
     }
 

@@ -23,6 +23,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.settings.Releases;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.copy.EpochRange;
@@ -225,7 +226,8 @@ final class TransactionRules {
         LogState.Sourced data) {
         long offset = data.event().at().offset();
         Optional<Event.FeatureLevel> level = state.events().only(Event.FeatureLevel.class)
-            .filter(e -> e.at().offset() == offset && e.name().equals(LogState.METADATA_VERSION)).findFirst();
+            .filter(e -> e.at().offset() == offset)
+            .filter(e -> e.name().equals(LogState.METADATA_VERSION) || e.name().equals(Releases.CONFLUENT_LEVEL)).findFirst();
         if (level.isEmpty()) {
             verdict.broken(Where.event(data), "first record at " + offset, "metadata.version",
                 "another record, as in logs from before 3.3");

@@ -10,7 +10,7 @@ public enum ClusterIdCheck {
     RECORDED,
     /** The metadata.version requires it, and there is none. */
     MISSING,
-    /** It differs from a meta.properties or from an earlier record, or a voter's meta.properties has none. */
+    /** It differs from a meta.properties or from an earlier record. */
     DIFFERS,
     /** It was written at a metadata.version that does not support it. */
     PREMATURE,
@@ -24,9 +24,9 @@ public enum ClusterIdCheck {
     public Result result() {
         return switch (this) {
             case MISSING, DIFFERS, PREMATURE -> Result.FAIL;
-            case MATCHES, RECORDED -> Result.PASS;
+            case MATCHES -> Result.PASS;
             case NOT_REQUIRED -> Result.NOT_APPLICABLE;
-            case UNKNOWN -> Result.UNDECIDED;
+            case UNKNOWN, RECORDED -> Result.UNDECIDED;
         };
     }
 

@@ -34,6 +34,8 @@ public final class ClusterIdSpans {
     private final ClusterIdWrites writes;
     private final Steps<Integer> levels;
     private final Steps<String> ids;
+    private final boolean isConfluent;
+    private final boolean isOlderConfluent;
     /** A batch is committed as a whole, so a level and an id in one batch take effect together, after the later of the two. */
     private final Map<Long, Long> lastInBatch = new HashMap<>();
     private final NavigableSet<Long> borders = new TreeSet<>();
@@ -45,7 +47,8 @@ public final class ClusterIdSpans {
      * @param required whether that level requires the record; empty if the level is unknown, or only a guess says so
      * @param id       the recorded cluster id
      */
-    public record InForce(Optional<Integer> level, Optional<Boolean> required, Optional<String> id, ClusterIdCheck check) {
+    public record InForce(Optional<Integer> level, Optional<Boolean> required, Optional<String> id, ClusterIdCheck check,
+        Optional<Exemption> exemption) {
     }
 
     /**
@@ -63,6 +66,8 @@ public final class ClusterIdSpans {
         writes = new ClusterIdWrites(branch.state());
         levels = writes.level();
         ids = branch.state().clusterId();
+        isConfluent = branch.state().features().containsKey(CONFLUENT_LEVEL);
+        isOlderConfluent = isConfluent && requirement.isBeyondReleasesOf(cluster);
         branch.state().events().of(Event.ClusterId.class, Event.FeatureLevel.class).stream().map(LogState.Sourced::event)
             .filter(event -> !(event instanceof Event.FeatureLevel level) || level.name().equals(LogState.METADATA_VERSION))
             .map(Event::at).collect(Collectors.groupingBy(RecordAt::baseOffset)).values()
@@ -101,9 +106,30 @@ public final class ClusterIdSpans {
     public InForce at(long highWatermark) {
         long offset = lastInEffect(highWatermark);
         Step<Integer> level = levels.at(offset);
-        boolean levelKnown = level.known() && !branch.state().features().containsKey(CONFLUENT_LEVEL);
-        Optional<Boolean> required = levelKnown ? requirement.isRequiredAt(level.value().orElse(0)) : Optional.empty();
-        return new InForce(level.value(), required, ids.at(offset).value(), check(required, offset));
+        boolean levelKnown = level.known() && !isConfluent;
+        Optional<String> id = ids.at(offset).value();
+        Optional<Exemption> exemption = levelKnown || id.isPresent() ? Optional.empty() : exemption(offset);
+        Optional<Boolean> required = levelKnown ? requirement.isRequiredAt(level.value().orElse(0)) : exemption.map(any -> false);
+        return new InForce(level.value(), required, id, check(required, offset), exemption);
+    }
+
+    private Optional<Exemption> exemption(long offset) {
+        if (requirement.firstLevel() == ClusterIdRequirement.NO_LEVEL) {
+            return Optional.of(Exemption.OPERATOR);
+        }
+        if (isOlderConfluent) {
+            return Optional.of(Exemption.CONFLUENT_RELEASE);
+        }
+        return levels.steps().stream().filter(step -> step.offset() > offset && step.value().isPresent()).findFirst()
+            .filter(next -> !isConfluent && !supports(next)).map(next -> Exemption.LATER_LEVEL);
+    }
+
+    /** The check for high watermarks whose records are missing. A recorded id cannot be changed or removed in between. */
+    public ClusterIdCheck across(long first, long last) {
+        if (first > 0 && at(first - 1).check() == ClusterIdCheck.MATCHES && at(last + 1).check() == ClusterIdCheck.MATCHES) {
+            return ClusterIdCheck.MATCHES;
+        }
+        return at(last + 1).check() == ClusterIdCheck.NOT_REQUIRED ? ClusterIdCheck.NOT_REQUIRED : ClusterIdCheck.UNKNOWN;
     }
 
     /** The ranges of offsets in which the level supports the record. */
@@ -178,9 +204,6 @@ public final class ClusterIdSpans {
         }
         if (notRequired && isPremature(id)) {
             return ClusterIdCheck.PREMATURE;
-        }
-        if (cluster.copies().stream().anyMatch(copy -> UnnamedVoters.lacksRecordedId(cluster, copy))) {
-            return ClusterIdCheck.DIFFERS;
         }
         if (!UnnamedVoters.of(cluster).isEmpty()) {
             return ClusterIdCheck.UNKNOWN;

@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.Need;
+import kraftaudit.audit.Severity;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.CaptureHistory;
@@ -27,6 +30,12 @@ public record ClusterIdNow(Result result, Optional<Integer> level, Optional<Stri
             .orElseGet(() -> new ClusterIdNow(last.clusterIdResult(), last.facts().flatMap(QuorumRow.Facts::level),
                 last.facts().flatMap(QuorumRow.Facts::clusterId), Optional.empty()));
         return ClusterIdWords.fails(table) ? new ClusterIdNow(Result.FAIL, now.level, now.id, now.bootstrap) : now;
+    }
+
+    /** One version of KIP-1262 allows a voter without a cluster.id, so M15 only leaves the check undecided. */
+    static boolean isFailedBy(Finding finding) {
+        return finding.rule().needs().contains(Need.PROFILE) && finding.severity() != Severity.NOTE
+            && !RuleId.M15.is(finding.ruleId());
     }
 
     /** The result in the terms of a row. */

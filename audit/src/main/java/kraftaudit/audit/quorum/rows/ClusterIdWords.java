@@ -6,15 +6,14 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
-import kraftaudit.audit.Need;
 import kraftaudit.audit.Profiles;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.ClusterIdCheck.Result;
+import kraftaudit.replay.clusterid.ClusterIdRequirement;
+import kraftaudit.replay.clusterid.Exemption;
 import kraftaudit.replay.clusterid.UnnamedVoters;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
@@ -114,8 +113,25 @@ public final class ClusterIdWords {
             return "undecided at " + where(table, Result.UNDECIDED);
         }
         QuorumRow.Facts last = decided.get(decided.size() - 1).facts().orElseThrow();
-        return "not applicable " + (last.level().isEmpty() ? "before a metadata.version is set"
-            : "at metadata.version " + last.levelName()) + undecided;
+        return "not applicable " + whereNotNeeded(last) + undecided;
+    }
+
+    /** Such as {@code at metadata.version 4.4-IV2}. */
+    public static String whereNotNeeded(QuorumRow.Facts facts) {
+        if (ClusterIdRequirement.isWaived(facts.profile())) {
+            return "according to the operator's statement (--profile none)";
+        } else if (facts.exemption().isPresent()) {
+            return facts.exemption().get() == Exemption.CONFLUENT_RELEASE ? "in this release of Confluent Server"
+                : "even at a later metadata.version";
+        }
+        return facts.level().isEmpty() ? "before a metadata.version is set" : "at metadata.version " + facts.levelName();
+    }
+
+    /** Why the record is not needed at the end of the log, unless the level says so. */
+    public static Optional<String> exemption(CheckedLog table) {
+        return table.rows().get(table.rows().size() - 1).facts()
+            .filter(facts -> facts.exemption().isPresent() || ClusterIdRequirement.isWaived(facts.profile()))
+            .map(facts -> "no record is needed " + whereNotNeeded(facts));
     }
 
     /** Why the check fails or is undecided. */
@@ -138,7 +154,7 @@ public final class ClusterIdWords {
 
     /** Whether the check is undecided although the log is there. */
     private static boolean isOpen(QuorumRow.Facts facts) {
-        return facts.check() == ClusterIdCheck.UNKNOWN && (facts.mayBeRequired() || facts.clusterId().isPresent());
+        return facts.check().result() == Result.UNDECIDED && (facts.mayBeRequired() || facts.clusterId().isPresent());
     }
 
     /** Why the check fails or is undecided in a row. */
@@ -147,8 +163,7 @@ public final class ClusterIdWords {
         String notShown = facts.clusterId().isPresent() ? UnnamedVoters.WHY_UNDECIDED : NOT_SHOWN;
         return switch (facts.check()) {
             case MISSING -> Optional.of("the metadata.version requires a cluster id record, and there is none");
-            case DIFFERS -> Optional.of(row.lacksIdOfVoter() ? whyBroken(RuleId.M15)
-                : "the recorded cluster id differs from that of a node or of an earlier record");
+            case DIFFERS -> Optional.of("the recorded cluster id differs from that of a node or of an earlier record");
             case PREMATURE -> Optional.of(whyBroken(RuleId.M13));
             case UNKNOWN -> Optional.of(!facts.mayBeRequired() ? notShown
                 : Profiles.whyUndecided(facts.profile(), facts.level().orElseThrow()));
@@ -165,7 +180,6 @@ public final class ClusterIdWords {
             case M12 -> "a second, different cluster id is recorded";
             case M13 -> "the cluster id was recorded before the metadata.version supported it";
             case M14 -> "a node and the metadata log have different cluster ids";
-            case M15 -> "a controller that can lead has no cluster.id in its meta.properties";
             case M16 -> "the nodes have different cluster ids in meta.properties";
             case M17 -> "a checkpoint does not have exactly one cluster id record";
             default -> "the cluster id records are not as KIP-1262 requires";
@@ -177,8 +191,7 @@ public final class ClusterIdWords {
     }
 
     public static List<String> brokenRules(CheckedLog table) {
-        return table.cluster().findings().stream()
-            .filter(finding -> finding.rule().needs().contains(Need.PROFILE) && finding.severity() != Severity.NOTE)
+        return table.cluster().findings().stream().filter(ClusterIdNow::isFailedBy)
             .map(Finding::ruleId).distinct().sorted().toList();
     }
 

@@ -12,6 +12,7 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.clusterid.Exemption;
 
 /**
  * A stretch in which neither the answer about the voters, nor the metadata.version, nor the cluster id record changed.
@@ -44,7 +45,7 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
      * @param profile   the numbers that the check assumes
      */
     public record Facts(VoterAnswer voters, Optional<Integer> level, Optional<Boolean> required, Optional<String> clusterId,
-        ClusterIdCheck check, Profile profile) {
+        ClusterIdCheck check, Profile profile, Optional<Exemption> exemption) {
         /** Whether the check is undecided because it is not settled which level requires the record. */
         boolean mayBeRequired() {
             return level.isPresent() && required.isEmpty() && clusterId.isEmpty();
@@ -53,7 +54,7 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         /** The name of the metadata.version. */
         public String levelName() {
             return level().map(known -> MetadataVersions.isKnown(known) ? MetadataVersions.name(known) : "level " + known)
-                .orElse(required().isPresent() ? "not set" : "unknown");
+                .orElse(required().isPresent() && exemption.isEmpty() ? "not set" : "unknown");
         }
 
         /** Whether the voters are known, or their unproven record keeps the known nodes, as a new address does. */
@@ -81,7 +82,7 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
             return Result.FAIL;
         }
         boolean voters = known.nodesAreKnown() || known.voters().bootstrap();
-        return voters && known.check() != ClusterIdCheck.UNKNOWN ? Result.PASS : Result.UNDECIDED;
+        return voters && clusterIdResult() != ClusterIdCheck.Result.UNDECIDED ? Result.PASS : Result.UNDECIDED;
     }
 
     /** The word for its voters. */
@@ -103,12 +104,6 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
     public boolean failsByProfile() {
         return facts.filter(known -> known.check().fails()).isPresent() || !List.of(RuleId.M16.name())
             .containsAll(brokenRules(Family.M));
-    }
-
-    /** Whether the recorded id only differs in that a voter has none. */
-    public boolean lacksIdOfVoter() {
-        return brokenRules.contains(RuleId.M15.name()) && !brokenRules.contains(RuleId.M12.name())
-            && !brokenRules.contains(RuleId.M14.name());
     }
 
     /** The broken rules about elections (E), the voters (V) or the cluster id (M). */

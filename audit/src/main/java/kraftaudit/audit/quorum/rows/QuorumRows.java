@@ -148,7 +148,8 @@ public final class QuorumRows {
 
     private Facts facts(VoterAnswer answer, long highWatermark) {
         ClusterIdSpans.InForce then = clusterIdsAt(highWatermark).at(highWatermark);
-        return new Facts(answer, then.level(), then.required(), then.id(), then.check(), report.analysis().profile());
+        return new Facts(answer, then.level(), then.required(), then.id(), then.check(), report.analysis().profile(),
+            then.exemption());
     }
 
     private long begins(QuorumRow row) throws IOException {
@@ -199,7 +200,6 @@ public final class QuorumRows {
             case M10 -> facts.check() == ClusterIdCheck.MISSING;
             case M12, M14 -> facts.check() == ClusterIdCheck.DIFFERS;
             case M13 -> facts.check() == ClusterIdCheck.PREMATURE;
-            case M15 -> facts.clusterId().isPresent() && finding.severity() != Severity.NOTE;
             case R01 -> facts.voters().disputed();
             case E12 -> facts.voters().actedOn().isPresent() && finding.where().offset().stream().anyMatch(election ->
                 election < row.last().orElseThrow() && finding.where().epoch().equals(branch.held().epochAt(election)));
@@ -211,7 +211,7 @@ public final class QuorumRows {
     /** A rule about the cluster id or a safety rule about the voters. M10 points at its level, and the row shows its effect. */
     private static boolean failsTheTable(Finding finding) {
         if (finding.rule().needs().contains(Need.PROFILE)) {
-            return finding.severity() != Severity.NOTE && !RuleId.M10.is(finding.ruleId());
+            return ClusterIdNow.isFailedBy(finding) && !RuleId.M10.is(finding.ruleId());
         }
         return finding.rule().family() == Family.V && finding.severity() == Severity.VIOLATION;
     }
