@@ -3,7 +3,6 @@ package kraftaudit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,10 +28,12 @@ import kraftaudit.audit.changes.KnownMoment;
 import kraftaudit.audit.changes.LoggedChange;
 import kraftaudit.audit.check.Checked;
 import kraftaudit.audit.compliance.ComplianceCheck;
+import kraftaudit.audit.compliance.LostChanges;
 import kraftaudit.audit.disk.Usage;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.rules.Rules;
@@ -188,19 +189,21 @@ public final class KraftAudit implements AutoCloseable {
     /**
      * Like {@link #check()}, for a period or with optional controls.
      *
-     * @throws IllegalArgumentException if the period ends before it begins
+     * @throws IllegalArgumentException if the period ends before it begins, or an accepted change is unknown
      */
     public List<Compliance> check(ComplianceRequest request) throws IOException {
-        List<Period> periods = new ArrayList<>();
-        if (request.since().isPresent() || request.until().isPresent()) {
-            for (CaptureHistory cluster : clusters()) {
-                periods.add(Period.between(request.since(), request.until(), cluster));
+        for (CaptureHistory cluster : clusters()) {
+            if (AskedPeriod.of(request, cluster).isReversed()) {
+                throw new IllegalArgumentException("the period ends before it begins");
             }
         }
-        if (request.until().isPresent() && periods.stream().anyMatch(Period::isReversed)) {
-            throw new IllegalArgumentException("the period ends before it begins");
+        AuditReport report = ComplianceCheck.applyRules(capture);
+        List<Checked> all = Checked.all(report, ComplianceCheck.all(report, request));
+        Optional<String> unknown = LostChanges.unknownId(request, all.stream().flatMap(one -> one.lostIds().stream()).toList());
+        if (unknown.isPresent()) {
+            throw new IllegalArgumentException(unknown.get());
         }
-        return Checked.all(ComplianceCheck.applyRules(capture), periods, request).stream().map(Checked::compliance).toList();
+        return all.stream().map(Checked::compliance).toList();
     }
 
     private QuorumTable table(CaptureHistory cluster) throws IOException {

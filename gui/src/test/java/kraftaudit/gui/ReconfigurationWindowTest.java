@@ -81,7 +81,8 @@ class ReconfigurationWindowTest {
     void theHeaderHasTheVerdictAndAClickShowsItsControls() {
         opened.open("split-quorum").shows("check", "Compliance: FAIL");
         opened.run(((Button) opened.node("check"))::fire);
-        opened.view().exploration().explorer().compliance().controls().forEach(one -> opened.shows("controls", one.title()));
+        opened.view().exploration().explorer().compliance().controls().keySet()
+            .forEach(one -> opened.shows("controls", one.title()));
     }
 
     @Test

@@ -28,11 +28,19 @@ public final class BeyondCopies {
         return of(history, recovery, ids -> Names.nodes("node", ids));
     }
 
+    /** The same without the signs that a copy is cut short: only those of a leader whose records no copy has. */
+    public static Optional<String> laterEpoch(CaptureHistory history, Recovery recovery) {
+        return epoch(history, lastEpoch(history)).or(() -> led(history, recovery, ids -> Names.nodes("node", ids)));
+    }
+
     /** @param names says what to call some nodes */
     static Optional<String> of(CaptureHistory history, Recovery recovery, Function<List<Integer>, String> names) {
-        return epoch(history, lastEpoch(history)).or(() -> records(history, recovery))
-            .or(() -> leader(history, recovery).map(leader -> names.apply(List.of(leader.id())) + " led epoch " + leader.epoch()
-                + ", but the files contain no record of that epoch"));
+        return epoch(history, lastEpoch(history)).or(() -> records(history, recovery)).or(() -> led(history, recovery, names));
+    }
+
+    private static Optional<String> led(CaptureHistory history, Recovery recovery, Function<List<Integer>, String> names) {
+        return leader(history, recovery).map(leader -> names.apply(List.of(leader.id())) + " led epoch " + leader.epoch()
+            + ", but the files contain no record of that epoch");
     }
 
     /**

@@ -12,11 +12,21 @@ import java.util.OptionalDouble;
  * @param summary        the reason for the verdict, in one or two sentences
  * @param from           the beginning of the period; empty if the copies do not show it, like {@code until}
  * @param coveredPercent how much of the period the copies cover; empty if its times are unknown
+ * @param notes          sentences about what does not decide the verdict, such as a fault outside the period
+ * @param nextSteps      what to do; empty for a PASS
  */
 public record Compliance(String clusterId, String summary, Optional<Instant> from, Optional<Instant> until,
-    OptionalDouble coveredPercent, List<Control> controls) {
+    OptionalDouble coveredPercent, List<Control> controls, List<String> notes, List<String> nextSteps) {
     public Compliance {
         controls = List.copyOf(controls);
+        notes = List.copyOf(notes);
+        nextSteps = List.copyOf(nextSteps);
+    }
+
+    /** Without notes and next steps. */
+    public Compliance(String clusterId, String summary, Optional<Instant> from, Optional<Instant> until,
+        OptionalDouble coveredPercent, List<Control> controls) {
+        this(clusterId, summary, from, until, coveredPercent, controls, List.of(), List.of());
     }
 
     /** The result of a control. A verdict is never {@link #NOT_APPLICABLE}. */

@@ -2,6 +2,7 @@ package kraftaudit.audit.answers;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -9,30 +10,47 @@ import java.util.Optional;
  *
  * @param expectedVoters node ids; empty for no such control
  * @param maxAge         how old the newest record may be, by this machine's clock
+ * @param strict         whether an election of a dynamic quorum that no text log covers is INCOMPLETE
+ * @param accepted       the reason for each lost change that was given up on purpose, by the id in its next step
  */
 public record ComplianceRequest(Optional<Moment> since, Optional<Moment> until, List<Integer> expectedVoters,
-    Optional<Duration> maxAge) {
+    Optional<Duration> maxAge, boolean strict, Map<String, String> accepted) {
     /** Everything that the copies cover, without optional controls. */
     public static final ComplianceRequest DEFAULT = new ComplianceRequest(Optional.empty(), Optional.empty(), List.of(),
         Optional.empty());
 
     public ComplianceRequest {
         expectedVoters = expectedVoters.stream().distinct().sorted().toList();
+        accepted = Map.copyOf(accepted);
+    }
+
+    /** Not strict, and without accepted changes. */
+    public ComplianceRequest(Optional<Moment> since, Optional<Moment> until, List<Integer> expectedVoters,
+        Optional<Duration> maxAge) {
+        this(since, until, expectedVoters, maxAge, false, Map.of());
     }
 
     public ComplianceRequest withSince(Moment first) {
-        return new ComplianceRequest(Optional.of(first), until, expectedVoters, maxAge);
+        return new ComplianceRequest(Optional.of(first), until, expectedVoters, maxAge, strict, accepted);
     }
 
     public ComplianceRequest withUntil(Moment last) {
-        return new ComplianceRequest(since, Optional.of(last), expectedVoters, maxAge);
+        return new ComplianceRequest(since, Optional.of(last), expectedVoters, maxAge, strict, accepted);
     }
 
     public ComplianceRequest withExpectedVoters(List<Integer> ids) {
-        return new ComplianceRequest(since, until, ids, maxAge);
+        return new ComplianceRequest(since, until, ids, maxAge, strict, accepted);
     }
 
     public ComplianceRequest withMaxAge(Duration age) {
-        return new ComplianceRequest(since, until, expectedVoters, Optional.of(age));
+        return new ComplianceRequest(since, until, expectedVoters, Optional.of(age), strict, accepted);
+    }
+
+    public ComplianceRequest withStrict(boolean needsTextLogs) {
+        return new ComplianceRequest(since, until, expectedVoters, maxAge, needsTextLogs, accepted);
+    }
+
+    public ComplianceRequest withAccepted(Map<String, String> reasonsById) {
+        return new ComplianceRequest(since, until, expectedVoters, maxAge, strict, reasonsById);
     }
 }

@@ -27,6 +27,7 @@ final class MomentParser {
     private static final Pattern SECONDS = Pattern.compile("([0-9]{10})[.,]([0-9]{1,9})");
     private static final Pattern AMOUNT = Pattern.compile("([0-9]{1,9}) ?(s|m(?:in)?|h|d|w) ?");
     private static final Pattern BEFORE = Pattern.compile("-(?:" + AMOUNT.pattern() + "){1,4}");
+    private static final Pattern MONTHS = Pattern.compile("^-[0-9]+ ?M(?![Ii])");
     private static final Pattern DATE = Pattern.compile("([0-9]{4})[-/]([0-9]{1,2})[-/]([0-9]{1,2})(?:(?:[Tt_]|,? )(.+))?");
     private static final Pattern COMPACT = Pattern.compile("^([0-9]{4})([0-9]{2})([0-9]{2})[Tt]([0-9]{2})([0-9]{2})([0-9]{2})");
     private static final Pattern CLOCK = Pattern.compile("(?i)([0-9]{1,2}):([0-9]{2})(?::([0-9]{2})(?:[.,]([0-9]{1,9}))?)?"
@@ -65,6 +66,10 @@ final class MomentParser {
                 Duration.ofMillis(1)));
         }
         if (BEFORE.matcher(lower).matches()) {
+            if (MONTHS.matcher(text).find()) {
+                throw new IllegalArgumentException("'" + text + "' could mean months or minutes; write m for minutes, or give "
+                    + "days, such as 90d");
+            }
             return Optional.of(before(lower));
         }
         Matcher date = DATE.matcher(COMPACT.matcher(text).replaceFirst("$1-$2-$3T$4:$5:$6"));
@@ -73,7 +78,11 @@ final class MomentParser {
         }
         LocalDate day = LocalDate.of(Integer.parseInt(date.group(1)), Integer.parseInt(date.group(2)),
             Integer.parseInt(date.group(3)));
-        return date.group(4) == null ? Optional.of(day(day, zone)) : clock(date.group(4), zone).map(clock -> time(day, clock));
+        String rest = date.group(4);
+        if (rest == null || Character.isLetter(rest.charAt(0)) || rest.startsWith("+") || rest.startsWith("-")) {
+            return Optional.of(day(day, rest == null ? zone : Zone.parse(rest)));
+        }
+        return clock(rest, zone).map(clock -> time(day, clock));
     }
 
     private static Moment number(long number, ZoneId zone) {

@@ -14,6 +14,7 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -29,49 +30,42 @@ import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.ClusterIdRequirement;
+import kraftaudit.replay.traces.StaticList;
 
 /** The central table of one cluster, summed up in a sentence for each question of an auditor. */
 public final class QuorumSentences {
     private static final int NAMED = 4;
     private static final int DAYS_NAMED = 16;
 
-    private final ClusterCase cluster;
+    private final QuorumTable table;
     private final HistoryCoverage coverage;
     private final List<QuorumRow> examined;
 
-    public QuorumSentences(ClusterCase cluster) {
-        this.cluster = cluster;
-        coverage = cluster.table().coverage();
-        examined = cluster.table().rows().stream().filter(row -> row.facts().isPresent()).toList();
+    public QuorumSentences(QuorumTable table) {
+        this.table = table;
+        coverage = table.coverage();
+        examined = table.rows().stream().filter(row -> row.facts().isPresent()).toList();
     }
 
     /** From when until when, and how much of that the copies cover. */
     public String period() {
+        String bounds = English.sentences(List.of(CoverageSentences.period(coverage)));
         if (coverage.examined().isEmpty()) {
-            return cluster.period().map(period -> English.sentences(List.of(period.given().strip())) + ". ").orElse("")
-                + (isAllBeforeCluster() ? "That is before the cluster's first record." : "The copies hold no record of it.");
+            return bounds + (isAllBeforeCluster() ? ". That is before the cluster's first record."
+                : ". The copies hold no record of it.");
         }
-        if (!TimeWords.isTime(coverage.from()) || !TimeWords.isTime(coverage.until())) {
-            return "The copies do not show its dates.";
-        }
-        String bounds = CoverageSentences.times(coverage.from(), coverage.until())
-            + (cluster.period().isEmpty() ? " (all that the copies hold)" : "");
-        if (beginsBeforeCluster()) {
-            bounds += ". The cluster wrote its first record at " + When.text(cluster.table().rows().get(0).until());
+        if (table.period().equals(AskedPeriod.UNBOUNDED) && coverage.leftOut().isEmpty()) {
+            bounds += " (all that the copies hold)";
         }
         if (coverage.isComplete()) {
-            return bounds + (beginsBeforeCluster() ? ". The copies cover the rest." : ". The copies cover all of it.");
+            return bounds + ". The copies cover all of it.";
         }
         return bounds + ". The copies cover " + TimeWords.lasted(duration(coverage.examined())) + " ("
             + CoverageSentences.share(coverage) + ").";
     }
 
-    private boolean beginsBeforeCluster() {
-        return HistoryCoverage.isBeforeCluster(cluster.table().rows().get(0), cluster.table());
-    }
-
     private boolean isAllBeforeCluster() {
-        return cluster.table().rows().size() == 1 && beginsBeforeCluster();
+        return table.rows().size() == 1 && table.rows().get(0).place() == QuorumRow.Place.BEFORE_CLUSTER;
     }
 
     /** The times of the period that no copy holds; empty if there are none. */
@@ -81,8 +75,8 @@ public final class QuorumSentences {
             return Optional.empty();
         }
         if (missing.size() <= NAMED) {
-            return Optional.of(String.join("; ", missing.stream().map(QuorumSentences::stretch).toList())
-                + ". Nothing is known about what happened then.");
+            return Optional.of(String.join("; ", missing.stream().map(this::stretch).toList())
+                + ". No copy has the records of that time.");
         }
         if (missing.size() <= DAYS_NAMED && missing.stream().allMatch(row -> row.from() >= 0 && row.until() >= 0)) {
             return Optional.of(TimeWords.lasted(duration(missing)) + " in all: "
@@ -99,18 +93,19 @@ public final class QuorumSentences {
         return first + (first.equals(last) ? "" : " to " + last) + " (" + TimeWords.lasted(duration(List.of(row))) + ")";
     }
 
-    private static String stretch(QuorumRow row) {
+    private String stretch(QuorumRow row) {
         if (row.from() < 0 || row.until() < 0) {
             return row.from() < 0 ? "until " + TimeWords.second(row.until()) : "from " + When.text(row.from()) + " on";
         }
-        return When.text(row.from()) + " to " + When.text(row.until()) + " (" + TimeWords.lasted(duration(List.of(row))) + ")";
+        return CoverageSentences.times(row.from(), coverage.inclusive(row.until())) + " ("
+            + TimeWords.lasted(duration(List.of(row))) + ")";
     }
 
     /** Who the voters were, and whether that is proven. A failure comes first. */
     public String voters() {
         List<String> failures = new ArrayList<>();
         if (!where(facts -> facts.voters().disputed()).isEmpty()) {
-            Split.all(cluster.report().cluster()).forEach(split -> failures.add(split.sentence()));
+            Split.all(table.cluster().cluster()).forEach(split -> failures.add(split.sentence()));
         }
         if (examined.stream().anyMatch(row -> row.brokenRules().contains(RuleId.E12.name()))) {
             failures.add("A leader was elected without a majority of the voters.");
@@ -143,7 +138,9 @@ public final class QuorumSentences {
         boolean onlyDurable = latest.isOnlyDurable() && latest.span().from() > latest.branch().exposedEnd();
         String proof = onlyDurable ? " These voters can no longer be lost, but the copies do not show when they took effect."
             : " This is proven" + assuming(latest, last.first().orElseThrow()) + ".";
-        text += isStatic ? " They come from the settings of the nodes." : proof;
+        String assumed = latest.restsOn(StaticList.Basis.OPERATOR) ? " The operator stated them."
+            : " They come from the settings of the nodes.";
+        text += isStatic ? assumed : proof;
         if (examined.get(examined.size() - 1) != known.get(known.size() - 1)) {
             text += " For the end of the log, the voters are not proven.";
         } else if (!isStatic) {
@@ -153,7 +150,7 @@ public final class QuorumSentences {
     }
 
     private String outcomes() {
-        List<Reconfiguration> changes = cluster.table().changes();
+        List<Reconfiguration> changes = table.changes();
         if (changes.isEmpty()) {
             return "";
         }
@@ -170,7 +167,7 @@ public final class QuorumSentences {
 
     /** The voters of a row are proven by their own record. Later records need a proof of their own. */
     private String unprovenTail(QuorumRow last) {
-        long records = last.last().orElse(0) - cluster.report().cluster().provenEnd();
+        long records = last.last().orElse(0) - table.cluster().cluster().provenEnd();
         if (records <= 0) {
             return "";
         }
@@ -193,8 +190,7 @@ public final class QuorumSentences {
 
     /** The result of the cluster id check, and what it rests on. */
     public String clusterId() {
-        Profile profile = cluster.report().analysis().profile();
-        QuorumTable table = cluster.table();
+        Profile profile = table.cluster().analysis().profile();
         String summary = English.sentences(List.of(ClusterIdWords.summary(table))) + ".";
         if (ClusterIdRequirement.isWaived(profile)) {
             return summary;
@@ -208,7 +204,7 @@ public final class QuorumSentences {
             boolean compared = !where(facts -> facts.check() == ClusterIdCheck.MATCHES).isEmpty();
             return summary + (compared ? " The recorded id matches that of all copied nodes." : "");
         }
-        if (Profiles.isGuess(profile, cluster.report().cluster())) {
+        if (Profiles.isGuess(profile, table.cluster().cluster())) {
             return summary + " No released Kafka writes the record yet.";
         }
         return summary + (profile.provisional() ? " No released Kafka writes the record yet; the audit assumes that it is"

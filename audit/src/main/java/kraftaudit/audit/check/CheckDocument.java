@@ -21,7 +21,11 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
     /** @param capture null without {@code --each} */
     public record Cluster(String clusterId, Optional<String> capture, Result verdict, String summary, Optional<String> from,
         Optional<String> until, Optional<Double> coveredPercent, List<ControlRow> controls, List<HistoryRow> history,
-        List<String> notes) {
+        List<String> notes, List<String> statements, List<Step> nextSteps) {
+    }
+
+    /** @param options words for the command line that carry the step out; often empty */
+    public record Step(String text, List<String> options) {
     }
 
     /** The result of one control. */
@@ -38,7 +42,9 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
         List<ControlRow> controls = result.controls().stream()
             .map(one -> new ControlRow(one.id(), one.title(), one.result(), one.details(), one.evidence())).toList();
         return new Cluster(result.clusterId(), checked.capture(), result.verdict(), result.summary(), iso(result.from()),
-            iso(result.until()), result.coveredPercent().stream().boxed().findFirst(), controls, checked.rows(), checked.notes());
+            iso(result.until()), result.coveredPercent().stream().boxed().findFirst(), controls, checked.rows(), checked.notes(),
+            checked.decision().statements(),
+            checked.decision().allSteps().stream().map(step -> new Step(step.text(), step.options())).toList());
     }
 
     private static Optional<String> iso(Optional<Instant> time) {

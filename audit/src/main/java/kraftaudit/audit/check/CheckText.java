@@ -1,10 +1,21 @@
 package kraftaudit.audit.check;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.compliance.ComplianceWords;
+import kraftaudit.audit.compliance.Decision;
+import kraftaudit.audit.compliance.Judgement;
+import kraftaudit.audit.compliance.NextStep;
+import kraftaudit.audit.meaning.Control;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
@@ -12,6 +23,9 @@ import kraftaudit.audit.voters.LinesText;
 
 /** The text of {@code check}: the verdict, and below it the controls or the history. */
 public final class CheckText {
+    private static final int LABEL = "Next  ".length();
+
+    private final Set<List<String>> shown = new HashSet<>();
     private final Style style;
     private final Page page;
 
@@ -20,23 +34,51 @@ public final class CheckText {
         page = new Page(style);
     }
 
-    /** The controls of each cluster, with the evidence for those that failed. */
-    public String controls(List<Checked> clusters) {
+    /**
+     * The controls of each cluster, with the evidence for those that did not pass, and what to do next.
+     *
+     * @param command gives the command line of this run with other options
+     */
+    public String controls(List<Checked> clusters, Function<List<String>, String> command) {
         verdict(clusters);
         for (Checked cluster : clusters) {
             heading(cluster);
-            List<Compliance.Control> controls = cluster.compliance().controls();
-            page.table(2, controls.stream()
-                .map(one -> List.of(ComplianceWords.word(one.result()), one.title(), one.details())).toList());
-            controls.stream().filter(one -> one.result() == Result.FAIL && !one.evidence().isEmpty()).forEach(this::evidence);
+            Decision decision = cluster.decision();
+            page.table(2, rows(decision));
+            decision.controls().forEach(this::evidence);
+            labelled("Note", decision.compliance().notes());
+            labelled("Next", decision.steps().stream().map(NextStep::text).toList());
+            if (!decision.periods().isEmpty()) {
+                page.line(LABEL, LABEL, "Or check a part of the period that passes:");
+                decision.periods().forEach(period -> page.command(LABEL + 2, command.apply(period.options())));
+            }
         }
-        return page.blank().line(0, 2, "--history shows the voters over time, with every change and gap.").toString();
+        return page.toString();
     }
 
-    private void evidence(Compliance.Control failed) {
-        page.heading("Evidence for the failed control \"" + failed.title() + "\"");
-        for (String clause : failed.evidence().split("; ")) {
-            page.line(2, 4, "- " + clause);
+    private static List<List<String>> rows(Decision decision) {
+        List<List<String>> rows = new ArrayList<>();
+        Optional<Judgement> above = Optional.empty();
+        for (Map.Entry<Control, Judgement> control : decision.controls().entrySet()) {
+            Judgement own = control.getValue();
+            rows.add(List.of(ComplianceWords.word(own.result()), control.getKey().title(),
+                above.equals(Optional.of(own)) ? "For the same reason." : own.details()));
+            above = Optional.of(own);
+        }
+        return rows;
+    }
+
+    private void evidence(Control control, Judgement judgement) {
+        if (judgement.preventsPass() && !judgement.evidence().isEmpty() && shown.add(judgement.evidence())) {
+            page.heading("Why \"" + control.title() + "\" did not pass");
+            judgement.evidence().forEach(source -> page.line(2, 4, "- " + source));
+        }
+    }
+
+    private void labelled(String label, List<String> paragraphs) {
+        if (!paragraphs.isEmpty()) {
+            page.blank().line(0, LABEL, label + "  " + paragraphs.get(0));
+            paragraphs.stream().skip(1).forEach(paragraph -> page.line(LABEL, LABEL, paragraph));
         }
     }
 
@@ -49,6 +91,8 @@ public final class CheckText {
                 page.blank();
             }
             cluster.notes().forEach(note -> page.line(0, 2, note));
+            cluster.decision().statements().forEach(statement -> page.line(0, 2, statement));
+            labelled("Next", cluster.compliance().nextSteps());
         }
         return page.toString();
     }
@@ -59,8 +103,10 @@ public final class CheckText {
         List<List<String>> rows = new ArrayList<>(List.of(List.of("verdict", "capture", "reason")));
         for (Checked cluster : clusters) {
             Compliance result = cluster.compliance();
+            Stream<String> reason = result.verdict() == Result.PASS ? Stream.empty()
+                : Stream.of(result.summary(), result.nextSteps().get(0));
             rows.add(List.of(result.verdict().name(), cluster.capture().orElse(""),
-                result.verdict() == Result.PASS ? "" : result.summary()));
+                Stream.concat(reason, cluster.decision().statements().stream()).collect(Collectors.joining(" "))));
         }
         return page.blank().table(0, rows).toString();
     }
@@ -78,6 +124,6 @@ public final class CheckText {
 
     private void heading(Checked cluster) {
         page.blank().line(0, 2, cluster.capture().map(name -> name + ": ").orElse("")
-            + Words.cluster(cluster.compliance().clusterId()) + ", " + ComplianceWords.period(cluster.compliance()));
+            + Words.cluster(cluster.compliance().clusterId()) + ", " + cluster.decision().period());
     }
 }

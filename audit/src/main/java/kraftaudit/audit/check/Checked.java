@@ -1,21 +1,16 @@
 package kraftaudit.audit.check;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
-import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.Unread;
-import kraftaudit.audit.compliance.ComplianceCheck;
+import kraftaudit.audit.compliance.ClusterVerdict;
+import kraftaudit.audit.compliance.Decision;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumLine;
-import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.voters.LinesText;
 
@@ -26,40 +21,37 @@ import kraftaudit.audit.voters.LinesText;
  * @param lines   the cells of the history for people
  * @param rows    the history for programs
  * @param notes   sentences about what the history covers
+ * @param lostIds the changes that can be accepted
  */
-public record Checked(Optional<String> capture, Compliance compliance, List<List<String>> lines, List<HistoryRow> rows,
-    List<String> notes) {
-    public static Checked of(Compliance compliance, QuorumTable history) {
-        List<QuorumLine> lines = QuorumLines.ofHistory(history);
-        List<String> notes = new ArrayList<>(CoverageSentences.all(history));
-        history.cluster().cluster().main().map(QuorumWords::provenUpTo).ifPresent(notes::add);
-        return new Checked(Optional.empty(), compliance, LinesText.cells(lines), lines.stream().map(HistoryRow::of).toList(),
-            notes);
+public record Checked(Optional<String> capture, Decision decision, List<List<String>> lines, List<HistoryRow> rows,
+    List<String> notes, List<String> lostIds) {
+    public static Checked of(ClusterVerdict verdict) {
+        List<QuorumLine> lines = verdict.lines();
+        List<String> notes = new ArrayList<>(CoverageSentences.all(verdict.history()));
+        verdict.history().cluster().cluster().main().map(QuorumWords::provenUpTo).ifPresent(notes::add);
+        notes.addAll(verdict.compliance().notes());
+        return new Checked(Optional.empty(), verdict.decision(), LinesText.cells(lines),
+            lines.stream().map(line -> HistoryRow.of(line, verdict)).toList(), notes.stream().distinct().toList(),
+            verdict.lostIds());
     }
 
-    /**
-     * @param periods one for each cluster of the report, or none for all of each log
-     * @throws IOException if a file can no longer be read
-     */
-    public static List<Checked> all(AuditReport report, List<Period> periods, ComplianceRequest request) throws IOException {
-        List<Checked> all = new ArrayList<>();
-        for (ClusterReport cluster : report.clusters()) {
-            QuorumTable history = QuorumTable.of(cluster);
-            if (!periods.isEmpty()) {
-                history = history.within(AskedPeriod.of(periods.get(all.size()), request, cluster.analysis()));
-            }
-            all.add(of(ComplianceCheck.of(report, history, request), history));
-        }
-        return all.isEmpty() ? List.of(unreadable(Unread.sentence(report.findings()).orElse("no log directory"))) : all;
+    /** Never empty: a report without a cluster is INCOMPLETE. */
+    public static List<Checked> all(AuditReport report, List<ClusterVerdict> verdicts) {
+        return verdicts.isEmpty() ? List.of(unreadable(Unread.sentence(report.findings()).orElse("no log directory")))
+            : verdicts.stream().map(Checked::of).toList();
     }
 
     public static Checked unreadable(String reason) {
-        return new Checked(Optional.empty(), ComplianceCheck.unreadable(reason), List.of(),
-            List.of(HistoryRow.notExamined(reason)), List.of(reason));
+        return new Checked(Optional.empty(), Decision.unreadable(reason), List.of(), List.of(HistoryRow.notExamined(reason)),
+            List.of(reason), List.of());
     }
 
     public Checked in(String name) {
-        return new Checked(Optional.of(name), compliance, lines, rows, notes);
+        return new Checked(Optional.of(name), decision, lines, rows, notes, lostIds);
+    }
+
+    public Compliance compliance() {
+        return decision.compliance();
     }
 
     public static Result verdictOf(List<Checked> clusters) {

@@ -5,12 +5,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.quorum.QuorumLine;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.replay.traces.StaticList;
 
 /**
  * A row of {@code quorum-history.csv}: a range of high watermarks, a gap, or a change that took effect in no such range. What
@@ -22,18 +26,19 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
     /** What became of the voters or the change in a row. */
     public enum Outcome { COMMITTED, LOST, ABORTED, UNDECIDED, SPLIT, NOT_EXAMINED }
 
-    static HistoryRow of(QuorumLine line) {
+    static HistoryRow of(QuorumLine line, ClusterVerdict verdict) {
         if (line.row().isEmpty()) {
-            return ofChange(line.cause().orElseThrow());
+            return ofChange(line.cause().orElseThrow(), verdict.acceptance(line));
         }
         QuorumRow row = line.row().get();
         Optional<Facts> facts = row.facts();
         Outcome outcome = facts.map(known -> outcome(known.voters())).orElse(Outcome.NOT_EXAMINED);
-        Optional<List<Integer>> voters = facts.filter(Facts::nodesAreKnown).flatMap(known -> known.voters().ids());
+        Optional<List<Integer>> voters = facts.filter(Facts::nodesAreKnown).map(Facts::voters)
+            .or(() -> verdict.history().votersAcross(row)).flatMap(VoterAnswer::ids);
         return new HistoryRow(Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(), voters,
             facts.isPresent() ? line.change() : "", outcome,
             facts.filter(known -> known.level().isPresent()).map(Facts::levelName),
-            facts.map(known -> check(row)), facts.isPresent() ? evidence(line, row) : line.change());
+            facts.map(known -> check(row)), facts.isPresent() ? evidence(line, row, verdict.history()) : line.change());
     }
 
     static HistoryRow notExamined(String reason) {
@@ -41,18 +46,19 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
             "", Outcome.NOT_EXAMINED, Optional.empty(), Optional.empty(), reason);
     }
 
-    private static HistoryRow ofChange(Reconfiguration change) {
+    private static HistoryRow ofChange(Reconfiguration change, String acceptance) {
         Outcome outcome = Outcome.valueOf(change.outcome().name());
         return new HistoryRow(Times.iso(change.timestamp()), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
             outcome == Outcome.COMMITTED ? Optional.of(change.after()) : Optional.empty(), change.summary(), outcome,
-            Optional.empty(), Optional.empty(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence());
+            Optional.empty(), Optional.empty(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence()
+                + acceptance);
     }
 
     private static Outcome outcome(VoterAnswer answer) {
         if (answer.disputed()) {
             return Outcome.SPLIT;
         }
-        return answer.isProven() ? Outcome.COMMITTED : Outcome.UNDECIDED;
+        return answer.isProven() && !answer.restsOn(StaticList.Basis.LAST_START) ? Outcome.COMMITTED : Outcome.UNDECIDED;
     }
 
     private static Result check(QuorumRow row) {
@@ -64,12 +70,13 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
         };
     }
 
-    private static String evidence(QuorumLine line, QuorumRow row) {
+    private static String evidence(QuorumLine line, QuorumRow row, QuorumTable history) {
         VoterAnswer answer = row.facts().orElseThrow().voters();
         if (answer.ids().isEmpty()) {
             return QuorumWords.note(row);
         }
-        String source = line.cause().map(Reconfiguration::evidence).orElseGet(() -> QuorumWords.source(answer));
+        String source = line.cause().map(Reconfiguration::evidence)
+            .orElseGet(() -> QuorumWords.source(row, new Watermarks(history.cluster().cluster(), answer.branch())));
         boolean plain = row.result() == QuorumRow.Result.PASS && answer.isProven() && !answer.assumed();
         return plain ? source : QuorumWords.note(row) + "; the voters are from " + source;
     }

@@ -15,7 +15,12 @@ import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.NextCommand;
+import kraftaudit.audit.check.Checked;
+import kraftaudit.audit.compliance.ClusterVerdict;
+import kraftaudit.audit.compliance.ComplianceCheck;
+import kraftaudit.audit.compliance.ComplianceWords;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.files.CompliancePackage;
@@ -121,6 +126,9 @@ final class AuditCommand extends CaptureCommand {
     @Mixin
     private EvidenceOptions evidence = new EvidenceOptions();
 
+    @Mixin
+    private VerdictOptions verdict = new VerdictOptions();
+
     @Override
     public Formats formats() {
         return new Formats(AuditCsv.HEADER,
@@ -157,6 +165,10 @@ final class AuditCommand extends CaptureCommand {
         if (each && format == Format.SARIF) {
             throw new WrongUsage("--each: SARIF describes a single capture; --output writes one for each");
         }
+        if (verdict.isGiven() && (!caseFolder.isGiven() || each)) {
+            throw new WrongUsage("--expect-voters and --accept require --output for one capture; `kraft-audit check` takes both");
+        }
+        verdict.request(period);
         caseFolder.check();
     }
 
@@ -195,6 +207,8 @@ final class AuditCommand extends CaptureCommand {
             Audited audited = audited(paths, archives, settings, Optional.of(writing), "");
             Page page = new Page(output().style()).line(0, 2, Answers.of(audited.report()).headline());
             audited.periods().forEach(section -> page.line(0, 2, section.summary()));
+            page.line(0, 2, "Compliance verdict: " + Checked.verdictOf(audited.verdicts()) + ". "
+                + ComplianceWords.summary(audited.verdicts().stream().map(Checked::compliance).toList()));
             writing.commit();
             tellOfMissing(caseFolder.leftOver());
             print(page.line(0, 2, "written to " + caseFolder.path() + "; SHA-256 of its manifest.json: " + audited.hash())
@@ -204,7 +218,7 @@ final class AuditCommand extends CaptureCommand {
     }
 
     /** @param hash of the manifest; empty if none was written */
-    private record Audited(AuditReport report, int code, String hash, List<PeriodSection> periods) {
+    private record Audited(AuditReport report, int code, String hash, List<PeriodSection> periods, List<Checked> verdicts) {
     }
 
     /**
@@ -223,9 +237,17 @@ final class AuditCommand extends CaptureCommand {
         PeriodTables chosen = chosen(capture);
         AuditReport report = Rules.check(chosen.narrowed());
         int code = exitCode(chosen, report);
-        String hash = writing.isEmpty() ? ""
-            : CompliancePackage.write(writing.get(), prefix, chosen, report, caseFolder.tables(), code, facts);
-        return new Audited(report, code, hash, chosen.sections());
+        if (writing.isEmpty()) {
+            return new Audited(report, code, "", chosen.sections(), List.of());
+        }
+        ComplianceRequest request = verdict.request(period).withStrict(evidence.isStrict());
+        List<ClusterVerdict> verdicts = VerdictOptions.decide(period.isGiven() ? ComplianceCheck.applyRules(capture) : report,
+            request);
+        List<Checked> checked = Checked.all(report, verdicts);
+        VerdictOptions.refuseUnknownIds(request, checked);
+        String hash = CompliancePackage.writeWith(verdicts, writing.get(), prefix, chosen, report, caseFolder.tables(), code,
+            facts);
+        return new Audited(report, code, hash, chosen.sections(), checked);
     }
 
     private PeriodTables chosen(CaptureInput capture) throws IOException, WrongUsage {
@@ -332,7 +354,7 @@ final class AuditCommand extends CaptureCommand {
     }
 
     private int exitCode(PeriodTables chosen, AuditReport report) throws IOException {
-        List<String> unmet = evidence.unmet(chosen, report, started);
+        List<String> unmet = evidence.unmet(chosen, report, period.request(), started);
         tellOfMissing(unmet);
         int code = exitCode(report, failOn);
         return code == ExitCode.NOTHING && !unmet.isEmpty() ? ExitCode.FINDINGS : code;

@@ -7,13 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.check.CheckDocument;
 import kraftaudit.audit.check.CheckText;
 import kraftaudit.audit.check.Checked;
@@ -21,6 +20,7 @@ import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.report.Json;
+import kraftaudit.audit.report.Page;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
@@ -29,7 +29,6 @@ import kraftaudit.reader.capture.SystemReason;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The verdict for a compliance file or a pipeline. */
 @Command(addMethodSubcommands = false, name = "check", header = "a compliance verdict: PASS, FAIL or INCOMPLETE",
@@ -46,9 +45,12 @@ final class CheckCommand extends CaptureCommand {
     @Mixin
     private PeriodOptions period = new PeriodOptions();
 
-    @Option(names = "--expect-voters", paramLabel = "ID,...",
-        description = "pass only if exactly these voters are committed at the end of the period, and no change is in progress")
-    private Optional<String> expected = Optional.empty();
+    @Mixin
+    private VerdictOptions verdict = new VerdictOptions();
+
+    @Option(names = "--strict", description = "INCOMPLETE if the controllers' server.log does not cover an election of a dynamic "
+        + "quorum, because only that shows a voter change which was lost and truncated then")
+    private boolean strict;
 
     @Option(names = "--max-age", paramLabel = "DURATION", converter = EvidenceOptions.AgeConverter.class,
         description = "INCOMPLETE if the newest metadata record is older than this, such as 26h, by this machine's clock")
@@ -71,24 +73,12 @@ final class CheckCommand extends CaptureCommand {
     @Override
     void check() throws WrongUsage {
         period.check();
-        expectedVoters();
+        request();
     }
 
-    private List<Integer> expectedVoters() throws WrongUsage {
-        if (expected.isEmpty()) {
-            return List.of();
-        }
-        List<Integer> ids;
-        try {
-            ids = Stream.of(expected.get().strip().split("\\s*[,;]\\s*|\\s+", -1))
-                .map(new InputOptions.NodeIdConverter()::convert).toList();
-        } catch (TypeConversionException notAnId) {
-            throw new WrongUsage("--expect-voters: expected node ids such as 1,2,4, got '" + expected.get() + "'");
-        }
-        if (Set.copyOf(ids).size() < ids.size()) {
-            throw new WrongUsage("--expect-voters: '" + expected.get() + "' names a node twice");
-        }
-        return ids;
+    private ComplianceRequest request() throws WrongUsage {
+        ComplianceRequest request = verdict.request(period).withStrict(strict);
+        return maxAge.map(request::withMaxAge).orElse(request);
     }
 
     @Override
@@ -137,13 +127,12 @@ final class CheckCommand extends CaptureCommand {
     }
 
     private List<Checked> checked(CaptureInput capture) throws WrongUsage, IOException {
-        List<Period> periods = period.isGiven() ? period.of(capture.clusters()) : List.of();
-        period.refuseReversed(periods);
-        return Checked.all(ComplianceCheck.applyRules(capture), periods,
-            new ComplianceRequest(period.first(), period.last(), expectedVoters(), maxAge));
+        AuditReport report = ComplianceCheck.applyRules(capture);
+        return Checked.all(report, VerdictOptions.decide(report, request()));
     }
 
-    private int report(List<Checked> clusters) {
+    private int report(List<Checked> clusters) throws WrongUsage {
+        VerdictOptions.refuseUnknownIds(request(), clusters);
         CheckDocument document = CheckDocument.of(clusters);
         print(switch (format.format()) {
             case TEXT -> text(clusters);
@@ -153,11 +142,32 @@ final class CheckCommand extends CaptureCommand {
         return document.verdict() == Result.PASS ? ExitCode.NOTHING : ExitCode.FINDINGS;
     }
 
-    private String text(List<Checked> clusters) {
+    private String text(List<Checked> clusters) throws WrongUsage {
         CheckText text = new CheckText(output().style());
         if (history) {
             return text.history(clusters);
         }
-        return each ? text.overview(clusters) : text.controls(clusters);
+        if (each) {
+            return text.overview(clusters);
+        }
+        List<Path> paths = input().paths();
+        return text.controls(clusters, bounds -> commandWith(paths, bounds))
+            + new Page(output().style()).blank().line(0, 2, "--history shows the voters over time, with every change and gap.");
+    }
+
+    /** This command with other bounds, and with the given options that affect the verdict. */
+    private String commandWith(List<Path> paths, List<String> bounds) {
+        List<String> words = new ArrayList<>(readingOptions());
+        for (String name : List.of("--zone", "--expect-voters", "--accept", "--max-age", "--since", "--until")) {
+            String given = isGiven("--at") && List.of("--since", "--until").contains(name) ? "--at" : name;
+            if (isGiven(given) && !bounds.contains(name)) {
+                spec().findOption(given).originalStringValues().forEach(value -> words.addAll(List.of(name, value)));
+            }
+        }
+        if (strict) {
+            words.add("--strict");
+        }
+        words.addAll(bounds);
+        return new NextCommand("check", "").line(NextCommand.paths(paths, words));
     }
 }

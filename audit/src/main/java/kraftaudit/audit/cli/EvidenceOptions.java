@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.compliance.Age;
 import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.period.Stretch;
+import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.report.Words;
@@ -49,18 +51,23 @@ final class EvidenceOptions {
         }
     }
 
+    boolean isStrict() {
+        return strict;
+    }
+
     boolean isGiven() {
         return strict || maxAge.isPresent();
     }
 
     /** A sentence for each demand that the copies do not meet. */
-    List<String> unmet(PeriodTables periods, AuditReport report, Instant now) throws IOException {
+    List<String> unmet(PeriodTables periods, AuditReport report, ComplianceRequest request, Instant now) throws IOException {
         List<String> unmet = new ArrayList<>();
         for (int i = 0; i < report.clusters().size(); i++) {
             ClusterReport cluster = report.clusters().get(i);
             String name = Words.cluster(cluster.cluster());
             if (strict) {
-                doubts(periods.accounts().get(i), cluster).forEach(doubt -> unmet.add(name + " fails --strict: " + doubt));
+                doubts(periods.accounts().get(i), cluster, request)
+                    .forEach(doubt -> unmet.add(name + " fails --strict: " + doubt));
             }
             maxAge.flatMap(age -> Age.objection(cluster.analysis(), age, now))
                 .ifPresent(why -> unmet.add(name + " fails --max-age: " + why));
@@ -68,16 +75,16 @@ final class EvidenceOptions {
         return unmet;
     }
 
-    private static List<String> doubts(PeriodAccount account, ClusterReport cluster) throws IOException {
+    private static List<String> doubts(PeriodAccount account, ClusterReport cluster, ComplianceRequest request)
+        throws IOException {
         if (account.lastHeld().isEmpty()) {
             return List.of("no record of the period was examined");
         }
         List<String> doubts = new ArrayList<>();
         account.stretches().stream().filter(stretch -> stretch.extent() == Stretch.Extent.GAP).forEach(gap -> doubts.add(
             "no copy holds " + Period.ofOffsets(gap.fromOffset().orElseThrow(), gap.untilOffset().orElseThrow()).text()));
-        QuorumTable whole = QuorumTable.of(cluster);
-        QuorumTable table = account.isWhole() ? whole : whole.within(account.offsets());
-        table.rows().stream().filter(row -> row.result() == QuorumRow.Result.UNDECIDED).findFirst().ifPresent(row -> doubts.add(
+        List<QuorumRow> rows = QuorumTable.of(cluster).within(AskedPeriod.of(request, cluster.cluster())).coverage().rows();
+        rows.stream().filter(row -> row.result() == QuorumRow.Result.UNDECIDED).findFirst().ifPresent(row -> doubts.add(
             "the check of the " + (row.clusterIdResult() == ClusterIdCheck.Result.UNDECIDED ? "cluster id" : "voters")
                 + " is undecided at high watermark " + row.first().orElseThrow()));
         return doubts;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.period.PeriodTables;
@@ -51,6 +52,18 @@ final class PeriodOptions {
 
     Optional<Moment> last() {
         return at.or(() -> until);
+    }
+
+    /** The bounds for a verdict. One moment lasts as long as its unit, and an offset includes its record. */
+    ComplianceRequest request() {
+        return new ComplianceRequest(first(), at.map(PeriodOptions::endOf).or(() -> until), List.of(), Optional.empty());
+    }
+
+    private static Moment endOf(Moment moment) {
+        if (moment instanceof Moment.Before before) {
+            return new Moment.Before(before.duration().minus(before.unit()).plusMillis(1), Duration.ofMillis(1));
+        }
+        return moment instanceof Moment.Offset given ? new Moment.AtRecord(given.offset()) : moment;
     }
 
     /** The part of a cluster's log; all of it by default. */

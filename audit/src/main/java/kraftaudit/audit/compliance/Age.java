@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 
 /** Whether copies are recent enough, so that a scheduled job cannot keep passing on old ones. */
@@ -27,7 +28,9 @@ public final class Age {
 
     static Judgement judge(Analysis cluster, Duration maxAge) {
         return objection(cluster, maxAge, Instant.now())
-            .map(why -> Judgement.incomplete("The copied log does not meet --max-age: " + why + "."))
-            .orElseGet(() -> Judgement.pass("The newest record is from " + TimeWords.second(cluster.last().timestamp()) + "."));
+            .map(why -> Judgement.incomplete("The copied log does not meet --max-age: " + why + ".",
+                NextStep.of("Copy the controllers again, and check their clocks and the job that takes the copies.")))
+            .orElseGet(() -> Judgement.pass("The newest record is from " + TimeWords.second(cluster.last().timestamp()) + ".",
+                "the record at offset " + Names.number(cluster.last().offset())));
     }
 }

@@ -1,93 +1,118 @@
 package kraftaudit.audit.compliance;
 
 import java.io.IOException;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import kraftaudit.audit.Audit;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.meaning.Control;
-import kraftaudit.audit.quorum.CoverageSentences;
+import kraftaudit.audit.quorum.AskedPeriod;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
-import kraftaudit.audit.words.Names;
-import kraftaudit.audit.words.TimeWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.replay.CaptureHistory;
 
-/** Decides the controls of one cluster from the history of its quorum and from the rules about its metadata log. */
+/**
+ * Decides the verdict on one cluster:
+ * <ol>
+ * <li>Collect what the files have against each control, with the part of the history that it affects.
+ * <li>Cut the history to the period. Each of its rows is a stretch, also where no copy has the records.
+ * <li>Judge each control in each stretch from named evidence, and add the objections that reach into the period.
+ * <li>A control gets the worst of those results, and the verdict is the worst of the controls.
+ * </ol>
+ */
 public final class ComplianceCheck {
-    private ComplianceCheck() {
+    private final QuorumTable whole;
+    private final Extents log;
+    private final Majorities majorities;
+    private final ChangesCompleted changes;
+    private final Map<Control, PeriodControl> controls = new EnumMap<>(Control.class);
+    private final Map<Control, List<Ruling>> objections = new EnumMap<>(Control.class);
+
+    private ComplianceCheck(AuditReport report, QuorumTable whole, ComplianceRequest request) throws IOException {
+        this.whole = whole;
+        CaptureHistory cluster = whole.cluster().cluster();
+        FileExtents files = new FileExtents(cluster);
+        log = new Extents(cluster);
+        majorities = new Majorities(whole);
+        changes = new ChangesCompleted(whole, request, log);
+        controls.put(Control.ONE_HISTORY, new OneHistory(whole, majorities, log));
+        controls.put(Control.VOTERS_KNOWN, new VotersKnown(whole));
+        controls.put(Control.CHANGES_COMPLETED, changes);
+        controls.put(Control.CLUSTER_ID_RECORDED, new ClusterIdRecorded(whole));
+        controls.put(Control.CLUSTER_ID_SAME, new ClusterIdSame(report, files));
+        controls.put(Control.FILES_INTACT, new FilesIntact(cluster, files, log));
+        for (Control control : controls.keySet()) {
+            List<Ruling> ofRules = RuleControls.objections(control, report, whole.cluster(), new FindingExtents(cluster, files));
+            objections.put(control, Stream.concat(controls.get(control).objections().stream(), ofRules.stream()).toList());
+        }
     }
 
-    /** Applies the rules that the controls need. A full audit includes them. */
+    /** Applies the rules that the controls need. A full audit of the whole history includes them. */
     public static AuditReport applyRules(CaptureInput capture) {
         return Audit.audit(RuleControls.rules(), capture);
     }
 
     /**
-     * @param history that of one of the report's clusters, cut to the period
+     * The verdict on each cluster.
+     *
+     * @param report of the whole history, whatever the period
      * @throws IOException if a file can no longer be read
      */
-    public static Compliance of(AuditReport report, QuorumTable history, ComplianceRequest request) throws IOException {
-        ClusterReport cluster = history.cluster();
-        VoterControls voters = new VoterControls(history);
-        Map<Control, Judgement> results = new EnumMap<>(Control.class);
-        results.put(Control.ONE_HISTORY, voters.oneHistory());
-        results.put(Control.VOTERS_KNOWN, voters.votersKnown());
-        results.put(Control.CHANGES_COMPLETED, voters.changesCompleted());
-        results.put(Control.CLUSTER_ID_RECORDED, ClusterIdControls.recorded(history));
-        results.put(Control.CLUSTER_ID_SAME, ClusterIdControls.same(report));
-        results.put(Control.FILES_INTACT, filesRead(cluster.cluster()));
+    public static List<ClusterVerdict> all(AuditReport report, ComplianceRequest request) throws IOException {
+        List<ClusterVerdict> all = new ArrayList<>();
+        for (ClusterReport cluster : report.clusters()) {
+            all.add(of(report, QuorumTable.of(cluster), request));
+        }
+        return all;
+    }
+
+    /** @param whole the table of one of the report's clusters, for all of its log */
+    public static ClusterVerdict of(AuditReport report, QuorumTable whole, ComplianceRequest request) throws IOException {
+        ComplianceCheck check = new ComplianceCheck(report, whole, request);
+        Rulings rulings = check.decide(request);
+        boolean mayPassInPart = rulings.verdict() == Result.INCOMPLETE && report.clusters().size() == 1;
+        List<NextStep> periods = mayPassInPart ? new PassingPeriods(check, check.log, request).within(rulings) : List.of();
+        return new VerdictWords(rulings, check.controls).verdict(whole, request, check.changes.caveat(rulings.period()), periods);
+    }
+
+    Rulings decide(ComplianceRequest request) throws IOException {
+        QuorumTable period = whole.within(AskedPeriod.of(request, whole.cluster().cluster()));
+        HistoryCoverage coverage = period.coverage();
+        Map<Control, List<Ruling>> inside = new EnumMap<>(Control.class);
+        List<Ruling> outside = new ArrayList<>();
+        for (Control control : controls.keySet()) {
+            List<Ruling> own = new ArrayList<>();
+            objections.get(control).forEach(one -> (one.extent().overlaps(period.period().extent()) ? own : outside).add(one));
+            for (QuorumRow stretch : coverage.rows()) {
+                own.add(controls.get(control).judge(stretch, coverage));
+            }
+            inside.put(control, own);
+        }
+        Extent end = Extent.from(coverage.last().last().orElse(Long.MAX_VALUE));
         if (!request.expectedVoters().isEmpty()) {
-            results.put(Control.EXPECTED_VOTERS, new ExpectedVoters(history).judge(request.expectedVoters()));
+            inside.put(Control.EXPECTED_VOTERS, List.of(expectedVoters(period, request.expectedVoters()).during(end)));
         }
-        request.maxAge().ifPresent(age -> results.put(Control.COPIES_RECENT, Age.judge(cluster.analysis(), age)));
-        results.replaceAll((control, own) -> RuleControls.objection(control, report, cluster).map(own::orWorse).orElse(own));
-
-        List<Compliance.Control> controls = results.entrySet().stream().map(one -> one.getValue().on(one.getKey())).toList();
-        HistoryCoverage coverage = history.coverage();
-        return new Compliance(cluster.clusterId(), summary(controls, coverage), time(coverage.from()), time(coverage.until()),
-            coverage.percent(), controls);
+        request.maxAge().ifPresent(age -> inside.put(Control.COPIES_RECENT,
+            List.of(Age.judge(whole.cluster().analysis(), age).during(Extent.ALWAYS))));
+        return new Rulings(period, inside, outside);
     }
 
-    /** The result for copies that could not be opened at all. */
-    public static Compliance unreadable(String reason) {
-        Judgement unread = Judgement.incomplete("The copies could not be read: " + reason);
-        return new Compliance("", unread.details(), Optional.empty(), Optional.empty(), OptionalDouble.of(0),
-            List.of(unread.on(Control.FILES_INTACT)));
-    }
-
-    private static Judgement filesRead(CaptureHistory cluster) {
-        long files = cluster.copies().stream().mapToLong(copy -> copy.scan().scans().size()).sum();
-        return files == 0 ? Judgement.incomplete("No segment or checkpoint of the metadata log was copied.")
-            : Judgement.pass("No record is damaged in " + Names.count(files, "file") + ".");
-    }
-
-    private static Optional<Instant> time(long timestamp) {
-        return TimeWords.isTime(timestamp) ? Optional.of(Instant.ofEpochMilli(timestamp)) : Optional.empty();
-    }
-
-    private static String summary(List<Compliance.Control> controls, HistoryCoverage coverage) {
-        Result verdict = Result.verdictOf(controls.stream().map(Compliance.Control::result).toList());
-        if (verdict == Result.PASS) {
-            return "Every control that applies passed, and the copies cover the whole period.";
-        }
-        List<Compliance.Control> deciding = controls.stream().filter(control -> control.result() == verdict).toList();
-        if (verdict == Result.FAIL) {
-            return deciding.get(0).details() + (deciding.size() > 1 ? " In all, " + deciding.size() + " controls failed." : "");
-        }
-        if (!coverage.isComplete() && !coverage.examined().isEmpty()) {
-            return "The copies cover only " + CoverageSentences.share(coverage)
-                + " of the period. No control failed in that part.";
-        }
-        return deciding.get(0).details();
+    private Judgement expectedVoters(QuorumTable period, List<Integer> expected) throws IOException {
+        PeriodControl voters = controls.get(Control.VOTERS_KNOWN);
+        List<Ruling> doubts = Stream.of(voters.objections(), changes.open(), controls.get(Control.FILES_INTACT).objections())
+            .flatMap(List::stream).toList();
+        HistoryCoverage coverage = period.coverage();
+        return new ExpectedVoters(period, majorities, log).judge(expected, voters.judge(coverage.last(), coverage).judgement(),
+            doubts);
     }
 }

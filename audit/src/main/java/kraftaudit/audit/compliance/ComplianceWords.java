@@ -1,6 +1,5 @@
 package kraftaudit.audit.compliance;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,7 +7,6 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
-import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.words.Names;
 
 /** Words that the terminal, the report and the window share. */
@@ -18,11 +16,6 @@ public final class ComplianceWords {
 
     public static String word(Result result) {
         return result.name().replace('_', ' ');
-    }
-
-    public static String period(Compliance result) {
-        return CoverageSentences.times(result.from().map(Instant::toEpochMilli).orElse(-1L),
-            result.until().map(Instant::toEpochMilli).orElse(-1L));
     }
 
     /** The reason for the verdict on one cluster, or how many of several have each verdict. */

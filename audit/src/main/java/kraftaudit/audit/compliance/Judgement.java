@@ -1,37 +1,51 @@
 package kraftaudit.audit.compliance;
 
 import java.util.List;
-import kraftaudit.audit.answers.Compliance;
+import java.util.Optional;
 import kraftaudit.audit.answers.Compliance.Result;
-import kraftaudit.audit.meaning.Control;
+import kraftaudit.audit.quorum.Extent;
 
-/** A result with its reason. */
-record Judgement(Result result, String details, String evidence) {
-    static Judgement pass(String details) {
-        return new Judgement(Result.PASS, details, "");
+/**
+ * A result with its reason. A PASS cannot be made without evidence, and neither FAIL nor INCOMPLETE without a next step.
+ *
+ * @param details  sentences
+ * @param evidence the records, files and lines that show it
+ */
+public record Judgement(Result result, String details, List<String> evidence, Optional<NextStep> next) {
+    public Judgement {
+        evidence = List.copyOf(evidence);
     }
 
-    static Judgement fail(String details) {
-        return new Judgement(Result.FAIL, details, "");
+    static Judgement pass(String details, String evidence) {
+        return new Judgement(Result.PASS, details, List.of(evidence), Optional.empty());
     }
 
-    static Judgement incomplete(String details) {
-        return new Judgement(Result.INCOMPLETE, details, "");
+    /** A PASS for one stretch. Only the whole period gets a sentence. */
+    static Judgement supportedBy(String evidence) {
+        return pass("", evidence);
     }
 
-    Judgement shownBy(String source) {
-        return new Judgement(result, details, source);
+    static Judgement notApplicable(String details) {
+        return new Judgement(Result.NOT_APPLICABLE, details, List.of(), Optional.empty());
     }
 
-    Compliance.Control on(Control control) {
-        return new Compliance.Control(control.id(), control.title(), result, details, evidence);
+    static Judgement fail(String details, NextStep next) {
+        return new Judgement(Result.FAIL, details, List.of(), Optional.of(next));
     }
 
-    /** A failure outranks missing evidence, which outranks a pass. Between equals, this one gives the reason. */
-    Judgement orWorse(Judgement other) {
-        if (result != Result.verdictOf(List.of(result, other.result))) {
-            return other;
-        }
-        return evidence.isEmpty() && result == other.result ? shownBy(other.evidence) : this;
+    static Judgement incomplete(String details, NextStep next) {
+        return new Judgement(Result.INCOMPLETE, details, List.of(), Optional.of(next));
+    }
+
+    Judgement shownBy(String... sources) {
+        return new Judgement(result, details, List.of(sources), next);
+    }
+
+    Ruling during(Extent extent) {
+        return new Ruling(extent, this);
+    }
+
+    public boolean preventsPass() {
+        return result == Result.FAIL || result == Result.INCOMPLETE;
     }
 }

@@ -3,7 +3,6 @@ package kraftaudit.audit.compliance;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
@@ -12,18 +11,19 @@ import kraftaudit.audit.Outcome;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Where;
-import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.Unread;
+import kraftaudit.audit.answers.When;
 import kraftaudit.audit.meaning.Control;
 import kraftaudit.audit.meaning.Meaning.Bearing;
 import kraftaudit.audit.meaning.Meaning.IfIrregular;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.meaning.Subject;
+import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.rules.Rules;
-import kraftaudit.audit.words.Names;
 
 /** Applies the findings of the rules to their controls. */
 final class RuleControls {
-    private static final int NAMED = 3;
+    static final NextStep AUDIT = NextStep.of("Run `kraft-audit audit` on these copies for the cause and the steps.");
 
     private RuleControls() {
     }
@@ -45,43 +45,59 @@ final class RuleControls {
         return bearing(rule).map(Bearing::ifIrregular).orElse(IfIrregular.NO_EFFECT);
     }
 
-    /** What the rules have against a control; empty if nothing. */
-    static Optional<Judgement> objection(Control control, AuditReport capture, ClusterReport cluster) {
+    /** What the rules have against a control. */
+    static List<Ruling> objections(Control control, AuditReport capture, ClusterReport report, FindingExtents extents) {
         Predicate<Rule> belongs = rule -> counts(rule) && bearing(rule).orElseThrow().control() == control;
-        List<Finding> findings = Stream.concat(cluster.findings().stream(), capture.sharedFindings().stream())
-            .filter(finding -> finding.severity() != Severity.NOTE && belongs.test(finding.rule())).toList();
-        List<Finding> failures = findings.stream().filter(RuleControls::fails).toList();
-        if (!failures.isEmpty()) {
-            return Optional.of(judgement(Result.FAIL, failures));
-        }
-        List<Finding> doubts = findings.stream().filter(finding -> ifIrregular(finding.rule()) == IfIrregular.INCOMPLETE)
-            .toList();
-        if (!doubts.isEmpty()) {
-            return Optional.of(judgement(Result.INCOMPLETE, doubts));
-        }
-        return Stream.concat(cluster.outcomes().stream(), capture.shared().stream())
+        Stream<Ruling> found = Stream.concat(report.findings().stream(), capture.sharedFindings().stream())
+            .filter(finding -> finding.severity() != Severity.NOTE && belongs.test(finding.rule()))
+            .filter(finding -> fails(finding) || ifIrregular(finding.rule()) == IfIrregular.INCOMPLETE)
+            .filter(finding -> !OpenChanges.isAboutLists(finding, report.cluster()))
+            .filter(finding -> !FilesIntact.isAboutEnd(finding, report.cluster()))
+            .map(finding -> judgement(finding).during(extents.of(finding)));
+        Stream<Ruling> defects = Stream.concat(report.outcomes().stream(), capture.shared().stream())
             .filter(one -> belongs.test(one.rule()) && one.outcome() instanceof Outcome.Undecided open && open.defect())
-            .findFirst().map(failed -> Judgement.incomplete("Rule " + failed.rule().id() + " could not be applied, because of a "
-                + "bug in kraft-audit."));
+            .map(failed -> Judgement.incomplete("Rule " + failed.rule().id() + " could not be applied, because of a bug in "
+                + "kraft-audit.", NextStep.of("Report the bug with the output of `kraft-audit audit --details`."))
+                .during(Extent.ALWAYS));
+        return Stream.concat(found, defects).toList();
     }
 
     private static boolean fails(Finding finding) {
         return finding.severity() == Severity.VIOLATION || ifIrregular(finding.rule()) == IfIrregular.FAIL;
     }
 
-    private static Judgement judgement(Result result, List<Finding> findings) {
-        Finding first = findings.get(0);
-        String copy = first.where().copy().isEmpty() ? "" : " in " + first.where().copy();
-        String reason = Unread.sentence(findings)
-            .orElse("Rule " + first.ruleId() + " found a problem" + copy + ": " + first.message() + ".");
-        long others = findings.stream().mapToLong(Finding::count).sum() - 1;
-        return new Judgement(result, reason + (others > 0 ? " The audit lists " + Names.count(others, "more finding") + "." : ""),
-            findings.stream().limit(NAMED).map(RuleControls::evidence).collect(Collectors.joining("; ")));
+    private static Judgement judgement(Finding finding) {
+        Subject subject = RuleId.of(finding.ruleId()).meaning().subject();
+        String copy = finding.where().copy();
+        Optional<String> unread = Unread.sentence(List.of(finding));
+        NextStep step = AUDIT;
+        if (unread.isPresent()) {
+            step = NextStep.of("Replace what could not be read with a new copy, or move it out of the folder.");
+        } else if ((subject == Subject.FILES || subject == Subject.CHECKPOINTS) && !copy.isEmpty()) {
+            step = FilesIntact.copyAgain(copy);
+        }
+        String details = unread.orElseGet(() -> sentence(finding, subject));
+        return (fails(finding) ? Judgement.fail(details, step) : Judgement.incomplete(details, step)).shownBy(evidence(finding));
     }
 
-    private static String evidence(Finding finding) {
+    /** For a reader who does not know the records. The evidence has the technical message. */
+    private static String sentence(Finding finding, Subject subject) {
+        String copy = finding.where().copy().isEmpty() ? "" : " of " + finding.where().copy();
+        String written = When.text(" from ", finding.where().timestamp().orElse(-1));
+        String what = switch (subject) {
+            case FILES -> "The metadata files" + copy + " fail";
+            case CHECKPOINTS -> "The checkpoints" + copy + " fail";
+            case ELECTIONS -> "An election" + written + " fails";
+            case VOTERS, VOTER_ENTRIES -> "The list of voters" + written + " fails";
+            case COPIES, LINEAGE -> "The copies fail";
+            default -> "The metadata log" + copy + " fails";
+        };
+        return what + " the test \"" + finding.rule().title() + "\".";
+    }
+
+    static String evidence(Finding finding) {
         Where where = finding.where();
-        return "rule " + finding.ruleId() + " found a problem" + where.place().map(place -> " in " + place.file()).orElse("")
-            + (where.offset().isPresent() ? " at offset " + where.offset().getAsLong() : "");
+        return finding.message() + " (rule " + finding.ruleId() + where.place().map(place -> ", " + place.file()).orElse("")
+            + (where.offset().isPresent() ? ", offset " + where.offset().getAsLong() : "") + ")";
     }
 }

@@ -23,9 +23,9 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.compliance.ComplianceCheck;
+import kraftaudit.audit.compliance.Decision;
 import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.ChosenLogs;
@@ -67,7 +67,7 @@ public final class Explorer {
     private final QuorumMarks quorumMarks;
     private final LogReferences references;
     private final Optional<QuorumTable> table;
-    private final Compliance compliance;
+    private final Decision compliance;
     private final List<Emergencies.Mark> emergencies;
 
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage) {
@@ -110,11 +110,11 @@ public final class Explorer {
         }
     }
 
-    private Compliance check(AuditReport whole) {
+    private Decision check(AuditReport whole) {
         try {
-            return ComplianceCheck.of(whole, table.orElseThrow(IOException::new), ComplianceRequest.DEFAULT);
+            return ComplianceCheck.of(whole, table.orElseThrow(IOException::new), ComplianceRequest.DEFAULT).decision();
         } catch (IOException gone) {
-            return ComplianceCheck.unreadable("a file could not be read a second time.");
+            return Decision.unreadable("a file could not be read a second time.");
         }
     }
 
@@ -185,7 +185,7 @@ public final class Explorer {
     }
 
     /** What {@code check} answers without any option. */
-    public Compliance compliance() {
+    public Decision compliance() {
         return compliance;
     }
 

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
@@ -31,17 +33,23 @@ import kraftaudit.audit.Witnessed;
 import kraftaudit.audit.access.AccessChangesCsv;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.NextCommand;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.Reading;
 import kraftaudit.audit.check.CheckDocument;
 import kraftaudit.audit.check.Checked;
+import kraftaudit.audit.compliance.ClusterVerdict;
+import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.evidence.Evidence;
 import kraftaudit.audit.incidents.ChosenIncidents;
 import kraftaudit.audit.incidents.IncidentsCsv;
 import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.quorum.AskedFor;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.repair.FixProgram;
 import kraftaudit.audit.report.AuditCsv;
 import kraftaudit.audit.report.AuditHtml;
@@ -108,6 +116,23 @@ public final class CompliancePackage {
      */
     public static String write(OutputFolder folder, String prefix, PeriodTables period, AuditReport report, Set<Table> more,
         int exitCode, RunFacts facts) throws OutputRefused {
+        AuditReport whole = ComplianceCheck.applyRules(period.capture());
+        List<ClusterVerdict> verdicts = new ArrayList<>();
+        try {
+            for (PeriodAccount account : period.accounts()) {
+                QuorumTable history = QuorumTable.of(whole.clusters().get(verdicts.size()));
+                verdicts.add(ComplianceCheck.of(whole, history, request(account.period())));
+            }
+        } catch (IOException failed) {
+            throw OutputRefused.system(folder.unfinished(), failed);
+        }
+        return writeWith(verdicts, folder, prefix, period, report, more, exitCode, facts);
+    }
+
+    /** Writes the package of a period whose verdicts are decided already. */
+    @SuppressWarnings("exports")
+    public static String writeWith(List<ClusterVerdict> verdicts, OutputFolder folder, String prefix, PeriodTables period,
+        AuditReport report, Set<Table> more, int exitCode, RunFacts facts) throws OutputRefused {
         CaptureInput capture = period.capture();
         Map<String, byte[]> outputs = new LinkedHashMap<>();
         Set<String> streamed = new HashSet<>(Set.of(GAPS, Evidence.TABLE, Evidence.CHECKSUMS, MANIFEST));
@@ -116,7 +141,7 @@ public final class CompliancePackage {
         Manifest.Output evidenceList = write(folder, prefix, Evidence.TABLE,
             (tabulated, out) -> evidence.table(period.csvRaw(), out), period);
         try {
-            outputs(period, report, clusters(folder, period, report), facts.caseFile(), streamed, evidenceList.sha256())
+            outputs(period, report, clusters(period, report, verdicts), facts.caseFile(), streamed, evidenceList.sha256())
                 .forEach((name, text) -> outputs.put(name, text.getBytes(StandardCharsets.UTF_8)));
         } catch (IOException failed) {
             throw OutputRefused.system(folder.unfinished(), failed);
@@ -148,18 +173,21 @@ public final class CompliancePackage {
         return last.sha256();
     }
 
-    private static List<ClusterCase> clusters(OutputFolder folder, PeriodTables period, AuditReport report)
-        throws OutputRefused {
-        List<ClusterCase> clusters = new ArrayList<>();
-        try {
-            for (PeriodAccount account : period.accounts()) {
-                clusters.add(ClusterCase.of(report, report.clusters().get(clusters.size()),
-                    account.isWhole() ? Optional.empty() : Optional.of(account.offsets())));
-            }
-        } catch (IOException failed) {
-            throw OutputRefused.system(folder.unfinished(), failed);
-        }
-        return clusters;
+    private static List<ClusterCase> clusters(PeriodTables period, AuditReport report, List<ClusterVerdict> verdicts) {
+        return IntStream.range(0, verdicts.size()).mapToObj(i -> ClusterCase.of(report.clusters().get(i), verdicts.get(i),
+            Optional.of(period.accounts().get(i)).filter(account -> !account.isWhole()).map(PeriodAccount::offsets))).toList();
+    }
+
+    /** The question that a program asks by giving a part of the log. */
+    private static ComplianceRequest request(Period period) {
+        Duration exact = Duration.ofMillis(1);
+        boolean byTime = period.timeFrom().isPresent();
+        long from = period.timeFrom().orElse(period.from());
+        long to = byTime ? period.timeTo().orElse(Long.MAX_VALUE) : period.to();
+        Moment since = byTime ? new Moment.Time(Instant.ofEpochMilli(from), exact) : new Moment.Offset(from);
+        Moment until = byTime ? new Moment.Time(Instant.ofEpochMilli(to - 1), exact) : new Moment.Offset(to);
+        return new ComplianceRequest(Optional.of(since).filter(given -> from > 0),
+            Optional.of(until).filter(given -> to < Long.MAX_VALUE), List.of(), Optional.empty());
     }
 
     /** Tables that can be long and are written only if asked for. */
@@ -220,7 +248,7 @@ public final class CompliancePackage {
         Map<String, String> outputs = new LinkedHashMap<>();
         outputs.put("report.txt", period.sections().stream().map(PeriodSection::text).collect(Collectors.joining())
             + AuditText.render(report, NextCommand.paths(List.of(), caseFile.options()), Style.PLAIN));
-        CheckDocument check = CheckDocument.of(clusters.stream().map(one -> Checked.of(one.compliance(), one.table())).toList());
+        CheckDocument check = CheckDocument.of(clusters.stream().map(ClusterCase::verdict).map(Checked::of).toList());
         outputs.put("controls.csv", check.controlsCsv(csvRaw));
         outputs.put("quorum-history.csv", check.historyCsv(csvRaw));
         QuorumDocument quorum = QuorumDocument.of(clusters.stream().map(ClusterCase::table).toList(), AskedFor.ALL);

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Control {
     ONE_HISTORY("The controllers agree on one history"),
     VOTERS_KNOWN("The committed voters are known"),
-    CHANGES_COMPLETED("Every voter change was completed"),
+    CHANGES_COMPLETED("Every recorded voter change was completed"),
     CLUSTER_ID_RECORDED("The cluster id is recorded"),
     CLUSTER_ID_SAME("All nodes have the same cluster id"),
     FILES_INTACT("The metadata files are intact"),

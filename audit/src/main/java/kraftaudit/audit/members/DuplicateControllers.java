@@ -1,5 +1,7 @@
 package kraftaudit.audit.members;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,12 +22,41 @@ import kraftaudit.replay.members.Concern;
  * Two running controllers with the same node id keep overwriting each other's registration. That shows them even without their
  * settings, but it does not show which of them has to go.
  */
-final class DuplicateControllers {
+public final class DuplicateControllers {
     /** No controller is restarted with another address this often within {@link #WINDOW_MS}. */
     private static final int ADDRESS_CHANGES = 5;
     private static final long WINDOW_MS = 30_000;
 
     private DuplicateControllers() {
+    }
+
+    /** A time in which a controller's registration kept changing, as the offsets of the first and the last such record. */
+    public record Episode(int node, long first, long last, boolean isOngoing) {
+    }
+
+    /** All of them, also those that have ended. */
+    public static List<Episode> episodes(Analysis analysis) {
+        List<Episode> episodes = new ArrayList<>();
+        for (List<Registration> ofNode : byNode(analysis, Long.MIN_VALUE)) {
+            int begin = 0;
+            for (int i = 0; i < ofNode.size(); i++) {
+                long quietFrom = ofNode.get(i).at().timestamp() + WINDOW_MS;
+                if (i + 1 == ofNode.size() || ofNode.get(i + 1).at().timestamp() > quietFrom) {
+                    if (alternate(ofNode.subList(begin, i + 1))) {
+                        episodes.add(new Episode(ofNode.get(i).node(), ofNode.get(begin).from(), ofNode.get(i).from(),
+                            analysis.last().timestamp() <= quietFrom));
+                    }
+                    begin = i + 1;
+                }
+            }
+        }
+        return episodes;
+    }
+
+    private static Collection<List<Registration>> byNode(Analysis analysis, long since) {
+        return Registrations.of(analysis).all().stream()
+            .filter(one -> one.controller() && one.logged() && one.at().timestamp() >= since)
+            .collect(Collectors.groupingBy(Registration::node, TreeMap::new, Collectors.toList())).values();
     }
 
     /** Empty if the model of the members has found them, because it then has the steps. */
@@ -35,9 +66,7 @@ final class DuplicateControllers {
             .isEmpty()) {
             return Optional.empty();
         }
-        return Registrations.of(analysis).all().stream().filter(one -> one.controller() && one.logged())
-            .filter(one -> analysis.last().timestamp() - one.at().timestamp() <= WINDOW_MS)
-            .collect(Collectors.groupingBy(Registration::node, TreeMap::new, Collectors.toList())).values().stream()
+        return byNode(analysis, analysis.last().timestamp() - WINDOW_MS).stream()
             .filter(DuplicateControllers::alternate).findFirst().map(DuplicateControllers::assess);
     }
 

@@ -10,6 +10,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -35,12 +36,19 @@ public final class CoverageSentences {
             return List.of("The copies hold no record of the metadata log for this period, so any change may be missing.");
         }
         List<String> sentences = new ArrayList<>();
-        boolean startsLate = coverage.examined().get(0).first().orElse(0) > 0 && !table.hasGivenStart();
-        sentences.add("The list covers " + times(coverage.from(), coverage.until()) + "."
+        boolean startsLate = coverage.examined().get(0).first().orElse(0) > 0 && table.period().since().isEmpty();
+        sentences.add("The list covers " + period(coverage) + "."
             + (startsLate ? " The older metadata log is not in the copies, so earlier changes may be missing." : ""));
-        if (!coverage.missing().isEmpty()) {
-            sentences.add("The copied metadata log does not cover " + gaps(coverage)
+        leftOut(coverage).ifPresent(sentences::add);
+        Map<Boolean, List<QuorumRow>> isDecided = coverage.missing().stream()
+            .collect(Collectors.partitioningBy(gap -> table.votersAcross(gap).isPresent()));
+        if (!isDecided.get(false).isEmpty()) {
+            sentences.add("The copied metadata log does not cover " + gaps(isDecided.get(false), coverage)
                 + ". Changes from that time may be missing, even committed ones.");
+        }
+        if (!isDecided.get(true).isEmpty()) {
+            sentences.add("The copied metadata log does not cover " + gaps(isDecided.get(true), coverage)
+                + ", but the static voters cannot have changed then, because there was no election.");
         }
         textLogs(table, coverage.blindSpots()).ifPresent(sentences::add);
         return sentences;
@@ -53,11 +61,36 @@ public final class CoverageSentences {
             || spot.time().first() < coverage.until() - QUIET_MS).toList());
     }
 
-    /** The parts of the period that no copy holds. */
-    public static String gaps(HistoryCoverage coverage) {
-        List<String> named = new ArrayList<>(coverage.missing().stream().limit(NAMED).map(CoverageSentences::gap).toList());
-        if (coverage.missing().size() > NAMED) {
-            named.add(Names.count(coverage.missing().size() - NAMED, "more gap"));
+    /** From when to when. A bound that was given as an offset need not have a time. */
+    public static String period(HistoryCoverage coverage) {
+        AskedPeriod asked = coverage.period();
+        Optional<String> first = asked.since().flatMap(CoverageSentences::offset);
+        Optional<String> last = asked.until().flatMap(CoverageSentences::offset);
+        return times(coverage.from(), coverage.inclusive(coverage.until())) + (first.isEmpty() && last.isEmpty() ? ""
+            : Stream.of(first.map("from "::concat), last.map("up to "::concat)).flatMap(Optional::stream)
+                .collect(Collectors.joining(" ", " (", ")")));
+    }
+
+    private static Optional<String> offset(AskedPeriod.Bound bound) {
+        return bound.time().isPresent() ? Optional.empty() : Optional.of("offset " + Names.number(bound.highWatermark()));
+    }
+
+    /** A sentence if the period does not begin with the oldest copied record, although no bound says so. */
+    public static Optional<String> leftOut(HistoryCoverage coverage) {
+        List<QuorumRow> rows = coverage.leftOut();
+        if (rows.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean hasVoters = rows.stream().flatMap(row -> row.facts().stream()).allMatch(QuorumRow.Facts::namesVoters);
+        return Optional.of("The period leaves out the first " + TimeWords.lasted(HistoryCoverage.duration(rows))
+            + " of the copied log" + When.text(", which begins at ", rows.get(0).from()) + ". The files do not show the "
+            + (hasVoters ? "metadata.version" : "voters") + " of that time, so a change is possible there.");
+    }
+
+    private static String gaps(List<QuorumRow> missing, HistoryCoverage coverage) {
+        List<String> named = new ArrayList<>(missing.stream().limit(NAMED).map(row -> gap(row, coverage)).toList());
+        if (missing.size() > NAMED) {
+            named.add(Names.count(missing.size() - NAMED, "more gap"));
         }
         return English.and(named);
     }
@@ -71,8 +104,8 @@ public final class CoverageSentences {
         return percent.getAsDouble() > 0 ? String.format(Locale.ROOT, "%.1f%%", percent.getAsDouble()) : "a tiny part";
     }
 
-    private static String gap(QuorumRow row) {
-        String times = times(row.from(), row.until());
+    private static String gap(QuorumRow row, HistoryCoverage coverage) {
+        String times = times(row.from(), coverage.inclusive(row.until()));
         if (row.first().isEmpty() || row.place() == QuorumRow.Place.BEFORE_LOG) {
             return times;
         }

@@ -1,35 +1,43 @@
 package kraftaudit.audit.quorum;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.reconfiguration.BlindSpot;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.nodes.Interval;
 
 /**
  * Which part of a period the history of the quorum covers. Times are milliseconds since 1970, or -1 if they are unknown.
  *
- * @param examined   the rows whose records the copies hold
- * @param missing    the other rows of the period, in which even a committed change can be missing
+ * @param rows       all rows of the period; at least one
+ * @param examined   those whose records the copies hold
+ * @param leftOut    the copied rows before a period without a first bound
  * @param blindSpots where a change that failed can be missing although the metadata log is there
  */
-public record HistoryCoverage(long from, long until, List<QuorumRow> examined, List<QuorumRow> missing,
+public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<QuorumRow> examined, List<QuorumRow> leftOut,
     List<BlindSpot> blindSpots) {
-    /** Unless a period asks for more, it begins with the oldest copied record. */
+    /** A running node can write a checkpoint this long after its segments were copied. */
+    public static final Duration COPY_OF_ONE_NODE = Duration.ofSeconds(5);
+
+    /** Without bounds, the period begins where the voters and the metadata.version are known, and ends with the last record. */
     static HistoryCoverage of(QuorumTable table) {
-        CaptureHistory cluster = table.cluster().cluster();
         List<QuorumRow> rows = table.rows();
-        if (!table.hasGivenStart()) {
-            long oldest = cluster.branches().stream().map(Branch::held).filter(held -> !held.isEmpty())
+        List<QuorumRow> leftOut = List.of();
+        if (table.period().since().isEmpty()) {
+            long oldest = table.cluster().cluster().branches().stream().map(Branch::held).filter(held -> !held.isEmpty())
                 .mapToLong(HeldOffsets::startOffset).min().orElse(0);
-            List<QuorumRow> fromOldest = rows.stream().dropWhile(row -> row.last().orElse(oldest) < oldest
-                || row.place() == QuorumRow.Place.BEFORE_LOG).toList();
-            rows = fromOldest.isEmpty() ? rows : fromOldest;
+            List<QuorumRow> copied = from(rows, row -> row.place() != QuorumRow.Place.BEFORE_LOG
+                && row.last().orElse(oldest) >= (row.showsVotersAndLevel() ? oldest : oldest + Long.signum(oldest)));
+            rows = from(copied, QuorumRow::showsVotersAndLevel);
+            leftOut = copied.subList(0, copied.size() - rows.size());
+        }
+        if (table.period().until().isEmpty()) {
+            rows = withoutLateCheckpoints(rows, table);
         }
         long from = rows.get(0).from();
         long until = rows.get(rows.size() - 1).until();
@@ -37,32 +45,62 @@ public record HistoryCoverage(long from, long until, List<QuorumRow> examined, L
         // A checkpoint alone shows a moment, and no period.
         List<QuorumRow> examined = table.hasNoSegment() ? List.of()
             : rows.stream().filter(row -> row.facts().isPresent()).toList();
-        return new HistoryCoverage(from, until, examined,
-            rows.stream().filter(row -> row.facts().isEmpty() && !isBeforeCluster(row, table)).toList(),
+        return new HistoryCoverage(table.period(), rows, examined, leftOut,
             Reconfigurations.of(table.cluster().analysis()).blindSpots().stream().filter(spot -> spot.time().overlaps(period))
                 .toList());
     }
 
-    /** Nothing is missing before the first record, unless the cluster came from ZooKeeper and so is older than its log. */
-    public static boolean isBeforeCluster(QuorumRow row, QuorumTable table) {
-        return row.place() == QuorumRow.Place.BEFORE_CLUSTER && table.cluster().analysis().migration().isEmpty();
+    /** All of the rows if none is wanted. */
+    private static List<QuorumRow> from(List<QuorumRow> rows, Predicate<QuorumRow> wanted) {
+        List<QuorumRow> rest = rows.stream().dropWhile(wanted.negate()).toList();
+        return rest.isEmpty() ? rows : rest;
+    }
+
+    private static List<QuorumRow> withoutLateCheckpoints(List<QuorumRow> rows, QuorumTable table) {
+        long end = table.cluster().cluster().main().map(main -> main.held().endOffset()).orElse(0L);
+        List<QuorumRow> inLog = rows.stream().takeWhile(row -> row.first().orElse(end) <= end).toList();
+        if (end == 0 || inLog.isEmpty() || table.changes().stream().anyMatch(change -> change.offset().orElse(-1) >= end)) {
+            return rows;
+        }
+        long delay = rows.get(rows.size() - 1).until() - inLog.get(inLog.size() - 1).until();
+        return delay >= 0 && delay <= COPY_OF_ONE_NODE.toMillis() ? inLog : rows;
+    }
+
+    public long from() {
+        return rows.get(0).from();
+    }
+
+    public long until() {
+        return last().until();
+    }
+
+    public QuorumRow last() {
+        return rows.get(rows.size() - 1);
+    }
+
+    /** The rows whose records no copy holds. */
+    public List<QuorumRow> missing() {
+        return rows.stream().filter(row -> row.facts().isEmpty()).toList();
+    }
+
+    /** The end of a row as people write it: a period that includes 31 December does not end on 1 January. */
+    public long inclusive(long until) {
+        return Math.min(until, period.lastTime().orElse(until));
     }
 
     public boolean isComplete() {
-        return missing.isEmpty() && !examined.isEmpty();
+        return missing().isEmpty() && !examined.isEmpty();
     }
 
     /** The share of the time that is covered, rounded down to a tenth so that no gap disappears. Empty if times are unknown. */
     public OptionalDouble percent() {
-        if (missing.isEmpty() || examined.isEmpty()) {
+        if (missing().isEmpty() || examined.isEmpty()) {
             return OptionalDouble.of(examined.isEmpty() ? 0 : 100);
         }
-        if (from < 0 || until < 0) {
+        if (from() < 0 || until() < 0) {
             return OptionalDouble.empty();
         }
-        long begin = Stream.of(examined.get(0), missing.get(0)).mapToLong(QuorumRow::from).filter(time -> time >= 0).min()
-            .orElse(from);
-        return OptionalDouble.of(Math.min(99.9, Math.floor(1000.0 * duration(examined) / Math.max(1, until - begin)) / 10));
+        return OptionalDouble.of(Math.min(99.9, Math.floor(1000.0 * duration(examined) / Math.max(1, until() - from())) / 10));
     }
 
     /** In milliseconds, of the rows whose times are known. */
@@ -73,8 +111,8 @@ public record HistoryCoverage(long from, long until, List<QuorumRow> examined, L
 
     /** Whether every change that was committed during a time must be in the list. */
     public boolean coversCommitted(Interval time) {
-        return from >= 0 && from <= time.first() && time.last() <= until
-            && missing.stream().noneMatch(gap -> new Interval(gap.from(), gap.until() < 0 ? until : gap.until()).overlaps(time));
+        return from() >= 0 && from() <= time.first() && time.last() <= until() && missing().stream()
+            .noneMatch(gap -> new Interval(gap.from(), gap.until() < 0 ? until() : gap.until()).overlaps(time));
     }
 
     /** The same for changes that were lost or aborted. */

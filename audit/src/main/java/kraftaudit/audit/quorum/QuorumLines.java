@@ -108,8 +108,11 @@ public final class QuorumLines {
             return new QuorumLine(row.from(), Optional.of(row), Optional.empty(), voters, QuorumWords.NOT_RUN_YET,
                 Standing.AS_FORMATTED, Standing.AS_FORMATTED.word(), "", ClusterIdWords.result(table));
         } else if (row.facts().isEmpty()) {
-            return new QuorumLine(row.from(), Optional.of(row), Optional.empty(), "", QuorumWords.missing(row.place()), standing,
-                standing.word(), "", "");
+            Optional<VoterAnswer> unchanged = table.votersAcross(row);
+            return new QuorumLine(row.from(), Optional.of(row), Optional.empty(),
+                unchanged.map(answer -> QuorumWords.voters(answer.span())).orElse(""),
+                QuorumWords.missing(row.place()) + (unchanged.isPresent() ? ", but the voters cannot have changed" : ""),
+                standing, standing.word(), "", "");
         }
         Facts facts = row.facts().get();
         long first = row.first().orElseThrow();

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,7 +16,6 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.CommittedSpan;
-import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
@@ -33,10 +31,10 @@ import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
-import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.HeldOffsets;
 
 /**
  * The history of one cluster's quorum. The text, the tables, the window, the picture and the compliance check all print this.
@@ -45,12 +43,9 @@ import kraftaudit.replay.nodes.Interval;
  * @param others the rows of the other branches from their forks on, as far as they are examined and not lost
  * @param lost   the changes of the voters that were written and never committed, as far as copies hold them
  * @param changes every change of the voters, from all sources
- * @param period  empty for all of the log
  */
 public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<QuorumRow> others, List<Transition> lost,
-    List<Reconfiguration> changes, Optional<Period> period) implements CheckedLog {
-    /** People give the ends of the log in whole seconds. */
-    private static final long SECOND = 1000;
+    List<Reconfiguration> changes, AskedPeriod period) implements CheckedLog {
 
     public QuorumTable {
         rows = CheckedLog.atLeastOne(rows);
@@ -74,7 +69,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         others.removeIf(row -> row.facts().isEmpty());
         List<Transition> lost = history.branches().stream().flatMap(branch -> Transitions.of(history, branch).stream())
             .filter(change -> change.status() == Status.LOST).toList();
-        return new QuorumTable(cluster, rows, others, lost, Reconfigurations.of(cluster.analysis()).all(), Optional.empty());
+        return new QuorumTable(cluster, rows, others, lost, Reconfigurations.of(cluster.analysis()).all(), AskedPeriod.UNBOUNDED);
     }
 
     /** The cluster id check of nodes that were only formatted. No row has it, because there is no record yet. */
@@ -103,10 +98,6 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         return HistoryCoverage.of(this);
     }
 
-    boolean hasGivenStart() {
-        return period.filter(given -> given.timeFrom().orElse(given.from()) > 0).isPresent();
-    }
-
     /** Whether the copies have at most checkpoints. */
     public boolean hasNoSegment() {
         return cluster.cluster().branches().stream().allMatch(branch -> branch.held().isEmpty());
@@ -122,115 +113,49 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         return allRows().stream().filter(row -> row.holds(highWatermark)).toList();
     }
 
-    /**
-     * The rows of a period, cut to its bounds. A part of the period outside the log is a row too.
-     *
-     * @param period its offsets must include the whole of a gap in which it begins or ends
-     */
-    public QuorumTable within(Period period) throws IOException {
-        long since = period.timeFrom().orElse(0);
-        long until = period.timeTo().orElse(Long.MAX_VALUE);
-        QuorumRow oldest = rows.get(0);
-        QuorumRow newest = rows.get(rows.size() - 1);
-        if (oldest.place() == Place.NO_LOG) {
-            return new QuorumTable(cluster, List.of(QuorumRow.outsideLog(Place.NO_LOG, since > 0 ? since : -1,
-                until < Long.MAX_VALUE ? until : -1)), others, lost, changes, Optional.of(period));
+    /** The rows and changes of a period. A part of the period outside the log is a row too. */
+    public QuorumTable within(AskedPeriod asked) throws IOException {
+        if (asked.since().isEmpty() && asked.until().isEmpty()) {
+            return this;
         }
-        List<QuorumRow> chosen = new ArrayList<>();
-        if (oldest.place() == Place.IN_LOG && (since > 0 && since + SECOND < oldest.from() || until <= oldest.from())) {
-            chosen.add(QuorumRow.outsideLog(Place.BEFORE_CLUSTER, since > 0 ? since : -1, Math.min(until, oldest.from())));
-        }
-        for (QuorumRow row : rows) {
-            if (isInTime(row, since, until)) {
-                addCut(chosen, row, period);
+        Extents log = new Extents(cluster.cluster());
+        Extent extent = asked.extent();
+        List<Extent> places = log.of(changes);
+        List<Reconfiguration> chosen = IntStream.range(0, changes.size()).filter(i -> places.get(i).overlaps(extent))
+            .mapToObj(changes::get).toList();
+        List<Transition> lostThen = new ArrayList<>();
+        for (Transition change : lost) {
+            if (log.at(change.appended().timestamp()).overlaps(extent)) {
+                lostThen.add(change);
             }
         }
-        if (until < Long.MAX_VALUE && until - SECOND > newest.until() || since > newest.until() && since > 0) {
-            chosen.add(QuorumRow.outsideLog(Place.AFTER_LOG, Math.max(since, newest.until()),
-                until < Long.MAX_VALUE ? until : -1));
-        }
-        boolean byOffsets = period.timeFrom().isEmpty();
-        if (chosen.isEmpty() || byOffsets && period.to() < Long.MAX_VALUE && period.to() > newest.last().orElseThrow()) {
-            chosen.add(QuorumRow.outsideLog(Place.AFTER_LOG, -1, -1));
-        }
-        return new QuorumTable(cluster, chosen, others.stream().filter(row -> isIn(row, period)).toList(),
-            lost.stream().filter(change -> isIn(change.appended().timestamp(), change.offset(), period)).toList(),
-            changesIn(period, chosen), Optional.of(period));
-    }
-
-    /** The offset of a change that failed belongs to another record, so its time decides even in a period of offsets. */
-    private List<Reconfiguration> changesIn(Period period, List<QuorumRow> chosen) {
-        List<Reconfiguration> inPeriod = changesIn(period);
-        if (period.timeFrom().isPresent()) {
-            return inPeriod;
-        }
-        long until = chosen.get(chosen.size() - 1).until();
-        Interval times = new Interval(chosen.get(0).from(), until < 0 ? Long.MAX_VALUE : until);
-        Set<Reconfiguration> byOffset = Set.copyOf(inPeriod);
-        return changes.stream().filter(change -> hasFailed(change) && change.timestamp().isPresent()
-            ? times.overlaps(Interval.at(change.timestamp().getAsLong())) : byOffset.contains(change)).toList();
-    }
-
-    private static boolean hasFailed(Reconfiguration change) {
-        return change.outcome() == Reconfiguration.Outcome.LOST || change.outcome() == Reconfiguration.Outcome.ABORTED;
-    }
-
-    /** A logged change without a time can lie anywhere between its neighbours. */
-    private List<Reconfiguration> changesIn(Period period) {
-        long since = period.timeFrom().orElse(Long.MAX_VALUE);
-        long until = period.timeTo().orElse(Long.MAX_VALUE);
-        int lastBefore = IntStream.range(0, changes.size()).filter(i -> changes.get(i).timestamp().orElse(since) < since).max()
-            .orElse(-1);
-        List<Reconfiguration> chosen = new ArrayList<>();
-        boolean isPast = period.timeFrom().isEmpty();
-        for (int i = 0; i < changes.size(); i++) {
-            Reconfiguration change = changes.get(i);
-            long time = change.timestamp().orElse(-1);
-            isPast |= time >= until;
-            boolean mayBeIn = time < 0 && change.line().isPresent() && i > lastBefore && !isPast;
-            if (mayBeIn || isIn(time, change.offset().orElse(period.from()), period)) {
-                chosen.add(change);
+        // Another branch has other offsets at the same time, so its rows are placed by their times.
+        List<QuorumRow> beside = new ArrayList<>();
+        for (QuorumRow row : others) {
+            if (row.until() < 0 || log.at(row.from()).through(log.at(row.until())).overlaps(extent)) {
+                beside.add(row);
             }
         }
-        return chosen;
+        return new QuorumTable(cluster, new PeriodRows(rows, asked, log).all(), beside, lostThen, chosen, asked);
     }
 
-    private static boolean isInTime(QuorumRow row, long since, long until) {
-        long slack = row.place() == Place.BEFORE_LOG ? SECOND : 0;
-        boolean endsBefore = since > 0 && row.until() >= 0 && row.until() - slack < since;
-        return !endsBefore && row.from() < until;
-    }
-
-    private void addCut(List<QuorumRow> chosen, QuorumRow row, Period period) throws IOException {
-        long since = period.timeFrom().orElse(0);
-        long until = period.timeTo().orElse(Long.MAX_VALUE);
-        // The high watermarks of a time before the log are not known, so such a row is only cut by time.
-        boolean byOffset = row.place() != Place.BEFORE_LOG || period.timeFrom().isEmpty();
-        long first = byOffset ? Math.max(row.first().orElseThrow(), period.from()) : row.first().orElseThrow();
-        long last = byOffset ? Math.min(row.last().orElseThrow(), period.to()) : row.last().orElseThrow();
-        if (first <= last) {
-            if (period.timeFrom().isEmpty() && row.place() == Place.IN_LOG) {
-                LogClock clock = new LogClock(cluster.cluster(), cluster.cluster().main().orElseThrow());
-                since = first > row.first().orElseThrow() ? clock.timeAt(first - 1) : since;
-                until = last < row.last().orElseThrow() ? Math.max(row.from(), clock.timeAt(last - 1)) : until;
-            }
-            chosen.add(new QuorumRow(since > 0 ? Math.max(since, row.from()) : row.from(), Math.min(until, row.until()),
-                OptionalLong.of(first), OptionalLong.of(last), row.place(), row.facts(), row.brokenRules()));
+    /** The voters during a gap, if the quorum is static and one leader wrote the records on both sides of it. */
+    public Optional<VoterAnswer> votersAcross(QuorumRow gap) {
+        if (gap.place() != Place.GAP) {
+            return Optional.empty();
         }
-    }
-
-    /** Another branch has other offsets at the same time, so the time decides if there is one. */
-    private static boolean isIn(QuorumRow row, Period period) {
-        return period.timeFrom().isPresent()
-            ? isInTime(row, period.timeFrom().getAsLong(), period.timeTo().orElse(Long.MAX_VALUE))
-            : row.last().orElseThrow() >= period.from() && row.first().orElseThrow() <= period.to();
-    }
-
-    private static boolean isIn(long time, long offset, Period period) {
-        if (period.timeFrom().isPresent() && time >= 0) {
-            return time >= period.timeFrom().getAsLong() && time < period.timeTo().orElse(Long.MAX_VALUE);
+        Branch main = cluster.cluster().main().orElseThrow();
+        HeldOffsets held = main.held();
+        long missing = gap.first().orElseThrow() - 1;
+        if (missing < held.startOffset() || missing >= held.endOffset()) {
+            return Optional.empty();
         }
-        return offset >= period.from() && offset < period.to();
+        EpochRange after = held.atOrAbove(missing);
+        if (held.epochAt(held.endBelow(missing) - 1).orElseThrow() != after.epoch()) {
+            return Optional.empty();
+        }
+        // kraft.version never falls, so a quorum that is static after the gap was static within it.
+        return new Watermarks(cluster.cluster(), main).at(after.baseOffset() + 1).filter(VoterAnswer::isElected);
     }
 
     /** Where the voters are known and the log is proven. High watermarks that two quorums dispute are left out. */

@@ -57,14 +57,15 @@ public record Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindS
         return new Reconfigurations(listed(inOrder(attempts, main), main), logged.blindSpots());
     }
 
-    /** COMMITTED if a later change achieved what a lost one was meant to, UNDECIDED if one may have, and otherwise empty. */
-    public Optional<Outcome> outcomeOfRetry(Reconfiguration lost) {
+    /** The first later change that achieved what a lost one was meant to, or else the first that may have. */
+    public Optional<Reconfiguration> retryOf(Reconfiguration lost) {
         int place = all.indexOf(lost);
         // A leader that is cut off can still write its change after its successor has committed the same one.
-        Set<Outcome> outcomes = IntStream.range(0, all.size())
+        List<Reconfiguration> retries = IntStream.range(0, all.size())
             .filter(i -> i > place || all.get(i).epoch().orElse(-1) > lost.epoch().orElse(Integer.MAX_VALUE)).mapToObj(all::get)
-            .filter(later -> achieves(later, lost)).map(Reconfiguration::outcome).collect(Collectors.toSet());
-        return Stream.of(Outcome.COMMITTED, Outcome.UNDECIDED).filter(outcomes::contains).findFirst();
+            .filter(later -> achieves(later, lost)).toList();
+        return Stream.of(Outcome.COMMITTED, Outcome.UNDECIDED)
+            .flatMap(outcome -> retries.stream().filter(retry -> retry.outcome() == outcome)).findFirst();
     }
 
     private static boolean achieves(Reconfiguration later, Reconfiguration lost) {

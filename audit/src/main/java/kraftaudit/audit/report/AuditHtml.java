@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.casefile.CaseFiles;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.Terms;
+import kraftaudit.audit.compliance.ClusterVerdict;
+import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Palette;
@@ -56,8 +58,8 @@ public final class AuditHtml {
     public static String render(AuditReport report, List<Timeline> timelines, CaseFile caseFile, List<PeriodSection> periods) {
         List<ClusterCase> clusters = new ArrayList<>();
         try {
-            for (ClusterReport cluster : report.clusters()) {
-                clusters.add(ClusterCase.of(report, cluster, Optional.empty()));
+            for (ClusterVerdict verdict : ComplianceCheck.all(report, ComplianceRequest.DEFAULT)) {
+                clusters.add(ClusterCase.of(verdict.history().cluster(), verdict, Optional.empty()));
             }
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

@@ -171,7 +171,7 @@ final class PageOneHtml {
     }
 
     private static List<Entry> period(ClusterCase cluster) {
-        QuorumSentences sentences = new QuorumSentences(cluster);
+        QuorumSentences sentences = new QuorumSentences(cluster.table());
         return Stream.concat(Stream.of(new Entry("Period", sentences.period(), 2, true)),
             sentences.notCovered().map(times -> new Entry("Not covered", times, 2, true)).stream()).toList();
     }
@@ -183,7 +183,7 @@ final class PageOneHtml {
     }
 
     private List<Entry> basis(int index) {
-        QuorumSentences sentences = new QuorumSentences(clusters.get(index));
+        QuorumSentences sentences = new QuorumSentences(clusters.get(index).table());
         List<FindingLine> findings = answers.clusters().get(index).findings();
         List<Entry> facts = new ArrayList<>(List.of(new Entry("Committed voters", sentences.voters(), 5, true),
             new Entry("Cluster id check", sentences.clusterId(), 4, true),

@@ -51,7 +51,7 @@ final class TruncatedChanges {
 
     /** Whoever changed the voters afterwards has seen what they were. */
     private static Assessment assess(Analysis analysis, Reconfiguration change, List<Reconfiguration> later) {
-        boolean repeated = Reconfigurations.of(analysis).outcomeOfRetry(change)
+        boolean repeated = Reconfigurations.of(analysis).retryOf(change).map(Reconfiguration::outcome)
             .equals(Optional.of(Reconfiguration.Outcome.COMMITTED));
         // A voter asks for an update of its own entry until it has one.
         boolean open = !change.before().equals(change.after())

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.WipedMetadata;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Outlook;
@@ -38,8 +39,7 @@ final class MetadataChecks {
 
     static Optional<Problem> of(Analysis analysis, BrokerRows rows) {
         BrokerCopy node = rows.node();
-        List<Replica> held = rows.where(one -> one.log().hasRecords() && one.folder().orElseThrow().topicId().isPresent()
-            && one.why() != Why.MARKED_DELETED);
+        List<Replica> held = rows.where(WipedMetadata::hasMessages);
         if (held.isEmpty() || Migration.hasZooKeeper(node.node()) || analysis.migration().filter(Migration::isBeforeImport)
             .isPresent()) {
             return Optional.empty();
@@ -48,9 +48,8 @@ final class MetadataChecks {
         } else if (analysis.recovery().filter(AssumedRecovery::wentBack).isPresent()) {
             return lostByRecovery(node, held);
         }
-        List<Replica> unknown = held.stream().filter(one -> !analysis.end().orElseThrow().isPartial()
-            && (one.why() == Why.UNKNOWN_TOPIC || one.why() == Why.ALREADY_STRAY)
-            && !analysis.replicas().hasHeardOf(one.folder().orElseThrow().topicId().orElseThrow())).toList();
+        WipedMetadata wipe = WipedMetadata.of(analysis, held);
+        List<Replica> unknown = wipe.unknown();
         if (unknown.isEmpty()) {
             return Optional.empty();
         }
@@ -58,16 +57,16 @@ final class MetadataChecks {
         StrayFolders strays = StrayFolders.of(analysis, node.id());
         Clause folders = Clause.it(coming ? "would " + strays.fateOf(withMessages(unknown))
             : "has renamed " + withMessages(unknown) + " to *-stray");
-        Optional<Origin> birth = analysis.coverage().from().filter(from -> from.offset() == 0 && analysis.migration().isEmpty());
+        Optional<Origin> birth = wipe.birth();
         if (birth.isEmpty() && unknown.size() < held.size()) {
             return Optional.of(Problem.of("N07", Effect.NOTE, node, folders.plus(", whose topics may have been deleted before "
                 + "the log begins"), Action.of(Type.FOLLOW_UP,
                 "If those topics were deleted, nothing is wrong. " + (coming ? strays : StrayFolders.RENAMED).advice())));
         }
-        boolean most = unknown.size() * 2 > held.size();
+        boolean most = wipe.areMostUnknown();
         String cause = "the metadata does not have " + (unknown.size() == 1 ? "that topic id" : "those topic ids");
         Effect effect = coming ? Effect.ENDANGERS : Effect.AT_RISK;
-        if (most && birth.isPresent()) {
+        if (wipe.isShown()) {
             cause = "the controller was formatted again (its log begins at " + TimeWords.second(birth.get().timestamp())
                 + "), so it does not know these topics";
             effect = coming ? Effect.ENDANGERS : Effect.LOST;

@@ -24,14 +24,18 @@ public final class MomentNotes {
      * @param period whether the command shows a part of the log, and not the state at a high watermark
      */
     public static List<String> of(CommandSpec command, CaptureHistory cluster, boolean period) throws IOException {
+        List<String> notes = new ArrayList<>();
         Map<String, Moment> given = new TreeMap<>();
         for (CommandLine.Model.OptionSpec option : command.options()) {
             Object value = option.getValue();
             if ((value instanceof Optional<?> optional ? optional.orElse(null) : value) instanceof Moment moment) {
                 given.put(option.longestName(), moment.in(cluster));
+                if (moment instanceof Moment.OffsetOrTime both && moment.in(cluster) instanceof Moment.Offset) {
+                    notes.add(option.longestName() + " " + both.offset() + " looks like a date, but is taken as an offset. Write "
+                        + "a date with hyphens, such as 2026-12-31.");
+                }
             }
         }
-        List<String> notes = new ArrayList<>();
         for (Map.Entry<String, Moment> option : given.entrySet()) {
             Moment moment = option.getValue();
             if (moment instanceof Moment.Offset || moment instanceof Moment.AtRecord) {

@@ -94,7 +94,7 @@ class RulesAndControlsTest {
     }
 
     private static List<Checked> checked(AuditReport report) throws IOException {
-        return Checked.all(report, List.of(), ComplianceRequest.DEFAULT);
+        return Checked.all(report, ComplianceCheck.all(report, ComplianceRequest.DEFAULT));
     }
 
     private static boolean isAboutMetadataLog(Rule rule) {

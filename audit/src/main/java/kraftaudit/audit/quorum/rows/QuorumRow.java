@@ -13,6 +13,7 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.Exemption;
+import kraftaudit.replay.traces.StaticList;
 
 /**
  * A stretch in which neither the answer about the voters, nor the metadata.version, nor the cluster id record changed.
@@ -51,6 +52,11 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
             return level.isPresent() && required.isEmpty() && clusterId.isEmpty();
         }
 
+        /** A list that a restart may have rewritten does not count. */
+        public boolean namesVoters() {
+            return voters.bootstrap() || voters.ids().isPresent() && !voters.restsOn(StaticList.Basis.LAST_START);
+        }
+
         /** The name of the metadata.version. */
         public String levelName() {
             return level().map(known -> MetadataVersions.isKnown(known) ? MetadataVersions.name(known) : "level " + known)
@@ -81,8 +87,14 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         if (known.check().fails() || known.voters().disputed() || !brokenRules.isEmpty()) {
             return Result.FAIL;
         }
-        boolean voters = known.nodesAreKnown() || known.voters().bootstrap();
+        boolean voters = known.namesVoters() && known.nodesAreKnown() || known.voters().bootstrap();
         return voters && clusterIdResult() != ClusterIdCheck.Result.UNDECIDED ? Result.PASS : Result.UNDECIDED;
+    }
+
+    /** Whether it names the voters, proven or not, and shows enough of the metadata.version for the cluster id check. */
+    public boolean showsVotersAndLevel() {
+        return facts.filter(known -> known.namesVoters() && (known.level().isPresent() || known.required().isPresent()
+            || known.clusterId().isPresent())).isPresent();
     }
 
     /** The word for its voters. */

@@ -29,6 +29,7 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.EpochRange;
 
 /** Cuts a branch into rows. What is in force at high watermark h was written at an offset below h. */
@@ -155,7 +156,8 @@ public final class QuorumRows {
     private long begins(QuorumRow row) throws IOException {
         long first = row.first().orElseThrow();
         if (row.facts().isEmpty()) {
-            return row.place() == Place.BEFORE_LOG ? -1 : timeInAnyCopy(first - 2);
+            long lastKnown = row.place() == Place.BEFORE_LOG ? -1 : timeInAnyCopy(first - 2);
+            return lastKnown < 0 ? timeOfCheckpoint(first - 1) : lastKnown;
         }
         Optional<Cause> record = row.facts().get().voters().span().record()
             .filter(cause -> cause.kind() == Cause.Kind.RECORD && cause.offset() == first - 1);
@@ -179,8 +181,15 @@ public final class QuorumRows {
         return isHeld(offset) ? clock.timeAt(offset) : timeOfCheckpoint(row);
     }
 
-    private static long timeOfCheckpoint(QuorumRow row) {
-        return row.facts().flatMap(facts -> facts.voters().span().record()).map(Cause::timestamp).orElse(-1L);
+    private long timeOfCheckpoint(QuorumRow row) {
+        return row.facts().flatMap(facts -> facts.voters().span().record()).map(Cause::timestamp)
+            .orElseGet(() -> timeOfCheckpoint(row.first().orElseThrow()));
+    }
+
+    private long timeOfCheckpoint(long endOffset) {
+        return cluster.copies().stream().flatMap(copy -> copy.checkpoints().stream())
+            .filter(checkpoint -> checkpoint.usable() && checkpoint.id().endOffset() == endOffset)
+            .mapToLong(CheckpointFacts::timestamp).findFirst().orElse(-1);
     }
 
     private List<String> brokenRules(QuorumRow row) {

@@ -1,0 +1,136 @@
+package kraftaudit.audit.compliance;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.Reconfiguration.Outcome;
+import kraftaudit.audit.answers.When;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.Extents;
+import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.reconfiguration.Reconfigurations;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.traces.RaftMessage;
+
+/** The control {@code changes-completed}: no change is open, and each lost one was repeated or accepted. */
+final class ChangesCompleted implements PeriodControl {
+    private final QuorumTable whole;
+    private final Analysis analysis;
+    private final ComplianceRequest request;
+    private final Extents log;
+    private final List<Extent> places;
+    private final List<Ruling> open;
+    private final List<UnloggedElection> elections;
+
+    ChangesCompleted(QuorumTable whole, ComplianceRequest request, Extents log) throws IOException {
+        this.whole = whole;
+        this.request = request;
+        this.log = log;
+        analysis = whole.cluster().analysis();
+        places = log.of(whole.changes());
+        open = OpenChanges.of(whole, places);
+        elections = UnloggedElection.all(analysis, log);
+    }
+
+    List<Ruling> open() {
+        return open;
+    }
+
+    @Override
+    public List<Ruling> objections() throws IOException {
+        List<Ruling> objections = new ArrayList<>(open);
+        for (int i = 0; i < places.size(); i++) {
+            Extent place = places.get(i);
+            unrepaired(whole.changes().get(i)).ifPresent(judgement -> objections.add(judgement.during(place)));
+        }
+        objections.addAll(unreadableText());
+        if (request.strict()) {
+            elections.forEach(election -> objections.add(Judgement.incomplete("No text log covers the election"
+                + When.text(" at ", election.at().timestamp()) + ", so a change that was lost then may not show.",
+                NextStep.of("Add the server.log of " + QuorumWords.controllers(election.nodes()) + ", with its rotated files."))
+                .during(election.extent())));
+        }
+        return objections;
+    }
+
+    private Optional<Judgement> unrepaired(Reconfiguration change) {
+        if (change.outcome() != Outcome.LOST || LostChanges.acceptance(change, request).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Reconfiguration> retry = Reconfigurations.of(analysis).retryOf(change);
+        if (retry.isPresent()) {
+            return retry.filter(one -> one.outcome() == Outcome.UNDECIDED).map(one -> OpenChanges.undecided(one, analysis));
+        }
+        String accept = LostChanges.id(change) + "=REASON";
+        return Optional.of(Judgement.fail("A voter change was lost, and the copies show no successful retry: "
+            + OpenChanges.describe(change) + ".", NextStep.of("Repeat the change, and copy the controllers again. If it was "
+                + "given up on purpose, record that with --accept " + accept + ".", "--accept", accept))
+            .shownBy(change.reason(), change.evidence()));
+    }
+
+    private List<Ruling> unreadableText() throws IOException {
+        List<Ruling> doubts = new ArrayList<>();
+        whole.cluster().textLogs().files().stream().filter(file -> file.failure().isPresent())
+            .forEach(file -> doubts.add(unreadable(file.name() + " could not be read to the end", file.name())
+                .during(Extent.ALWAYS)));
+        for (NodeLog node : analysis.textLogs().nodes()) {
+            for (NodeLog.RaftLine line : node.raftLines()) {
+                if (line.message() == RaftMessage.Break.UNREADABLE) {
+                    OptionalLong time = line.time().utc();
+                    doubts.add(unreadable("a line about the voters could not be read", line.line().file())
+                        .shownBy(line.line().toString()).during(time.isPresent() ? log.at(time.getAsLong()) : Extent.ALWAYS));
+                }
+            }
+        }
+        return doubts;
+    }
+
+    private static Judgement unreadable(String why, String file) {
+        return Judgement.incomplete("A lost change may not show, because " + why + ".",
+            NextStep.of("Copy " + file + " again, as Kafka wrote it."));
+    }
+
+    /** A dynamic quorum records each change. A static one does not, so unknown voters mean that a change is possible. */
+    @Override
+    public Ruling judge(QuorumRow stretch, HistoryCoverage period) {
+        if (MissingEvidence.votersOf(stretch, whole).isEmpty()) {
+            return MissingEvidence.voters(stretch, period, analysis.cluster());
+        }
+        return Judgement.supportedBy("the history of the quorum, which has the evidence for each change")
+            .during(Extent.of(stretch));
+    }
+
+    @Override
+    public String passed(QuorumTable period) {
+        List<String> sentences = new ArrayList<>(List.of(QuorumWords.outcomes(period.changes())));
+        LostChanges.of(period).forEach(lost -> Reconfigurations.of(analysis).retryOf(lost)
+            .filter(retry -> retry.outcome() == Outcome.COMMITTED).ifPresent(retry -> sentences.add("The lost change ("
+                + lost.summary() + ") was repeated successfully" + When.text(" at ", retry.timestamp().orElse(-1))
+                + (period.changes().contains(retry) ? "." : ", outside the period."))));
+        caveat(period).ifPresent(sentences::add);
+        return String.join(" ", sentences);
+    }
+
+    /** What a PASS does not claim. */
+    Optional<String> caveat(QuorumTable period) {
+        long count = elections.stream().filter(election -> election.extent().overlaps(period.period().extent())).count();
+        return count == 0 ? Optional.empty() : Optional.of("No server.log covers " + Names.count(count, "election")
+            + ", so a change that was lost then may not show.");
+    }
+
+    @Override
+    public List<String> statements(QuorumTable period) {
+        return LostChanges.of(period).flatMap(lost -> LostChanges.acceptance(lost, request).stream()
+            .map(reason -> "The operator stated that the lost change " + LostChanges.id(lost) + " (" + OpenChanges.describe(lost)
+                + ") was given up: \"" + reason + "\".")).toList();
+    }
+}

@@ -1,0 +1,102 @@
+package kraftaudit.audit.compliance;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.English;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.record.Profile;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.clusterid.ClusterIdRequirement;
+import kraftaudit.replay.clusterid.ClusterIdSpans;
+import kraftaudit.replay.clusterid.UnnamedVoters;
+
+/** The control {@code cluster-id-recorded}, which folds the cluster id check of the rows. */
+final class ClusterIdRecorded implements PeriodControl {
+    private final QuorumTable whole;
+    private final CaptureHistory cluster;
+    private final Profile profile;
+
+    ClusterIdRecorded(QuorumTable whole) {
+        this.whole = whole;
+        cluster = whole.cluster().cluster();
+        profile = whole.cluster().analysis().profile();
+    }
+
+    /** A failure also counts on another branch, and before the default period. */
+    @Override
+    public List<Ruling> objections() {
+        return whole.allRows().stream().filter(row -> row.clusterIdResult() == ClusterIdCheck.Result.FAIL)
+            .map(row -> failure(row).during(Extent.of(row))).toList();
+    }
+
+    private static Judgement failure(QuorumRow row) {
+        return Judgement.fail(reason(row), RuleControls.AUDIT);
+    }
+
+    private static String reason(QuorumRow row) {
+        return "At high watermark " + Names.number(row.first().orElseThrow()) + ", " + ClusterIdWords.why(row).orElseThrow()
+            + ".";
+    }
+
+    @Override
+    public Ruling judge(QuorumRow stretch, HistoryCoverage period) {
+        if (stretch.facts().isEmpty() || whole.hasNoSegment()) {
+            return withoutRecords(stretch).map(judgement -> judgement.during(Extent.of(stretch)))
+                .orElseGet(() -> MissingEvidence.records(stretch, period));
+        }
+        QuorumRow.Facts facts = stretch.facts().get();
+        Judgement judgement = switch (stretch.clusterIdResult()) {
+            case PASS -> Judgement.supportedBy("the recorded id " + facts.clusterId().orElseThrow() + " and meta.properties");
+            case NOT_APPLICABLE -> Judgement.notApplicable("No record is needed " + ClusterIdWords.whereNotNeeded(facts) + ".");
+            case FAIL -> failure(stretch);
+            case UNDECIDED -> Judgement.incomplete(reason(stretch), step(facts));
+        };
+        return judgement.during(Extent.of(stretch));
+    }
+
+    private NextStep step(QuorumRow.Facts facts) {
+        if (facts.clusterId().isPresent()) {
+            List<String> unnamed = UnnamedVoters.of(cluster).stream().map(copy -> copy.id().name()).toList();
+            return NextStep.of("Add the meta.properties of " + (unnamed.isEmpty() ? "each controller" : English.and(unnamed))
+                + ", once Kafka has stored the cluster.id in it.");
+        }
+        if (ClusterIdRequirement.isRecordedIn(cluster)) {
+            return NextStep.of("Add an older copy of a controller, with a checkpoint from that time.");
+        }
+        return NextStep.of("If this Kafka does not implement KIP-1262, state that with --profile none.", "--profile", "none");
+    }
+
+    private Optional<Judgement> withoutRecords(QuorumRow stretch) {
+        if (ClusterIdRequirement.isWaived(profile)) {
+            return Optional.of(Judgement.notApplicable("No record is needed."));
+        }
+        if (stretch.first().isEmpty() || whole.hasNoSegment()) {
+            return Optional.empty();
+        }
+        // The period can begin or end within the gap.
+        QuorumRow gap = whole.at(stretch.first().getAsLong()).get(0);
+        ClusterIdSpans spans = new ClusterIdSpans(cluster, cluster.main().orElseThrow(), profile);
+        return switch (spans.across(gap.first().orElseThrow(), gap.last().orElseThrow()).result()) {
+            case PASS -> Optional.of(Judgement.supportedBy("the same recorded id on both sides of a gap"));
+            case NOT_APPLICABLE -> Optional.of(Judgement.notApplicable("No record is needed even at a later metadata.version."));
+            case FAIL, UNDECIDED -> Optional.empty();
+        };
+    }
+
+    @Override
+    public String passed(QuorumTable period) {
+        return "The log has a matching ClusterIdRecord wherever its metadata.version needs one.";
+    }
+
+    @Override
+    public List<String> statements(QuorumTable period) {
+        return ClusterIdRequirement.isWaived(profile)
+            ? List.of("The operator stated that this Kafka does not implement KIP-1262.") : List.of();
+    }
+}

@@ -1,0 +1,79 @@
+package kraftaudit.audit.compliance;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.clusterid.UnnamedVoters;
+import kraftaudit.replay.copy.CopyId;
+
+/** The control {@code cluster-id-same}. A node with another id never joins, so the copies of all clusters are compared. */
+final class ClusterIdSame implements PeriodControl {
+    private final Map<String, List<CopyId>> byId = new TreeMap<>();
+    private final List<Ruling> unreadable = new ArrayList<>();
+    private final boolean hasSeveralClusters;
+
+    ClusterIdSame(AuditReport capture, FileExtents files) {
+        hasSeveralClusters = capture.clusters().size() > 1;
+        for (ClusterReport report : capture.clusters()) {
+            CaptureHistory cluster = report.cluster();
+            Map<CopyId, DirectoryScan> directories = new LinkedHashMap<>();
+            cluster.copies().forEach(copy -> directories.put(copy.id(), copy.scan()));
+            cluster.others().forEach(other -> directories.put(other.id(), other.scan()));
+            directories.forEach((copy, scan) -> {
+                if (copy.clusterId().isPresent()) {
+                    byId.computeIfAbsent(copy.clusterId().get(), id -> new ArrayList<>()).add(copy);
+                } else if (!isStillLearningId(cluster, scan)) {
+                    unreadable.add(withoutId(copy.name()).during(files.ofCopy(copy.name())));
+                }
+            });
+        }
+    }
+
+    /** Under KIP-1262, a node that does not vote can have a valid meta.properties without the id. */
+    private static boolean isStillLearningId(CaptureHistory cluster, DirectoryScan directory) {
+        return cluster.recordsClusterId() && directory.metaProperties().flatMap(FileReading::value).isPresent()
+            && UnnamedVoters.of(cluster).stream().noneMatch(copy -> copy.scan() == directory);
+    }
+
+    private static Judgement withoutId(String copy) {
+        return Judgement.incomplete("There is no readable cluster id in " + copy + ".",
+            NextStep.of("Add the meta.properties of " + copy + ", once Kafka has stored the cluster.id in it."));
+    }
+
+    @Override
+    public List<Ruling> objections() {
+        return unreadable;
+    }
+
+    /** No file shows since when a directory has had its id. */
+    @Override
+    public Ruling judge(QuorumRow stretch, HistoryCoverage period) {
+        String[] evidence = byId.entrySet().stream().map(same -> same.getKey() + " in the meta.properties of "
+            + Names.some(same.getValue().stream().map(CopyId::name))).toArray(String[]::new);
+        if (byId.size() > 1) {
+            NextStep step = hasSeveralClusters ? NextStep.of("If these are separate clusters, put each into a folder of its own "
+                + "and check them with --each. Otherwise, run `kraft-audit audit` on these copies.") : RuleControls.AUDIT;
+            return Judgement.fail("The copies have " + byId.size() + " different cluster ids.", step).shownBy(evidence)
+                .during(Extent.ALWAYS);
+        }
+        return (byId.isEmpty() ? withoutId("any copy") : Judgement.supportedBy(evidence[0])).during(Extent.ALWAYS);
+    }
+
+    @Override
+    public String passed(QuorumTable period) {
+        long nodes = byId.values().stream().flatMap(List::stream).map(CopyId::nodeId).distinct().count();
+        return nodes == 1 ? "Only one node's id was copied." : "The ids of " + nodes + " nodes were compared.";
+    }
+}

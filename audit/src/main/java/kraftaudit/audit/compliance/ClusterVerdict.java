@@ -1,0 +1,33 @@
+package kraftaudit.audit.compliance;
+
+import java.util.List;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.quorum.QuorumLine;
+import kraftaudit.audit.quorum.QuorumLines;
+import kraftaudit.audit.quorum.QuorumTable;
+
+/**
+ * The verdict on one cluster, with the history behind it.
+ *
+ * @param history cut to the period
+ * @param lostIds the ids of all lost changes, also outside the period
+ */
+public record ClusterVerdict(Decision decision, QuorumTable history, ComplianceRequest request, List<String> lostIds) {
+    public Compliance compliance() {
+        return decision.compliance();
+    }
+
+    /** The lines of the history. A lost change that was accepted has the operator's reason. */
+    public List<QuorumLine> lines() {
+        return QuorumLines.ofHistory(history).stream().map(line -> new QuorumLine(line.from(), line.row(), line.cause(),
+            line.voters(), line.change(), line.standing(), line.outcome() + acceptance(line), line.level(), line.check()))
+            .toList();
+    }
+
+    /** A clause to append, or nothing. */
+    public String acceptance(QuorumLine line) {
+        return line.cause().flatMap(change -> LostChanges.acceptance(change, request))
+            .map(reason -> "; the operator stated that it was given up: \"" + reason + "\"").orElse("");
+    }
+}

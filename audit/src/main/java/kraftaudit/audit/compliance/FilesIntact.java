@@ -1,0 +1,141 @@
+package kraftaudit.audit.compliance;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.Extents;
+import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.batch.Run;
+import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.batch.Zeros;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.MissingRecords;
+import kraftaudit.replay.copy.MissingRecords.Trace;
+import kraftaudit.replay.copy.MissingRecords.Weight;
+
+/**
+ * The control {@code files-intact}: the files that hold the period are whole. The rules find damage within a file. This class
+ * decides whether a segment has lost its end, which the rules only note because a crash or a running node can look the same.
+ */
+final class FilesIntact implements PeriodControl {
+    /** An idle quorum writes two records a second. This dates the records that no copy has. */
+    private static final long IDLE_RECORD_MS = 500;
+
+    private final CaptureHistory cluster;
+    private final FileExtents files;
+    private final Extents log;
+
+    FilesIntact(CaptureHistory cluster, FileExtents files, Extents log) {
+        this.cluster = cluster;
+        this.files = files;
+        this.log = log;
+    }
+
+    /** Whether a finding is about the end of a log, which {@link #objections} decides. */
+    static boolean isAboutEnd(Finding finding, CaptureHistory cluster) {
+        return RuleId.F14.is(finding.ruleId()) && cluster.copy(finding.where().copy())
+            .map(copy -> MissingRecords.of(copy, cluster.copies()))
+            .filter(missing -> missing.atEnd() && finding.where().offset().equals(OptionalLong.of(missing.end()))).isPresent();
+    }
+
+    @Override
+    public List<Ruling> objections() throws IOException {
+        List<Ruling> objections = new ArrayList<>();
+        for (CopyHistory copy : cluster.copies()) {
+            List<Scan> segments = copy.scan().segments();
+            for (Scan segment : segments) {
+                if (isBlank(segment)) {
+                    objections.add(objection(copy, segment, "has zeros or other bytes in place of its records", ""));
+                }
+            }
+            if (!segments.isEmpty() && !isBlank(segments.get(segments.size() - 1))) {
+                signOfLostEnd(copy).ifPresent(sign -> objections.add(objection(copy, segments.get(segments.size() - 1),
+                    "ends too early", ", because " + sign.name() + " shows later records")));
+            }
+        }
+        return objections;
+    }
+
+    private static boolean isBlank(Scan segment) {
+        return segment.regions().stream().anyMatch(Zeros.class::isInstance)
+            || segment.length() > 0 && segment.regions().stream().noneMatch(Run.class::isInstance);
+    }
+
+    private Ruling objection(CopyHistory copy, Scan segment, String fault, String reason) {
+        String name = segment.file().name();
+        return Judgement.incomplete("The metadata log of " + copy.id().name() + " " + fault + ".", copyAgain(copy.id().name()))
+            .shownBy(name + " " + fault + reason).during(files.ofFile(name).orElseThrow());
+    }
+
+    static NextStep copyAgain(String copy) {
+        return NextStep.of("Replace " + copy + " with a new copy. If that has the same problem, run `kraft-audit audit` on it.");
+    }
+
+    private Optional<Trace> signOfLostEnd(CopyHistory copy) throws IOException {
+        MissingRecords missing = MissingRecords.of(copy, cluster.copies());
+        boolean isTorn = MissingRecords.torn(copy).isPresent();
+        List<Trace> signs = new ArrayList<>(missing.after());
+        signs.removeIf(sign -> sign.weight() == Weight.LIKELY && !isTorn);
+        copy.checkpoints().stream().filter(one -> one.scan().isPresent() && one.id().endOffset() > missing.end())
+            .forEach(one -> signs.add(new Trace(one.file(), one.file().ownName(), one.id().endOffset(), Weight.CERTAIN)));
+        boolean wasStopped = cluster.options().stopped() && cluster.series().isCurrent(copy.id().name());
+        for (Trace sign : signs) {
+            if (isTorn || wasStopped || !grewWhileCopied(copy, missing.end(), sign.offset())) {
+                return Optional.of(sign);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a node went on writing between the copy of its segments and that of a file which shows a later offset. */
+    private boolean grewWhileCopied(CopyHistory copy, long end, long shown) throws IOException {
+        if (FileExtents.laterCopies(copy, cluster).anyMatch(later -> later.held().epochAt(end).isPresent()
+            && later.held().endBelow(end) >= shown)) {
+            return true;
+        }
+        // The files of a segment that was not copied show only where it began. It can be as long as the longest log.
+        boolean lacksSegment = copy.scan().directory().files().stream().anyMatch(file -> file.offset().orElse(-1) >= end
+            && (file.kind() == FileKind.OFFSET_INDEX || file.kind() == FileKind.TIME_INDEX));
+        long reached = lacksSegment ? Math.max(shown, cluster.main().orElseThrow().held().endOffset()) : shown;
+        if (reached <= end || copy.held().isEmpty()) {
+            return false;
+        }
+        long delay = log.holds(end) && log.holds(reached - 1) ? log.timeOf(reached - 1) - log.timeOf(end)
+            : (reached - end) * IDLE_RECORD_MS;
+        return delay <= HistoryCoverage.COPY_OF_ONE_NODE.toMillis();
+    }
+
+    @Override
+    public Ruling judge(QuorumRow stretch, HistoryCoverage period) {
+        if (stretch.place() == QuorumRow.Place.NO_LOG) {
+            return MissingEvidence.records(stretch, period);
+        }
+        Extent extent = Extent.of(stretch);
+        if (stretch.facts().isEmpty()) {
+            return Judgement.notApplicable("No copied file holds this period.").during(extent);
+        }
+        return Judgement.supportedBy("the checksums in the files of " + Names.some(cluster.copies().stream()
+            .filter(copy -> filesIn(copy, extent) > 0).map(copy -> copy.id().name()))).during(extent);
+    }
+
+    private long filesIn(CopyHistory copy, Extent extent) {
+        return copy.scan().scans().stream().filter(file -> files.ofFile(file.file().name()).orElseThrow().overlaps(extent))
+            .count();
+    }
+
+    @Override
+    public String passed(QuorumTable period) {
+        long count = cluster.copies().stream().mapToLong(copy -> filesIn(copy, period.period().extent())).sum();
+        return "No record is damaged in " + Names.count(count, "file") + ".";
+    }
+}

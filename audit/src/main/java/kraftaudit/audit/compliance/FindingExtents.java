@@ -1,0 +1,72 @@
+package kraftaudit.audit.compliance;
+
+import java.util.Set;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.meaning.Subject;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.HeldOffsets;
+
+/** Decides which part of the history a finding affects. One that cannot be placed affects every period. */
+record FindingExtents(CaptureHistory cluster, FileExtents files) {
+    /** These are about the step from one set of voters to the next. The other rules about voters are about the set itself. */
+    private static final Set<RuleId> ABOUT_A_CHANGE = Set.of(RuleId.V04, RuleId.V05, RuleId.V16, RuleId.V17, RuleId.V22);
+
+    Extent of(Finding finding) {
+        Where where = finding.where();
+        RuleId rule = RuleId.of(finding.ruleId());
+        Subject subject = rule.meaning().subject();
+        if (finding.count() > 1 || cluster.main().isEmpty()) {
+            return Extent.ALWAYS;
+        }
+        if (subject == Subject.COPIES || subject == Subject.LINEAGE) {
+            return where.offset().isEmpty() ? Extent.ALWAYS : ofDivergence(where.offset().getAsLong());
+        }
+        if (where.offset().isEmpty() || where.byPlace()) {
+            return ofFile(where);
+        }
+        long offset = where.offset().getAsLong();
+        HeldOffsets main = cluster.main().get().held();
+        if (rule == RuleId.F14 && offset < files.ofCopy(where.copy()).first()) {
+            return Extent.of(offset, files.ofCopy(where.copy()).first() - 1);
+        }
+        if (subject == Subject.FILES || subject == Subject.CHECKPOINTS || rule == RuleId.O01) {
+            return rule == RuleId.O01 ? ofGap(where) : ofFile(where);
+        }
+        if (where.epoch().isPresent() && offset >= main.startOffset() && !where.epoch().equals(main.epochAt(offset))) {
+            return ofDivergence(offset);
+        }
+        if (subject == Subject.ELECTIONS) {
+            return Extent.of(offset + 1, main.endOfEpoch(where.epoch().orElse(-1), main.endOffset()));
+        }
+        boolean isAboutSet = (subject == Subject.VOTERS || subject == Subject.VOTER_ENTRIES) && !ABOUT_A_CHANGE.contains(rule);
+        return isAboutSet ? ofVoters(offset + 1) : Extent.of(offset + 1, offset + 1);
+    }
+
+    private Extent ofFile(Where where) {
+        return where.place().flatMap(place -> files.ofFile(place.file())).orElseGet(() -> files.ofCopy(where.copy()));
+    }
+
+    private Extent ofGap(Where where) {
+        long offset = where.offset().orElseThrow();
+        return cluster.copy(where.copy()).stream().flatMap(copy -> copy.held().gaps().stream())
+            .filter(gap -> gap.baseOffset() <= offset && offset <= gap.endOffset()).findFirst()
+            .map(gap -> Extent.of(gap.baseOffset(), gap.endOffset())).orElseGet(() -> ofFile(where));
+    }
+
+    private Extent ofVoters(long highWatermark) {
+        return cluster.main().orElseThrow().spans().stream()
+            .filter(span -> span.from() <= highWatermark && highWatermark <= span.to()).findFirst()
+            .map(span -> Extent.of(span.from(), span.to())).orElse(Extent.ALWAYS);
+    }
+
+    private Extent ofDivergence(long offset) {
+        return cluster.branches().stream().skip(1)
+            .filter(other -> other.forkOffset().orElseThrow() <= offset && offset <= other.held().endOffset())
+            .map(other -> OtherHistories.extentOf(other, cluster))
+            .reduce((one, other) -> Extent.of(Math.min(one.first(), other.first()), Math.max(one.last(), other.last())))
+            .orElse(Extent.from(offset));
+    }
+}

@@ -1,0 +1,100 @@
+package kraftaudit.audit.compliance;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Leader;
+import kraftaudit.audit.answers.When;
+import kraftaudit.audit.quorum.CoverageSentences;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Replay;
+import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSource;
+
+/** The results for stretches that lack their records or their voters. Several controls need both. */
+final class MissingEvidence {
+    private MissingEvidence() {
+    }
+
+    /** The voters of a stretch, from its records or from Kafka's rules across a gap. */
+    static Optional<VoterAnswer> votersOf(QuorumRow stretch, QuorumTable table) {
+        return stretch.facts().filter(facts -> facts.namesVoters() && !table.hasNoSegment()).map(QuorumRow.Facts::voters)
+            .or(() -> table.votersAcross(stretch));
+    }
+
+    /** Why {@link #votersOf} is empty. */
+    static Ruling voters(QuorumRow stretch, HistoryCoverage period, CaptureHistory cluster) {
+        if (stretch.facts().isEmpty() || period.examined().isEmpty()) {
+            return records(stretch, period);
+        }
+        VoterAnswer answer = stretch.facts().get().voters();
+        String unknown = "The voters are unknown " + during(stretch, period) + ", because ";
+        if (answer.span().source() != VoterSource.STATIC) {
+            return Judgement.incomplete(unknown + answer.span().why() + ".",
+                NextStep.of("Add an older copy of a controller, with a checkpoint from that time.")).during(Extent.of(stretch));
+        }
+        int epoch = answer.branch().held().epochAt(stretch.last().orElseThrow() - 1).orElse(-1);
+        String leader = Leader.of(cluster, answer.branch(), epoch).map(known -> "controller " + known.id() + ", the leader then")
+            .orElse("the controller that was the leader then");
+        String why = answer.ids().isEmpty() ? answer.span().why() : "a restart may have rewritten the leader's quorum-state";
+        boolean isCopied = answer.ids().isPresent() || epoch < answer.branch().held().lastEpoch().orElse(-1);
+        String statement = cluster.options().staticVoters().isEmpty()
+            ? " If that is gone, you can state the voters with --static-voters." : "";
+        return Judgement.incomplete(unknown + why + ".", NextStep.of("Add the " + (isCopied ? "" : "log directory or the ")
+            + "server.log of " + leader + "." + statement)).during(Extent.of(stretch));
+    }
+
+    static Ruling records(QuorumRow stretch, HistoryCoverage period) {
+        String missing = "No copy has the metadata log " + during(stretch, period) + ".";
+        Judgement judgement = switch (stretch.place()) {
+            case BEFORE_CLUSTER -> Judgement.incomplete(missing + " The files cannot tell a new cluster from one that was wiped.",
+                NextStep.of("If the cluster is older than this log, add the earlier copies."));
+            case BEFORE_LOG -> Judgement.incomplete(missing, NextStep.of("Add copies of the controllers that were taken"
+                + (TimeWords.isTime(stretch.until()) ? " before " + When.text(stretch.until()) : " earlier") + "."));
+            case AFTER_LOG -> Judgement.incomplete(missing, NextStep.of("Copy the controllers after the end of the period."));
+            case GAP, DIVERGED -> Judgement.incomplete(missing, NextStep.of("Add a copy of a controller that was taken"
+                + (TimeWords.isTime(stretch.until()) ? " around " + When.text(stretch.until()) : " at that time") + "."));
+            case NO_LOG, IN_LOG -> Judgement.incomplete("The copies contain no metadata records.",
+                NextStep.of("Copy the whole metadata log directory of each controller, after the quorum has started."));
+        };
+        return judgement.during(Extent.of(stretch));
+    }
+
+    /** Such as {@code from 2026-11-09 02:00:00Z to 12:00:00Z}. */
+    static String during(QuorumRow stretch, HistoryCoverage period) {
+        long until = period.inclusive(stretch.until());
+        if (TimeWords.isTime(stretch.from()) && TimeWords.isTime(until)) {
+            return "from " + When.text(stretch.from()) + " to " + TimeWords.second(until, stretch.from());
+        }
+        if (stretch.first().isPresent()) {
+            return "at high watermarks " + Names.range(stretch.first().getAsLong(), stretch.last().orElseThrow());
+        }
+        return "for " + CoverageSentences.times(stretch.from(), until);
+    }
+
+    /** For something that is not proven. It offers --stopped only if that would decide it. */
+    static NextStep proof(Analysis analysis, Predicate<CaptureHistory> isDecided) {
+        record IfStopped(CaptureHistory cluster) {
+        }
+        ReplayOptions given = analysis.cluster().options();
+        boolean mayBeStopped = !given.stopped() && !given.running() && given.runningNodes().isEmpty();
+        if (mayBeStopped && isDecided.test(analysis.derived(IfStopped.class, self -> new IfStopped(Replay.again(self.cluster(),
+            new ReplayOptions(true, given.highWatermark(), given.staticVoters())))).cluster())) {
+            return NextStep.of("If every node was stopped when it was copied, add --stopped. Otherwise, copy all controllers "
+                + "again while the quorum has a leader.", "--stopped");
+        }
+        return NextStep.of("Copy all controllers again while the quorum has a leader, and include their server.log.");
+    }
+
+    static NextStep proof(Analysis analysis, long offset, int epoch) {
+        return proof(analysis, stopped -> stopped.status(offset, epoch) != Status.UNPROVEN);
+    }
+}

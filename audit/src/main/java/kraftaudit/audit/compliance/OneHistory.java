@@ -1,0 +1,86 @@
+package kraftaudit.audit.compliance;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.English;
+import kraftaudit.audit.answers.When;
+import kraftaudit.audit.compliance.Majorities.Majority;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.Extents;
+import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.words.Names;
+
+/** The control {@code one-history}: a majority of the voters has every stretch, and nothing shows a second history. */
+final class OneHistory implements PeriodControl {
+    /** Running nodes are copied one after another, so the records of this long after a majority's last one need no majority. */
+    private static final Duration TOLERANCE = Duration.ofMinutes(10);
+
+    private final QuorumTable whole;
+    private final Majorities majorities;
+    private final Extents log;
+
+    OneHistory(QuorumTable whole, Majorities majorities, Extents log) {
+        this.whole = whole;
+        this.majorities = majorities;
+        this.log = log;
+    }
+
+    @Override
+    public List<Ruling> objections() {
+        return new OtherHistories(whole.cluster().analysis()).all();
+    }
+
+    @Override
+    public Ruling judge(QuorumRow stretch, HistoryCoverage period) throws IOException {
+        Optional<VoterAnswer> answer = MissingEvidence.votersOf(stretch, whole);
+        if (answer.isEmpty()) {
+            return MissingEvidence.voters(stretch, period, whole.cluster().cluster());
+        }
+        Majority majority = majorities.in(stretch);
+        long last = stretch.last().orElseThrow();
+        long accepted = majority.reach() >= last ? last : tolerated(majority, answer.get());
+        if (accepted >= last) {
+            return Judgement.supportedBy("the metadata log of "
+                + English.and(majorities.copiesWith(majority.voters(), Math.min(last, majority.reach()))))
+                .during(Extent.of(stretch));
+        }
+        long first = Math.max(stretch.first().orElseThrow(), accepted + 1);
+        List<Integer> missing = majorities.votersWithout(majority.voters(), last);
+        int voters = majority.voters().voters().size();
+        return Judgement.incomplete("The copies of only " + (voters - missing.size()) + " of " + Names.count(voters, "voter")
+            + " have the log" + When.text(" after ", log.timeOf(majority.reach() - 1)) + ", which is not a majority.",
+            NextStep.of("Add a current copy of " + QuorumWords.controllers(missing) + ".")).during(Extent.of(first, last));
+    }
+
+    /** The tolerance never covers a voter change, so the majority must have the record that set these voters. */
+    private long tolerated(Majority majority, VoterAnswer answer) throws IOException {
+        long time = log.timeOf(majority.reach() - 1);
+        if (time < 0 || majority.reach() < answer.span().from()) {
+            return majority.reach();
+        }
+        return Math.max(majority.reach(), log.at(time + TOLERANCE.toMillis()).first());
+    }
+
+    @Override
+    public String passed(QuorumTable period) throws IOException {
+        QuorumRow end = period.coverage().last();
+        Majority majority = majorities.in(end);
+        long last = end.last().orElseThrow();
+        List<Integer> missing = majorities.votersWithout(majority.voters(), Math.min(last, majority.reach()));
+        int voters = majority.voters().voters().size();
+        if (voters == 1) {
+            return "The only voter was copied.";
+        }
+        String tail = majority.reach() >= last ? "" : " The last " + Names.count(last - majority.reach(), "record")
+            + " did not change the voters, and " + (last - majority.reach() == 1 ? "is" : "are") + " in fewer copies (up to "
+            + TOLERANCE.toMinutes() + " minutes are tolerated).";
+        return "The logs of " + (missing.isEmpty() ? "all" : voters - missing.size() + " of") + " " + voters
+            + " voters reach the end of the period with one history." + tail;
+    }
+}

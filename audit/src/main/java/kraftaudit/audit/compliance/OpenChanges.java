@@ -1,0 +1,136 @@
+package kraftaudit.audit.compliance;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.When;
+import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.members.Members;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.members.Concern;
+
+/**
+ * The voter changes that are not finished, by the conclusions that {@code audit} prints: a written change whose outcome is
+ * undecided, or nodes of a static quorum with another list than their leader.
+ */
+final class OpenChanges {
+    private static final String VOTERS = "controller.quorum.voters";
+
+    private final QuorumTable whole;
+    private final Analysis analysis;
+    private final CaptureHistory cluster;
+
+    private OpenChanges(QuorumTable whole) {
+        this.whole = whole;
+        analysis = whole.cluster().analysis();
+        cluster = analysis.cluster();
+    }
+
+    /** @param places the extent of each of the table's changes */
+    static List<Ruling> of(QuorumTable whole, List<Extent> places) {
+        if (whole.hasNoSegment()) {
+            return List.of();
+        }
+        OpenChanges open = new OpenChanges(whole);
+        List<Ruling> all = new ArrayList<>();
+        for (int i = 0; i < places.size(); i++) {
+            open.undecided(whole.changes().get(i), places.get(i)).ifPresent(all::add);
+        }
+        if (QuorumSigns.isStatic(open.cluster)) {
+            open.unreadableLists().or(open::otherLists).ifPresent(all::add);
+        }
+        return all;
+    }
+
+    /** A text log can reach further back than the metadata log, and then does not decide every old change. */
+    private Optional<Ruling> undecided(Reconfiguration change, Extent written) {
+        long start = whole.coverage().rows().get(0).first().orElse(0);
+        if (change.outcome() != Reconfiguration.Outcome.UNDECIDED || change.offset().orElseThrow() + 1 < start) {
+            return Optional.empty();
+        }
+        Branch main = cluster.main().orElseThrow();
+        long offset = change.offset().orElseThrow();
+        long superseded = main.spans().stream()
+            .filter(span -> span.from() > offset + 1 && span.status().equals(Optional.of(Status.PROVEN)))
+            .mapToLong(span -> span.from() - 1).findFirst().orElse(Long.MAX_VALUE);
+        return Optional.of(undecided(change, analysis).during(written.through(Extent.of(superseded, superseded))));
+    }
+
+    static Judgement undecided(Reconfiguration change, Analysis analysis) {
+        return Judgement.incomplete("The copies do not show whether a voter change was completed: " + describe(change) + ".",
+            MissingEvidence.proof(analysis, change.offset().orElseThrow(), change.epoch().orElse(-1))).shownBy(change.evidence());
+    }
+
+    static String describe(Reconfiguration change) {
+        return change.summary() + When.text(" at ", change.timestamp().orElse(-1));
+    }
+
+    /** Whether a finding only says that the static lists of today differ from each other, or from the last election. */
+    static boolean isAboutLists(Finding finding, CaptureHistory cluster) {
+        if (RuleId.I08.is(finding.ruleId())) {
+            return true;
+        }
+        return RuleId.E08.is(finding.ruleId()) && finding.severity() == Severity.IRREGULAR && QuorumSigns.isStatic(cluster)
+            && finding.where().epoch().equals(cluster.main().orElseThrow().held().epochAt(finding.where().offset().orElse(-1)));
+    }
+
+    private Optional<Ruling> otherLists() {
+        List<Integer> nodes = Members.of(analysis).concerned(Concern.Type.LISTS_DIFFER, Concern.Type.BROKER_LIST);
+        // With --static-voters, E08 compares the election with that statement instead of the nodes' files.
+        List<String> evidence = whole.cluster().findings().stream().filter(finding -> isAboutLists(finding, cluster))
+            .filter(finding -> RuleId.I08.is(finding.ruleId()) || cluster.options().staticVoters().isEmpty())
+            .map(RuleControls::evidence).toList();
+        if (nodes.isEmpty() && evidence.isEmpty()) {
+            return Optional.empty();
+        }
+        String who = nodes.isEmpty() ? "the nodes and the last leader do not all have the same list"
+            : Names.nodes("node", nodes) + Names.verb(nodes.size(), "has", "have") + " another list than the last leader";
+        return Optional.of(Judgement.incomplete("A change of " + VOTERS + " is not finished: " + who + ".",
+            NextStep.of("Finish the change, and copy the controllers again. `kraft-audit audit` prints the safe steps."))
+            .shownBy(evidence.toArray(String[]::new)).during(sinceLastAgreement()));
+    }
+
+    private Optional<Ruling> unreadableLists() {
+        List<Integer> nodes = analysis.settings().entrySet().stream()
+            .filter(node -> node.getValue().voterIds().size() < node.getValue().list(VOTERS).size()).map(Map.Entry::getKey)
+            .toList();
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Judgement.incomplete("A change may be in progress, because " + VOTERS + " of "
+            + Names.nodes("node", nodes) + " cannot be read.", NextStep.of("Copy the settings of " + Names.nodes("node", nodes)
+                + " again, with " + VOTERS + " in the form ID@HOST:PORT,ID@HOST:PORT.")).during(sinceLastAgreement()));
+    }
+
+    /** No file shows when a list was edited. It was after every voter was last copied with the leader's list. */
+    private Extent sinceLastAgreement() {
+        List<VoterSpan> spans = cluster.main().orElseThrow().spans();
+        VoterSpan last = spans.get(spans.size() - 1);
+        Set<Integer> voters = last.voters().<Set<Integer>>map(VoterSet::ids).orElse(Set.of());
+        long agreed = voters.stream().mapToLong(id -> cluster.series().of(id).stream()
+            .filter(copy -> cluster.series().isEarlier(copy.id().name()) && storedList(copy).equals(voters))
+            .mapToLong(copy -> copy.held().endOffset()).max().orElse(-1)).min().orElse(-1);
+        return Extent.from(Math.min(last.to(), Math.max(last.from(), agreed + 1)));
+    }
+
+    private static Set<Integer> storedList(CopyHistory copy) {
+        return copy.scan().quorumState().flatMap(FileReading::value).map(state -> Set.copyOf(state.currentVoters()))
+            .orElse(Set.of());
+    }
+}

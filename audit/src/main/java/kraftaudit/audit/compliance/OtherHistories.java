@@ -1,0 +1,125 @@
+package kraftaudit.audit.compliance;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import kraftaudit.audit.Registrations;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.WipedMetadata;
+import kraftaudit.audit.members.DuplicateControllers;
+import kraftaudit.audit.members.Members;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.traces.RaftMessage;
+
+/** The signs of a second history: a split, a log that may be one, a log that was wiped, and two machines with one node id. */
+final class OtherHistories {
+    static final NextStep AUDIT = NextStep.of("Run `kraft-audit audit` on these copies before you start or restart any "
+        + "node, and follow its steps.");
+
+    private final Analysis analysis;
+    private final CaptureHistory cluster;
+
+    OtherHistories(Analysis analysis) {
+        this.analysis = analysis;
+        cluster = analysis.cluster();
+    }
+
+    List<Ruling> all() {
+        if (cluster.main().isEmpty()) {
+            return List.of();
+        }
+        return Stream.of(Split.all(cluster).stream().map(this::split), rivals(), wipes(), duplicates())
+            .flatMap(Function.identity()).toList();
+    }
+
+    /** A branch has ended once each of its nodes was copied again with the main history. */
+    static Extent extentOf(Branch other, CaptureHistory cluster) {
+        List<String> onMain = cluster.main().orElseThrow().copies();
+        long fork = other.forkOffset().orElseThrow();
+        long end = other.holders().stream().flatMap(name -> cluster.copy(name).stream())
+            .mapToLong(holder -> FileExtents.laterCopies(holder, cluster).filter(later -> onMain.contains(later.id().name()))
+                .mapToLong(later -> later.held().endOffset()).filter(last -> last > fork).findFirst().orElse(Long.MAX_VALUE))
+            .max().orElse(Long.MAX_VALUE);
+        return Extent.of(fork == 0 ? Long.MIN_VALUE : fork, end);
+    }
+
+    private Ruling split(Split split) {
+        return Judgement.fail(split.sentence() + " Both sides committed different records from offset "
+            + Names.number(split.offset()) + " on.", AUDIT).during(extentOf(split.other().branch(), cluster));
+    }
+
+    private Stream<Ruling> rivals() {
+        return cluster.branches().stream().skip(1).filter(this::mayHaveCommitted).map(rival -> Judgement.incomplete("The log of "
+            + Names.some(rival.holders().stream()) + " has records that the others lack, and the copies do not show whether they "
+            + "were committed.", AUDIT).during(extentOf(rival, cluster)));
+    }
+
+    /** Records that the committed log excludes are lost, unless a second quorum or an emptied voter may have committed them. */
+    private boolean mayHaveCommitted(Branch other) {
+        Branch main = cluster.main().orElseThrow();
+        long last = other.held().endOffset() - 1;
+        return other.held().lastEpoch().stream()
+            .anyMatch(epoch -> main.excludes(last, epoch) && cluster.status(last, epoch) != Status.LOST);
+    }
+
+    /** It is not repaired while brokers still have the partitions of the earlier log. */
+    private Stream<Ruling> wipes() {
+        if (cluster.main().orElseThrow().held().epochAt(0).isEmpty()) {
+            return Stream.empty();
+        }
+        Judgement wiped = Judgement.fail("The cluster had an earlier metadata log, which was wiped.", AUDIT);
+        Stream<Ruling> byPartitions = WipedMetadata.brokersShowing(analysis).stream().map(broker -> wiped
+            .shownBy("broker " + broker + " has partitions of topics that this log never had").during(Extent.ALWAYS));
+        Stream<Ruling> byTextLogs = analysis.textLogs().nodes().stream().flatMap(log -> repeatedEpoch(log).stream())
+            .map(line -> wiped.shownBy(line + " shows the election for an epoch that this node had already passed")
+                .during(Extent.of(Long.MIN_VALUE, -1)));
+        return Stream.concat(byPartitions, byTextLogs);
+    }
+
+    /** A node that keeps its files can only be elected in a higher epoch than all those before its last start. */
+    private static Optional<LogLine> repeatedEpoch(NodeLog log) {
+        int committed = -1;
+        int beforeStart = -1;
+        for (NodeLog.RaftLine line : log.raftLines().stream().filter(one -> !one.mayBeForged()).toList()) {
+            if (line.message() == RaftMessage.Break.START) {
+                beforeStart = committed;
+            } else if (line.message() instanceof RaftMessage.Committed commit) {
+                committed = Math.max(committed, commit.epoch());
+            } else if (line.message() instanceof RaftMessage.Entered now && now.leads() && now.epoch() <= beforeStart) {
+                return Optional.of(line.line());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Stream<Ruling> duplicates() {
+        Stream<Ruling> registered = DuplicateControllers.episodes(analysis).stream().map(episode -> duplicate(episode.node())
+            .shownBy("its registration keeps changing its address from offset " + Names.number(episode.first()) + " on")
+            .during(Extent.of(episode.first(), episode.isOngoing() ? Long.MAX_VALUE : episode.last() + 1)));
+        boolean hasNodeTwice = analysis.copiesOfNodes().size() > analysis.nodes().size() || !analysis.neighbours().isEmpty();
+        List<Integer> copied = hasNodeTwice ? Members.of(analysis).concerned(Concern.Type.TWIN) : List.of();
+        return Stream.concat(copied.stream().map(node -> duplicate(node)
+            .shownBy("the copies " + Names.some(cluster.series().of(node).stream().map(copy -> copy.id().name())))
+            .during(Extent.from(secondAddress(node)))), registered);
+    }
+
+    private long secondAddress(int node) {
+        List<Registrations.Registration> own = Registrations.of(analysis).all().stream()
+            .filter(one -> one.controller() && one.node() == node).toList();
+        return own.stream().filter(one -> own.get(0).logged() && !one.endpoints().equals(own.get(0).endpoints()))
+            .mapToLong(Registrations.Registration::from).findFirst().orElse(Long.MIN_VALUE);
+    }
+
+    private static Judgement duplicate(int node) {
+        return Judgement.fail("Two machines have acted as controller " + node + ".", AUDIT);
+    }
+}

@@ -1,0 +1,128 @@
+package kraftaudit.audit.compliance;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.Compliance.Result;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.meaning.Control;
+import kraftaudit.audit.quorum.CoverageSentences;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.reader.event.Event;
+import kraftaudit.replay.CaptureHistory;
+
+/** Folds the rulings of a period into one reason for each control, and one for the verdict. */
+record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
+    private static final int MOST_SOURCES = 6;
+    private static final int MOST_LISTED = 5;
+
+    /** @param caveat what a PASS does not claim */
+    ClusterVerdict verdict(QuorumTable whole, ComplianceRequest request, Optional<String> caveat, List<NextStep> periods)
+        throws IOException {
+        QuorumTable period = rulings.period();
+        HistoryCoverage coverage = period.coverage();
+        Map<Control, Judgement> folded = new EnumMap<>(Control.class);
+        for (Control control : rulings.byControl().keySet()) {
+            folded.put(control, fold(control));
+        }
+        List<String> statements = controls.values().stream().flatMap(control -> control.statements(period).stream()).toList();
+        String summary = rulings.verdict() == Result.PASS ? passed(coverage, caveat, statements.size()) : reason(coverage);
+        List<NextStep> steps = steps();
+        Compliance compliance = new Compliance(period.cluster().clusterId(), summary, time(coverage.from()),
+            time(coverage.until()), coverage.percent(), Decision.released(folded), notes(coverage),
+            Stream.concat(steps.stream(), periods.stream()).map(NextStep::text).toList());
+        Decision decision = new Decision(compliance, CoverageSentences.period(coverage), Collections.unmodifiableMap(folded),
+            statements, steps, periods);
+        return new ClusterVerdict(decision, period, request, LostChanges.of(whole).map(LostChanges::id).distinct().toList());
+    }
+
+    private static Optional<Instant> time(long timestamp) {
+        return TimeWords.isTime(timestamp) ? Optional.of(Instant.ofEpochMilli(timestamp)) : Optional.empty();
+    }
+
+    private Judgement fold(Control control) throws IOException {
+        List<Judgement> deciding = rulings.deciding(control);
+        Judgement first = deciding.get(0);
+        PeriodControl own = controls.get(control);
+        if (own == null) {
+            return first;
+        }
+        long others = deciding.stream().map(Judgement::details).distinct().count() - 1;
+        String details = switch (first.result()) {
+            case PASS -> own.passed(rulings.period());
+            case NOT_APPLICABLE -> deciding.get(deciding.size() - 1).details();
+            case FAIL, INCOMPLETE -> first.details()
+                + (others == 0 ? "" : " There" + Names.verb(others, "is ", "are ") + Names.count(others, "more reason") + ".");
+        };
+        List<String> evidence = deciding.stream().flatMap(one -> one.evidence().isEmpty() && one.preventsPass()
+            && !one.details().equals(first.details()) ? Stream.of(one.details()) : one.evidence().stream()).distinct().toList();
+        return new Judgement(first.result(), Stream.concat(Stream.of(details), own.statements(rulings.period()).stream())
+            .collect(Collectors.joining(" ")), limited(evidence, MOST_SOURCES), first.next());
+    }
+
+    private static List<String> limited(List<String> all, int most) {
+        return all.size() <= most + 1 ? all
+            : Stream.concat(all.stream().limit(most), Stream.of("and " + Names.number(all.size() - most) + " more")).toList();
+    }
+
+    private static String passed(HistoryCoverage coverage, Optional<String> caveat, int statements) {
+        String covered = coverage.isComplete() ? ", and the copies cover the whole period." : ". The copies cover "
+            + CoverageSentences.share(coverage) + " of the period, and Kafka's rules exclude a change in the rest.";
+        return "Every control that applies passed" + covered + caveat.map(" "::concat).orElse("")
+            + (statements == 0 ? "" : " This relies on " + Names.count(statements, "statement") + " by the operator.");
+    }
+
+    private String reason(HistoryCoverage coverage) {
+        Result verdict = rulings.verdict();
+        List<Control> deciding = rulings.byControl().keySet().stream().filter(one -> rulings.result(one) == verdict).toList();
+        String first = rulings.deciding(deciding.get(0)).get(0).details();
+        if (verdict == Result.FAIL) {
+            return first + (deciding.size() > 1 ? " In all, " + deciding.size() + " controls failed." : "");
+        }
+        if (coverage.isComplete() || coverage.examined().isEmpty()) {
+            return first;
+        }
+        boolean restPassed = rulings.preventingPass().stream()
+            .noneMatch(ruling -> coverage.examined().stream().map(Extent::of).anyMatch(ruling.extent()::overlaps));
+        return first + " The copies cover " + CoverageSentences.share(coverage) + " of the period, and "
+            + (restPassed ? "that part passed." : "no control failed in that part.");
+    }
+
+    /** The first step of every control, then a few of the others, and always those that are options. */
+    private List<NextStep> steps() {
+        List<List<Judgement>> byControl = rulings.byControl().keySet().stream().sorted(Comparator.comparing(rulings::result))
+            .map(rulings::deciding).toList();
+        List<NextStep> all = byControl.stream().flatMap(List::stream).flatMap(one -> one.next().stream()).distinct().toList();
+        List<NextStep> first = byControl.stream().flatMap(own -> own.get(0).next().stream()).toList();
+        return all.stream().filter(step -> first.contains(step) || !step.options().isEmpty() || all.indexOf(step) < MOST_LISTED)
+            .toList();
+    }
+
+    private List<String> notes(HistoryCoverage coverage) {
+        List<String> notes = new ArrayList<>();
+        CoverageSentences.leftOut(coverage).ifPresent(notes::add);
+        notes.addAll(limited(rulings.outside().stream().map(Ruling::judgement).sorted(Comparator.comparing(Judgement::result))
+            .map(judgement -> "Outside the period: " + judgement.details()).distinct().toList(), MOST_LISTED));
+        CaptureHistory cluster = rulings.period().cluster().cluster();
+        boolean asksForDynamic = cluster.main().stream().flatMap(main -> main.state().events().only(Event.FeatureLevel.class))
+            .anyMatch(feature -> feature.name().equals("kraft.version") && feature.level() > 0);
+        if (asksForDynamic && QuorumSigns.isStatic(cluster)) {
+            notes.add("The quorum is still static. An upgrade wrote kraft.version 1 as a feature level, which Kafka ignores.");
+        }
+        return notes;
+    }
+}

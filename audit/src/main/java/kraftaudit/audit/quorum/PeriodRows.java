@@ -1,0 +1,94 @@
+package kraftaudit.audit.quorum;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow.Place;
+
+/**
+ * Cuts the rows of the main branch to a period, so that every moment of the period is in a row:
+ * <ol>
+ * <li>The high watermarks of the bounds select the rows. Where records are missing, the times of the rows narrow that down.
+ * <li>The first and the last row are cut to the bounds.
+ * <li>A part of the period before or after all rows gets a row of its own.
+ * </ol>
+ */
+final class PeriodRows {
+    private final List<QuorumRow> rows;
+    private final AskedPeriod period;
+    private final Extents log;
+    private final Extent extent;
+    /** The times for the outer rows, which use -1 for an unknown time and end where the next row would begin. */
+    private final long from;
+    private final long until;
+
+    PeriodRows(List<QuorumRow> rows, AskedPeriod period, Extents log) {
+        this.rows = rows;
+        this.period = period;
+        this.log = log;
+        Extent asked = period.extent();
+        long first = belongsToDeletedRecord(asked.first()) ? asked.first() + 1 : asked.first();
+        extent = new Extent(first, Math.max(first, asked.last()), asked.time());
+        from = period.firstTime().orElse(-1);
+        until = period.lastTime().isPresent() ? period.lastTime().getAsLong() + 1 : -1;
+    }
+
+    /** A period that begins with the first copied record does not ask about the record before it. */
+    private boolean belongsToDeletedRecord(long highWatermark) {
+        return highWatermark > 0 && log.holds(highWatermark) && !log.holds(highWatermark - 1)
+            && rows.stream().noneMatch(row -> row.holds(highWatermark) && row.showsVotersAndLevel());
+    }
+
+    List<QuorumRow> all() throws IOException {
+        QuorumRow oldest = rows.get(0);
+        QuorumRow newest = rows.get(rows.size() - 1);
+        if (oldest.place() == Place.NO_LOG) {
+            return List.of(QuorumRow.outsideLog(Place.NO_LOG, from, until));
+        }
+        List<QuorumRow> chosen = new ArrayList<>();
+        boolean beginsEarlier = period.firstTime().orElse(extent.time().last()) < Extents.startOfSecond(oldest.from());
+        if (oldest.place() == Place.IN_LOG && beginsEarlier) {
+            chosen.add(QuorumRow.outsideLog(Place.BEFORE_CLUSTER, from, endingInPeriod(oldest.from())));
+        }
+        for (QuorumRow row : rows) {
+            if (Extent.of(row).overlaps(extent) && (log.holds(row.last().orElseThrow() - 1) || isInTime(row))) {
+                chosen.add(cut(row));
+            }
+        }
+        if (chosen.isEmpty() || period.until().or(period::since).filter(bound -> isAfter(bound, newest)).isPresent()) {
+            chosen.add(QuorumRow.outsideLog(Place.AFTER_LOG, Math.max(from, newest.until()), until));
+        }
+        return chosen;
+    }
+
+    private static boolean isAfter(AskedPeriod.Bound bound, QuorumRow newest) {
+        return bound.time().isPresent() ? bound.time().getAsLong() > Extents.endOfSecond(newest.until())
+            : bound.highWatermark() > newest.last().orElseThrow();
+    }
+
+    private boolean isInTime(QuorumRow row) {
+        return Extents.startOfSecond(row.from()) <= extent.time().last()
+            && (row.until() < 0 || row.until() >= extent.time().first());
+    }
+
+    private long endingInPeriod(long time) {
+        return until < 0 ? time : Math.min(until, time);
+    }
+
+    private QuorumRow cut(QuorumRow row) throws IOException {
+        long first = Math.max(row.first().orElseThrow(), extent.first());
+        long last = Math.min(row.last().orElseThrow(), extent.last());
+        long begins = Math.max(from, row.from());
+        long ends = endingInPeriod(row.until());
+        if (period.firstTime().isEmpty() && first > row.first().orElseThrow() && row.place() == Place.IN_LOG) {
+            begins = Math.max(begins, log.timeOf(first - 1));
+        }
+        if (period.lastTime().isEmpty() && last < row.last().orElseThrow() && row.place() == Place.IN_LOG) {
+            ends = Math.max(begins, log.timeOf(last - 1));
+        }
+        return new QuorumRow(begins, ends < 0 ? ends : Math.max(begins, ends), OptionalLong.of(first), OptionalLong.of(last),
+            row.place(), row.facts(), row.brokenRules());
+    }
+}
