@@ -85,10 +85,10 @@ final class StaticVoterFinder {
         }
         LeaderLists leaders = new LeaderLists(history, branch);
         Map<Integer, StaticVoters.Claim> lists = new HashMap<>();
-        leaders.byEpoch().forEach((epoch, list) -> lists.put(epoch, claim(list)));
-        StaticVoters.Claim otherwise = leaders.stated().map(StaticVoterFinder::claim)
-            .filter(stated -> branch.held().isEmpty() || lists.values().stream().anyMatch(one -> one.ids().equals(stated.ids())))
-            .orElse(NOT_SHOWN);
+        Map<Integer, StaticList> known = leaders.byEpoch();
+        known.forEach((epoch, list) -> lists.put(epoch, claim(list)));
+        StaticVoters.Claim otherwise = leaders.stated().filter(stated -> branch.held().isEmpty() || known.containsValue(stated))
+            .map(StaticVoterFinder::claim).orElse(NOT_SHOWN);
         NavigableMap<Long, StaticVoters.Claim> changes = new TreeMap<>(Map.of(-1L, otherwise));
         epochs.forEach((offset, epoch) -> {
             boolean isHeld = branch.held().epochAt(offset).isPresent();

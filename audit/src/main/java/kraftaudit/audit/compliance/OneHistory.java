@@ -53,8 +53,8 @@ final class OneHistory implements PeriodControl {
         long first = Math.max(stretch.first().orElseThrow(), accepted + 1);
         List<Integer> missing = majorities.votersWithout(majority.voters(), last);
         int voters = majority.voters().voters().size();
-        return Judgement.incomplete("The copies of only " + (voters - missing.size()) + " of " + Names.count(voters, "voter")
-            + " have the log" + When.text(" after ", log.timeOf(majority.reach() - 1)) + ", which is not a majority.",
+        return Judgement.incomplete("The log" + When.text(" after ", log.timeOf(majority.reach() - 1)) + " was copied from "
+            + (voters - missing.size()) + " of " + Names.count(voters, "voter") + ", which is not a majority.",
             NextStep.of("Add a current copy of " + QuorumWords.controllers(missing) + ".")).during(Extent.of(first, last));
     }
 

@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Event;
-import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
@@ -29,6 +28,7 @@ import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.QuorumAtEnd.Ballot;
 import kraftaudit.replay.nodes.QuorumAtEnd.Voter;
 import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.traces.StaticList;
 
 /** Reads what the copies show about the voters at the end. {@link QuorumAtEnd} draws the conclusions. */
 public final class QuorumSigns {
@@ -150,9 +150,8 @@ public final class QuorumSigns {
         boolean listsDiffer = isStatic(analysis.cluster()) && states(analysis).values().stream()
             .map(state -> Set.copyOf(state.currentVoters())).filter(ids -> !ids.isEmpty()).distinct().count() > 1;
         Stream<Collection<Integer>> elected = analysis.cluster().main().filter(any -> listsDiffer).stream()
-            .flatMap(main -> main.state().events().only(Event.LeaderChange.class))
-            .filter(election -> election.at().epoch() == analysis.last().epoch())
-            .map(election -> election.voters().stream().map(VoterKey::id).toList());
+            .flatMap(main -> Stream.ofNullable(analysis.cluster().staticLists(main).get(analysis.last().epoch())))
+            .map(StaticList::ids);
         Stream<Collection<Integer>> logged = analysis.cluster().main().flatMap(Branch::lastVoters).stream().map(VoterSet::ids);
         Stream<Collection<Integer>> noted = copies.stream().flatMap(copy -> state(copy).stream()).map(QuorumState::currentVoters);
         Stream<Collection<Integer>> formatted = copies.stream().flatMap(copy -> copy.state().voters().at(0).value().stream())
