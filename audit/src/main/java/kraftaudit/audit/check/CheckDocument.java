@@ -81,7 +81,7 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
 
     private Cells table(boolean raw, List<String> columns) {
         boolean named = clusters.stream().anyMatch(cluster -> cluster.capture().isPresent());
-        return new Cells(raw, named ? Stream.concat(columns.stream(), Stream.of("capture")).toList() : columns);
+        return new Cells(raw, named ? Stream.concat(columns.stream(), Stream.of("capture")).toList() : columns).quotingLists();
     }
 
     private static void end(Cells cells, Cluster cluster) {

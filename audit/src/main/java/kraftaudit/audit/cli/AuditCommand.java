@@ -3,7 +3,6 @@ package kraftaudit.audit.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -104,6 +103,9 @@ final class AuditCommand extends CaptureCommand {
     private CaseOptions caseFolder = new CaseOptions();
 
     @Mixin
+    private TableOptions extras = new TableOptions();
+
+    @Mixin
     private AuthorizerOptions authorizer = new AuthorizerOptions();
 
     @Option(names = "--each", description =
@@ -156,7 +158,7 @@ final class AuditCommand extends CaptureCommand {
                 + Release.parse(MetadataVersions.name(MetadataVersions.highestKnown())).orElseThrow() + ", got '" + upgrade.get()
                 + "'");
         }
-        if (authorizer.isGiven() && !caseFolder.tables().contains(CompliancePackage.Table.ACCESS)) {
+        if (authorizer.isGiven() && !extras.tables().contains(CompliancePackage.Table.ACCESS)) {
             throw new WrongUsage("--super-users and --allow-everyone require --with-access");
         }
         if (caseFolder.isGiven() && format != Format.TEXT) {
@@ -169,6 +171,7 @@ final class AuditCommand extends CaptureCommand {
             throw new WrongUsage("--expect-voters and --accept require --output for one capture; `kraft-audit check` takes both");
         }
         verdict.request(period);
+        extras.check(caseFolder);
         caseFolder.check();
     }
 
@@ -228,11 +231,7 @@ final class AuditCommand extends CaptureCommand {
      */
     private Audited audited(List<Path> paths, Archives archives, Pipe.Settings settings, Optional<OutputFolder> writing,
         String prefix) throws Exception {
-        List<String> args = new ArrayList<>(spec().root().commandLine().getParseResult().originalArgs());
-        if (spec().parent() == null) {
-            args.add(0, spec().name());
-        }
-        RunFacts facts = caseFolder.facts(args, started, paths).readWith(readingOptions());
+        RunFacts facts = caseFolder.facts(spec(), started, paths);
         CaptureInput capture = load(CaptureFinder.findGiven(archives.given(paths)), settings, writing.isPresent());
         PeriodTables chosen = chosen(capture);
         AuditReport report = Rules.check(chosen.narrowed());
@@ -245,8 +244,7 @@ final class AuditCommand extends CaptureCommand {
             request);
         List<Checked> checked = Checked.all(report, verdicts);
         VerdictOptions.refuseUnknownIds(request, checked);
-        String hash = CompliancePackage.writeWith(verdicts, writing.get(), prefix, chosen, report, caseFolder.tables(), code,
-            facts);
+        String hash = CompliancePackage.writeWith(verdicts, writing.get(), prefix, chosen, report, extras.tables(), code, facts);
         return new Audited(report, code, hash, chosen.sections(), checked);
     }
 

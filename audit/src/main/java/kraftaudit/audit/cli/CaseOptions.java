@@ -4,42 +4,29 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.evidence.Difference;
 import kraftaudit.audit.evidence.Verification;
 import kraftaudit.audit.files.Archives;
-import kraftaudit.audit.files.CompliancePackage;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.files.RunFacts;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** The options of {@code audit} that say where a case folder goes and what it holds. */
+/** The options of {@code audit} and {@code check} that say where a report goes, and what its first page names. */
 final class CaseOptions {
     @Option(names = {"-o", "--output"}, paramLabel = "DIR",
-        description = "write a case folder there: the report in every form, and a manifest with the SHA-256 "
-            + "of every file")
+        description = "write a case folder there: the report, its tables, and a manifest with the SHA-256 of every file")
     private Optional<Path> folder = Optional.empty();
 
     @Option(names = "--overwrite", description = "--output: allow a DIR that is not empty, and replace the case folder's files "
         + "in it")
     private boolean overwrite;
-
-    @Option(names = "--with-state",
-        description = "--output: also write state.csv, the cluster's metadata at the end of the log or the period")
-    private boolean withState;
-
-    @Option(names = "--with-changes", description =
-        "--output: also write changes.csv and changes.txt, every change of the cluster's metadata")
-    private boolean withChanges;
-
-    @Option(names = "--with-access", description = "--output: also write access.csv, who could do what from when until when")
-    private boolean withAccess;
 
     @Option(names = "--case", paramLabel = "NAME", description = "--output: name of the case, for the first page of the report")
     private Optional<String> caseName = Optional.empty();
@@ -68,10 +55,6 @@ final class CaseOptions {
             }
             return;
         }
-        if (!tables().isEmpty()) {
-            String table = tables().iterator().next().name().toLowerCase(Locale.ROOT);
-            throw new WrongUsage("--with-" + table + " requires --output; `kraft-audit " + table + "` prints it");
-        }
         refuse(date.isPresent(), "--date");
         refuse(overwrite, "--overwrite");
         refuse(caseName.isPresent(), "--case");
@@ -89,23 +72,14 @@ final class CaseOptions {
     }
 
     /** What the manifest and the report say about this run. */
-    RunFacts facts(List<String> args, Instant started, List<Path> inputs) throws IOException {
+    RunFacts facts(CommandSpec command, Instant started, List<Path> inputs) throws IOException {
+        List<String> args = new ArrayList<>(command.root().commandLine().getParseResult().originalArgs());
+        if (command.parent() == null) {
+            args.add(0, command.name());
+        }
         Set<Path> packed = isGiven() ? inputs.stream().filter(Archives::isArchive).collect(Collectors.toSet()) : Set.of();
-        return RunFacts.begin(args, started, inputs, caseName, examiner, packed).dated(date);
-    }
-
-    Set<CompliancePackage.Table> tables() {
-        Set<CompliancePackage.Table> tables = EnumSet.noneOf(CompliancePackage.Table.class);
-        if (withState) {
-            tables.add(CompliancePackage.Table.STATE);
-        }
-        if (withChanges) {
-            tables.add(CompliancePackage.Table.CHANGES);
-        }
-        if (withAccess) {
-            tables.add(CompliancePackage.Table.ACCESS);
-        }
-        return tables;
+        return RunFacts.begin(args, started, inputs, caseName, examiner, packed).dated(date)
+            .readWith(CaptureCommand.readingOptions(command));
     }
 
     /** Files that the folder had before are kept, such as a table that only an earlier audit was asked for. */

@@ -3,12 +3,16 @@ package kraftaudit.audit.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.English;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
@@ -16,9 +20,14 @@ import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.check.CheckDocument;
 import kraftaudit.audit.check.CheckText;
 import kraftaudit.audit.check.Checked;
+import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.files.CompliancePackage;
+import kraftaudit.audit.files.OutputFolder;
+import kraftaudit.audit.files.OutputRefused;
+import kraftaudit.audit.files.RunFacts;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.shell.Formats;
@@ -36,7 +45,7 @@ import picocli.CommandLine.Option;
     description = {"", "Checks the quorum's history, the cluster id and the metadata files, and gives one verdict.",
         "Exits with 0 for PASS, and with 1 for FAIL or INCOMPLETE.", ""},
     footer = {"", "Examples:", "  kraft-audit check /captures/today", "  kraft-audit check --expect-voters 1,2,4 /captures/today",
-        "  kraft-audit check --since 2026-10-01 --until 2026-12-31 --format csv /captures",
+        "  kraft-audit check --since 2026-10-01 --until 2026-12-31 --output q4 /captures",
         "  kraft-audit check --each --max-age 26h /clusters"})
 final class CheckCommand extends CaptureCommand {
     @Mixin
@@ -63,16 +72,28 @@ final class CheckCommand extends CaptureCommand {
         + "table; one that cannot be read is INCOMPLETE")
     private boolean each;
 
+    @Mixin
+    private CaseOptions report = new CaseOptions();
+
+    private final Instant started = Instant.now();
+    /** With --output: where the reports go, the facts about the capture that is being read, and the hashes of the manifests. */
+    private Optional<OutputFolder> folder = Optional.empty();
+    private Optional<RunFacts> facts = Optional.empty();
+    private final Map<String, String> manifests = new LinkedHashMap<>();
+
     @Override
     public Formats formats() {
         return new Formats(CheckDocument.CONTROLS, Map.of("check", CheckDocument.class),
             List.of("With --history the columns are " + String.join(", ", CheckDocument.HISTORY) + ".",
-                "With --each both tables end with a column capture."));
+                "With --each both tables end with a column capture.",
+                "--output DIR: report.html, controls.csv and quorum-history.csv, and for verify evidence.csv, evidence.sha256, "
+                    + "manifest.json and manifest.sha256. With --each, captures/NAME/ has these for each capture."));
     }
 
     @Override
     void check() throws WrongUsage {
         period.check();
+        report.check();
         request();
     }
 
@@ -97,21 +118,49 @@ final class CheckCommand extends CaptureCommand {
     }
 
     @Override
-    int run(Pipe.Settings settings) throws Exception {
-        if (!each) {
-            return super.run(settings);
-        }
-        List<Checked> all = new ArrayList<>();
-        for (EachCapture.Named capture : EachCapture.find(input().paths(), true)) {
-            checkedAlone(capture.path(), settings).forEach(cluster -> all.add(cluster.in(capture.name())));
-        }
-        return report(all);
+    boolean hashes() {
+        return report.isGiven();
     }
 
-    private List<Checked> checkedAlone(Path path, Pipe.Settings settings) throws WrongUsage {
+    @Override
+    int run(Pipe.Settings settings) throws Exception {
+        if (!report.isGiven()) {
+            return each ? finish(checkedEach(settings)) : super.run(settings);
+        }
+        try (OutputFolder opened = report.open(input().paths())) {
+            folder = Optional.of(opened);
+            if (each) {
+                return finish(checkedEach(settings));
+            }
+            facts = facts(input().paths());
+            return super.run(settings);
+        }
+    }
+
+    /** They include the hashes of archives, which are taken before those are read. */
+    private Optional<RunFacts> facts(List<Path> paths) throws IOException {
+        return report.isGiven() ? Optional.of(report.facts(spec(), started, paths)) : Optional.empty();
+    }
+
+    private List<Checked> checkedEach(Pipe.Settings settings) throws Exception {
+        List<Checked> all = new ArrayList<>();
+        for (EachCapture.Named capture : EachCapture.find(input().paths(), true)) {
+            checkedAlone(capture, settings).forEach(cluster -> all.add(cluster.in(capture.name())));
+        }
+        if (folder.isPresent()) {
+            CheckDocument document = CheckDocument.of(all);
+            folder.get().write("controls.csv", document.controlsCsv(output().csvRaw()));
+            folder.get().write("quorum-history.csv", document.historyCsv(output().csvRaw()));
+        }
+        return all;
+    }
+
+    private List<Checked> checkedAlone(EachCapture.Named capture, Pipe.Settings settings) throws WrongUsage, OutputRefused {
+        List<Path> paths = List.of(capture.path());
         try (Archives archives = input().archives()) {
-            return checked(load(CaptureFinder.findGiven(archives.givenAsSeries(List.of(path), settings.threads())), settings,
-                false));
+            facts = facts(paths);
+            return checked(load(CaptureFinder.findGiven(archives.givenAsSeries(paths, settings.threads())), settings, hashes()),
+                "captures/" + capture.name() + "/");
         } catch (NothingFound nothing) {
             return List.of(Checked.unreadable(String.join("; ", nothing.lines())));
         } catch (ArchiveRefused refused) {
@@ -122,24 +171,66 @@ final class CheckCommand extends CaptureCommand {
     }
 
     @Override
-    int answer(CaptureInput capture) throws WrongUsage, IOException {
-        return report(checked(capture));
+    int answer(CaptureInput capture) throws WrongUsage, IOException, OutputRefused {
+        return finish(checked(capture, ""));
     }
 
-    private List<Checked> checked(CaptureInput capture) throws WrongUsage, IOException {
-        AuditReport report = ComplianceCheck.applyRules(capture);
-        return Checked.all(report, VerdictOptions.decide(report, request()));
+    /** @param prefix of the names of its report's files */
+    private List<Checked> checked(CaptureInput capture, String prefix) throws WrongUsage, IOException, OutputRefused {
+        AuditReport findings = ComplianceCheck.applyRules(capture);
+        List<ClusterVerdict> verdicts = VerdictOptions.decide(findings, request());
+        List<Checked> clusters = Checked.all(findings, verdicts);
+        if (folder.isPresent() && !verdicts.isEmpty()) {
+            int code = lacksEveryLog(capture.clusters()) ? ExitCode.INPUT : exitCode(clusters);
+            manifests.put(prefix + "manifest.json", CompliancePackage.writeVerdicts(verdicts, folder.get(), prefix, capture,
+                output().csvRaw(), code, facts.orElseThrow()));
+        }
+        return clusters;
     }
 
-    private int report(List<Checked> clusters) throws WrongUsage {
+    private int finish(List<Checked> clusters) throws WrongUsage, IOException, OutputRefused {
         VerdictOptions.refuseUnknownIds(request(), clusters);
+        List<String> written = folder.isPresent() ? commit(folder.get()) : List.of();
         CheckDocument document = CheckDocument.of(clusters);
         print(switch (format.format()) {
-            case TEXT -> text(clusters);
+            case TEXT -> text(clusters) + lastLines(written);
             case CSV -> history ? document.historyCsv(output().csvRaw()) : document.controlsCsv(output().csvRaw());
             case JSON -> Json.write(document);
         });
-        return document.verdict() == Result.PASS ? ExitCode.NOTHING : ExitCode.FINDINGS;
+        if (format.format() != FormatOption.Format.TEXT) {
+            tellOfMissing(written);
+        }
+        return exitCode(clusters);
+    }
+
+    private static int exitCode(List<Checked> clusters) {
+        return Checked.verdictOf(clusters) == Result.PASS ? ExitCode.NOTHING : ExitCode.FINDINGS;
+    }
+
+    /** Returns sentences about what was written. */
+    private List<String> commit(OutputFolder finished) throws IOException, OutputRefused {
+        if (manifests.isEmpty() && !each) {
+            return List.of("No report was written, because no copy could be read.");
+        }
+        finished.commit();
+        if (!each) {
+            tellOfMissing(report.leftOver());
+        }
+        List<String> sentences = new ArrayList<>(List.of("Wrote " + English.and(Stream.of(each ? "captures" : "report.html",
+            "controls.csv", "quorum-history.csv").map(report.path()::resolve).toList()) + "."));
+        manifests.forEach((name, hash) -> sentences.add("SHA-256 of " + name + ": " + hash));
+        return sentences;
+    }
+
+    private Page lastLines(List<String> written) {
+        Page page = new Page(output().style());
+        if (!written.isEmpty()) {
+            page.blank();
+            written.forEach(sentence -> page.line(0, 2, sentence));
+        } else if (!history && !each) {
+            page.blank().line(0, 2, "--history shows the voters over time, with every change and gap.");
+        }
+        return page;
     }
 
     private String text(List<Checked> clusters) throws WrongUsage {
@@ -151,8 +242,7 @@ final class CheckCommand extends CaptureCommand {
             return text.overview(clusters);
         }
         List<Path> paths = input().paths();
-        return text.controls(clusters, bounds -> commandWith(paths, bounds))
-            + new Page(output().style()).blank().line(0, 2, "--history shows the voters over time, with every change and gap.");
+        return text.controls(clusters, bounds -> commandWith(paths, bounds));
     }
 
     /** This command with other bounds, and with the given options that affect the verdict. */

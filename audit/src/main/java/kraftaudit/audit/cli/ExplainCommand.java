@@ -5,8 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.logs.Explanation;
+import kraftaudit.audit.meaning.Control;
 import kraftaudit.audit.report.Glossary;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.RulesReport;
@@ -28,7 +30,8 @@ final class ExplainCommand extends PrintingCommand {
     private static final int LONGEST_INPUT = 1 << 20;
 
     @Parameters(paramLabel = "WORD", arity = "0..*", completionCandidates = Candidates.Words.class,
-        description = "a rule id, a term from a report, or an error message of Kafka in quotes; - reads it from standard input")
+        description = "the id of a rule or control, a term from a report, or an error message of Kafka in quotes; "
+            + "- reads it from standard input")
     private List<String> words = List.of();
 
     @Override
@@ -52,6 +55,13 @@ final class ExplainCommand extends PrintingCommand {
         if (rule.isPresent()) {
             return RulesReport.page(rule.get()).orElseThrow();
         }
+        for (Control control : Control.values()) {
+            if (control.id().equalsIgnoreCase(word.replaceAll("[ _]", "-"))) {
+                return new Page(style).line(0, 0, control.title() + ". This is a control of `kraft-audit check`.").blank()
+                    .table(0, List.of(List.of("Passes if", control.criterion()), List.of("Otherwise", control.remedy())))
+                    .toString();
+            }
+        }
         List<KnownMessage> messages = Explanation.find(word);
         if (Glossary.find(word).isEmpty() && (!messages.isEmpty() || Explanation.isMessage(word))) {
             Page page = new Page(style);
@@ -60,6 +70,7 @@ final class ExplainCommand extends PrintingCommand {
         }
         List<String> known = new ArrayList<>(Glossary.words());
         Rules.ALL.forEach(r -> known.add(r.id()));
+        Stream.of(Control.values()).forEach(control -> known.add(control.id()));
         String meaning = Glossary.find(word).orElseThrow(() -> new WrongUsage("'" + word + "' is not a known term"
             + Suggestions.didYouMean(word, known) + " (`kraft-audit explain` lists them)"));
         Page page = new Page(style).line(0, 0, meaning);

@@ -21,7 +21,9 @@ public final class ComplianceWords {
     /** The reason for the verdict on one cluster, or how many of several have each verdict. */
     public static String summary(List<Compliance> clusters) {
         boolean oneReason = clusters.stream().map(Compliance::summary).distinct().count() == 1;
-        if (oneReason) {
+        boolean oneId = clusters.stream().map(Compliance::clusterId).distinct().count() == 1
+            && clusters.stream().allMatch(cluster -> cluster.verdict() == Result.FAIL);
+        if (oneReason || oneId) {
             return clusters.get(0).summary();
         }
         Map<Result, Long> counts = clusters.stream()

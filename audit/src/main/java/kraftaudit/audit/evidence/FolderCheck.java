@@ -58,6 +58,8 @@ record FolderCheck(Optional<StoredManifest> manifest, Optional<String> manifestS
             differences.add(difference(Change.REMOVED, StoredManifest.CHECKSUMS, ""));
         }
         for (EvidenceFile output : manifest.outputs()) {
+            // LibreOffice and Excel keep these lock files beside a table while it is open.
+            present.keySet().removeAll(List.of(".~lock." + output.name() + "#", "~$" + output.name()));
             Path path = present.remove(output.name());
             if (path == null) {
                 differences.add(difference(Change.REMOVED, output.name(), ""));

@@ -1,18 +1,8 @@
 package kraftaudit.audit.files;
 
 import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.net.URISyntaxException;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.CodeSource;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,9 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.FileState;
 import kraftaudit.audit.Triage;
-import kraftaudit.audit.Witnessed;
 import kraftaudit.audit.access.AccessChangesCsv;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;
@@ -38,7 +26,6 @@ import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.casefile.ClusterCase;
-import kraftaudit.audit.casefile.Reading;
 import kraftaudit.audit.check.CheckDocument;
 import kraftaudit.audit.check.Checked;
 import kraftaudit.audit.compliance.ClusterVerdict;
@@ -58,15 +45,11 @@ import kraftaudit.audit.report.CaseFile;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.PeriodSection;
-import kraftaudit.audit.report.Product;
-import kraftaudit.audit.report.RulesReport;
 import kraftaudit.audit.report.Sarif;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.TimelineCsv;
-import kraftaudit.audit.report.Times;
 import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.report.Words;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Palette;
@@ -74,15 +57,10 @@ import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.TimelineSvg;
 import kraftaudit.audit.voters.ChangesDocument;
 import kraftaudit.audit.voters.QuorumDocument;
-import kraftaudit.reader.Hashes;
-import kraftaudit.reader.capture.CapturedFile;
-import kraftaudit.reader.event.Event;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.access.Authorizer;
 
 /** An audit in every format, as a folder that can be attached to a case. */
 public final class CompliancePackage {
-    private static final String MANIFEST = "manifest.json";
     private static final String GAPS = "gaps.csv";
     private static final double TIMELINE_WIDTH = 1400;
 
@@ -133,44 +111,50 @@ public final class CompliancePackage {
     @SuppressWarnings("exports")
     public static String writeWith(List<ClusterVerdict> verdicts, OutputFolder folder, String prefix, PeriodTables period,
         AuditReport report, Set<Table> more, int exitCode, RunFacts facts) throws OutputRefused {
-        CaptureInput capture = period.capture();
-        Map<String, byte[]> outputs = new LinkedHashMap<>();
-        Set<String> streamed = new HashSet<>(Set.of(GAPS, Evidence.TABLE, Evidence.CHECKSUMS, MANIFEST));
+        CaseWriter writer = new CaseWriter(folder, prefix, period.capture(), facts);
+        Set<String> streamed = new HashSet<>(Set.of(GAPS, Evidence.TABLE, Evidence.CHECKSUMS, CaseWriter.MANIFEST));
         more.forEach(table -> streamed.addAll(table.files.keySet()));
-        Evidence evidence = new Evidence(capture.files());
-        Manifest.Output evidenceList = write(folder, prefix, Evidence.TABLE,
-            (tabulated, out) -> evidence.table(period.csvRaw(), out), period);
+        List<Manifest.Output> evidence = writer.evidence(period.csvRaw());
+        Map<String, String> outputs;
         try {
-            outputs(period, report, clusters(period, report, verdicts), facts.caseFile(), streamed, evidenceList.sha256())
-                .forEach((name, text) -> outputs.put(name, text.getBytes(StandardCharsets.UTF_8)));
+            outputs = outputs(period, report, clusters(period, report, verdicts), facts.caseFile(), streamed,
+                evidence.get(0).sha256());
         } catch (IOException failed) {
             throw OutputRefused.system(folder.unfinished(), failed);
         }
-        if (outputs.containsKey(Script.NAME)) {
-            outputs.put(FixProgram.jar().name(), FixProgram.bytes());
+        List<Manifest.Output> listed = new ArrayList<>();
+        for (Map.Entry<String, String> output : outputs.entrySet()) {
+            listed.add(writer.write(output.getKey(), output.getValue()));
         }
-        List<Manifest.Output> listed = new ArrayList<>(
-            outputs.entrySet().stream().map(e -> output(e.getKey(), e.getValue())).toList());
-        listed.add(write(folder, prefix, GAPS, PeriodTables::gaps, period));
-        listed.add(evidenceList);
-        listed.add(write(folder, prefix, Evidence.CHECKSUMS,
-            (tabulated, out) -> evidence.checksums(facts.inputs(), facts.archives(), out), period));
+        if (outputs.containsKey(Script.NAME)) {
+            listed.add(writer.write(FixProgram.jar().name(), FixProgram.bytes()));
+        }
+        listed.add(writer.stream(GAPS, period::gaps));
+        listed.addAll(evidence);
         for (Table table : more) {
             for (Map.Entry<String, Tabulated> file : table.files.entrySet()) {
-                listed.add(write(folder, prefix, file.getKey(), file.getValue(), period));
+                listed.add(writer.stream(file.getKey(), out -> file.getValue().write(period, out)));
             }
         }
-        byte[] manifest = Json.write(manifest(capture, report, exitCode, facts, listed)).getBytes(StandardCharsets.UTF_8);
-        Manifest.Output last = output(MANIFEST, manifest);
-        StringBuilder hashes = new StringBuilder();
-        Stream.concat(Stream.of(last), listed.stream())
-            .forEach(o -> hashes.append(o.sha256()).append("  ").append(o.name()).append('\n'));
-        for (Map.Entry<String, byte[]> output : outputs.entrySet()) {
-            folder.write(prefix + output.getKey(), output.getValue());
-        }
-        folder.write(prefix + MANIFEST, manifest);
-        folder.write(prefix + "manifest.sha256", hashes.toString().getBytes(StandardCharsets.UTF_8));
-        return last.sha256();
+        return writer.finish(listed, Words.verdict(report), exitCode);
+    }
+
+    /**
+     * Writes only what an auditor needs: the report on the verdicts, its two tables, and the files for {@code verify}.
+     *
+     * @return the SHA-256 of the manifest
+     */
+    @SuppressWarnings("exports")
+    public static String writeVerdicts(List<ClusterVerdict> verdicts, OutputFolder folder, String prefix, CaptureInput capture,
+        boolean csvRaw, int exitCode, RunFacts facts) throws OutputRefused, IOException {
+        CaseWriter writer = new CaseWriter(folder, prefix, capture, facts);
+        List<Manifest.Output> listed = new ArrayList<>(writer.evidence(csvRaw));
+        CheckDocument check = CheckDocument.of(verdicts.stream().map(Checked::of).toList());
+        String html = AuditHtml.ofVerdicts(verdicts, capture, facts.caseFile(), listed.get(0).sha256());
+        listed.add(writer.write("report.html", html));
+        listed.add(writer.write("controls.csv", check.controlsCsv(csvRaw)));
+        listed.add(writer.write("quorum-history.csv", check.historyCsv(csvRaw)));
+        return writer.finish(listed, check.verdict().name(), exitCode);
     }
 
     private static List<ClusterCase> clusters(PeriodTables period, AuditReport report, List<ClusterVerdict> verdicts) {
@@ -205,34 +189,6 @@ public final class CompliancePackage {
 
     private interface Tabulated {
         void write(PeriodTables period, Consumer<String> out) throws IOException;
-    }
-
-    /** Writes a file that may be too long for memory. */
-    private static Manifest.Output write(OutputFolder folder, String prefix, String name, Tabulated table, PeriodTables period)
-        throws OutputRefused {
-        folder.write(prefix + name, stream -> {
-            Writer out = new OutputStreamWriter(stream, StandardCharsets.UTF_8);
-            try {
-                table.write(period, text -> append(out, text));
-            } catch (UncheckedIOException failed) {
-                throw failed.getCause();
-            }
-            out.flush();
-        });
-        Path file = folder.unfinished().resolve(prefix + name);
-        try {
-            return new Manifest.Output(name, Files.size(file), Hashes.sha256(file, bytes -> { }));
-        } catch (IOException failed) {
-            throw OutputRefused.system(file, failed);
-        }
-    }
-
-    private static void append(Writer out, String text) {
-        try {
-            out.write(text);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
     }
 
     /** The files that are the same, byte for byte, in every run on the same input and with the same date. */
@@ -283,78 +239,5 @@ public final class CompliancePackage {
         outputs.put("report.html", AuditHtml.ofCaseFolder(report, timelines, caseFile, period.sections(), clusters, files,
             Optional.of(evidenceHash)));
         return outputs;
-    }
-
-    private static Manifest.Output output(String name, byte[] bytes) {
-        return new Manifest.Output(name, bytes.length, Hashes.sha256(bytes));
-    }
-
-    // ---- the manifest ----
-
-    private static Manifest manifest(CaptureInput capture, AuditReport report, int exitCode, RunFacts facts,
-        List<Manifest.Output> outputs) {
-        Manifest.RuleSet rules = new Manifest.RuleSet(Rules.ALL.size(),
-            Hashes.sha256(RulesReport.csv(true).getBytes(StandardCharsets.UTF_8)));
-        List<Manifest.Input> inputs = facts.inputs().stream()
-            .map(path -> input(path, Optional.ofNullable(facts.archives().get(path)))).toList();
-        Manifest.Run run = new Manifest.Run(facts.commandLine(), Path.of("").toAbsolutePath().toString(), time(facts.started()),
-            time(Instant.now()), ZoneId.systemDefault().getId(), System.getProperty("java.version"),
-            System.getProperty("java.vendor"), System.getProperty("java.vm.name"), System.getProperty("os.name"),
-            System.getProperty("os.version"), System.getProperty("os.arch"));
-        return new Manifest(Manifest.SCHEMA_VERSION, new Manifest.Tool(Product.THIS.name(), Product.THIS.version(), build()),
-            rules, Documents.profile(report.profile()), run, facts.caseName(), facts.examiner(), Words.verdict(report),
-            exitCode, inputs, files(capture.files()), outputs);
-    }
-
-    private static String time(Instant instant) {
-        return Times.iso(instant.toEpochMilli()).orElse(instant.toString());
-    }
-
-    private static Manifest.Input input(Path path, Optional<FileState> archive) {
-        String real;
-        try {
-            real = path.toRealPath().toString();
-        } catch (IOException gone) {
-            real = path.toAbsolutePath().toString();
-        }
-        return new Manifest.Input(path.toString(), real, archive.isPresent(), archive.map(FileState::length),
-            archive.map(a -> time(a.modified())), archive.flatMap(FileState::sha256),
-            archive.flatMap(a -> a.later(path, bytes -> { }).sha256()));
-    }
-
-    private static List<Manifest.InputFile> files(Witnessed witnessed) {
-        Map<CapturedFile, String> changed = witnessed.changed();
-        List<Manifest.InputFile> files = new ArrayList<>();
-        for (int i = 0; i < witnessed.files().size(); i++) {
-            CapturedFile file = witnessed.files().get(i);
-            Optional<FileState> before = Optional.of(witnessed.before().get(i)).filter(s -> s.problem().isEmpty());
-            Optional<FileState> after = Optional.of(witnessed.after().get(i)).filter(s -> s.problem().isEmpty());
-            files.add(new Manifest.InputFile(file.name(), file.kind().name(), Reading.of(file) != Reading.NOTHING,
-                Words.why(file),
-                before.map(FileState::length), before.map(s -> time(s.modified())), before.flatMap(FileState::sha256),
-                after.flatMap(FileState::sha256), changed.containsKey(file)));
-        }
-        return files;
-    }
-
-    /** The jars of the modules reader, replay and audit. */
-    private static List<Manifest.Output> build() {
-        List<Manifest.Output> jars = new ArrayList<>();
-        for (Class<?> part : List.of(Event.class, CaptureHistory.class, CompliancePackage.class)) {
-            try {
-                Optional<URL> place = Optional.ofNullable(part.getProtectionDomain().getCodeSource())
-                    .map(CodeSource::getLocation);
-                if (place.isPresent()) {
-                    Path jar = Path.of(place.get().toURI());
-                    if (Files.isRegularFile(jar)) {
-                        jars.add(new Manifest.Output(jar.getFileName().toString(), Files.size(jar),
-                            Hashes.sha256(jar, bytes -> { })));
-                    }
-                }
-            } catch (IOException | URISyntaxException | RuntimeException notFromJars) {
-                // Then only the version says what this is.
-            }
-        }
-        return jars;
     }
 }

@@ -8,14 +8,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.casefile.CaseFiles;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.Terms;
 import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.timeline.Axis;
+import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.timeline.Subject;
@@ -83,6 +87,26 @@ public final class AuditHtml {
     public static String ofCaseFolder(AuditReport report, List<Timeline> timelines, CaseFile caseFile,
         List<PeriodSection> periods, List<ClusterCase> clusters, Set<String> files, Optional<String> evidence) {
         return new AuditHtml(report, clusters, caseFile).document(timelines, caseFile, periods, files, evidence);
+    }
+
+    /**
+     * The report.html of {@code check}, which is only about the verdicts.
+     *
+     * @param evidence the SHA-256 of the folder's list of evidence
+     */
+    @SuppressWarnings("exports")
+    public static String ofVerdicts(List<ClusterVerdict> verdicts, CaptureInput capture, CaseFile caseFile, String evidence)
+        throws IOException {
+        Optional<String> picture = Optional.empty();
+        if (verdicts.size() == 1 && !verdicts.get(0).history().coverage().examined().isEmpty()) {
+            ComplianceRequest request = verdicts.get(0).request();
+            ClusterReport cluster = verdicts.get(0).history().cluster();
+            Timeline whole = ClusterLanes.of(capture, cluster);
+            Period asked = Period.between(request.since(), request.until(), cluster.cluster());
+            Period copied = new Period(Math.max(asked.from(), whole.offsetFrom()), asked.to(), asked.timeFrom(), asked.timeTo());
+            picture = quorumPicture(List.of(request.since().or(request::until).isEmpty() ? whole : whole.within(copied)));
+        }
+        return new VerdictHtml(verdicts, caseFile).document(picture, evidence);
     }
 
     /** The columns.html of a case folder, given the names of its other files. */

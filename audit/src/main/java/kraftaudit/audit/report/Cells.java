@@ -10,12 +10,15 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
+import org.apache.commons.csv.QuoteMode;
 
 /**
  * CSV as in RFC 4180, with a header row and CRLF. Text that a spreadsheet would take for a formula gets a leading {@code '};
  * numbers never do. Control characters are escaped, as in every other format.
  */
 public final class Cells {
+    private static final CSVFormat QUOTED = CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).get();
+
     private final StringBuilder text = new StringBuilder();
     private final CSVPrinter printer;
     private final boolean raw;
@@ -24,6 +27,7 @@ public final class Cells {
     /** The column that is written again under its old name. */
     private final Optional<Integer> repeated;
     private List<Object> row = new ArrayList<>();
+    private boolean quotesLists;
 
     /** @param raw whether formulas stay as they are, without the leading {@code '} */
     public Cells(boolean raw, List<String> header) {
@@ -48,6 +52,12 @@ public final class Cells {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Also quotes the cells with a semicolon, at which LibreOffice splits by default. */
+    public Cells quotingLists() {
+        quotesLists = true;
+        return this;
     }
 
     /** A cell of text. */
@@ -101,7 +111,11 @@ public final class Cells {
         }
         repeated.ifPresent(column -> row.add(row.get(column)));
         try {
-            printer.printRecord(row);
+            for (int i = 0; i < row.size(); i++) {
+                boolean isList = quotesLists && row.get(i).toString().contains(";");
+                (isList ? QUOTED : CSVFormat.RFC4180).print(row.get(i), text, i == 0);
+            }
+            printer.println();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,37 +1,48 @@
 package kraftaudit.audit.report;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.compliance.ComplianceWords;
+import kraftaudit.audit.compliance.Decision;
+import kraftaudit.audit.compliance.NextStep;
 
 /** The verdict and the controls in the HTML report. Each result has a sign of its own, for readers who see no colours. */
 final class ControlsHtml {
     private ControlsHtml() {
     }
 
-    static void verdict(HtmlPage page, List<Compliance> clusters) {
+    static void verdict(HtmlPage page, List<Compliance> clusters, LineBudget room) {
         Result verdict = Result.verdictOf(clusters.stream().map(Compliance::verdict).toList());
-        page.open("div", "verdict " + style(verdict)).clamped("p", 2).inline("strong", "Verdict: " + signed(verdict))
-            .text(" " + ComplianceWords.summary(clusters)).close("p").close("div");
+        String summary = ComplianceWords.summary(clusters);
+        page.open("div", "verdict " + style(verdict)).clamped("p", room.linesFor(summary, 2, 90))
+            .inline("strong", "Verdict: " + signed(verdict)).text(" " + summary).close("p").close("div");
     }
 
-    /** For page one, where each control has at most two lines. */
-    static void brief(HtmlPage page, Compliance compliance) {
+    /** For page one. */
+    static void brief(HtmlPage page, Compliance compliance, LineBudget room) {
         page.open("table", "controls").open("tbody");
         for (Compliance.Control control : compliance.controls()) {
             page.open("tr", style(control.result())).inline("td", signed(control.result())).inline("td", control.title());
-            page.open("td").clamped("div", 2).text(control.details()).close("div").close("td").close("tr");
+            page.open("td").clamped("div", room.linesFor(control.details(), 2, 65)).text(control.details()).close("div")
+                .close("td").close("tr");
         }
         page.close("tbody").close("table");
     }
 
-    static void full(HtmlPage page, Compliance compliance) {
-        List<List<String>> rows = new ArrayList<>(List.of(List.of("result", "control", "details", "evidence")));
-        compliance.controls().forEach(one -> rows.add(List.of(signed(one.result()), one.title(), one.details(), one.evidence())));
-        page.table("changes", rows, List.of(), compliance.controls().stream().map(one -> style(one.result())).toList());
+    static void full(HtmlPage page, Decision decision) {
+        decision.controls().forEach((control, judgement) -> {
+            page.open("div", "whole control").element("h4", signed(judgement.result()) + ": " + control.title() + " ("
+                + control.id() + ")").open("dl");
+            page.inline("dt", "Criterion").open("dd").coded(control.criterion()).close("dd");
+            page.inline("dt", "Result").element("dd", judgement.details());
+            if (!judgement.evidence().isEmpty()) {
+                page.inline("dt", "Evidence").element("dd", String.join("; ", judgement.evidence()));
+            }
+            page.inline("dt", judgement.preventsPass() ? "Remedy" : "Remedy if not met").open("dd")
+                .coded(judgement.next().map(NextStep::text).orElse(control.remedy())).close("dd").close("dl").close("div");
+        });
     }
 
     private static String style(Result result) {

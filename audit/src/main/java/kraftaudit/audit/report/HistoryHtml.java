@@ -10,6 +10,7 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.AccessSummary;
@@ -17,7 +18,6 @@ import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.words.LossWords;
@@ -33,7 +33,7 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
     private static final int ACCESS_CHANGES = 25;
 
     /** Lines of the central table, and why those that were examined did not pass. */
-    private static void lines(HtmlPage page, List<QuorumLine> lines) {
+    static void lines(HtmlPage page, List<QuorumLine> lines) {
         List<List<String>> cells = new ArrayList<>(List.of(List.of("from", "high watermarks", "committed voters", "what changed",
             "outcome", "metadata.version", "cluster id check")));
         lines.forEach(line -> cells.add(List.of(When.text(line.from()), line.highWatermarks(), line.voters(), line.change(),
@@ -74,21 +74,22 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
             List<QuorumLine> lines = QuorumLines.all(cluster.table());
             lines(page, lines.subList(0, Math.min(TABLE_ROWS, lines.size())));
             more(lines.size() - TABLE_ROWS, "quorum.csv has them all");
-            changes(cluster.table());
+            List<Reconfiguration> changes = cluster.table().changes();
+            changes(page, changes.subList(0, Math.min(TABLE_ROWS, changes.size())));
+            more(changes.size() - TABLE_ROWS, "voter-changes.csv has them all");
+            CoverageSentences.all(cluster.table()).forEach(page::prose);
         }
         page.close("section");
     }
 
-    private void changes(QuorumTable table) {
-        if (!table.changes().isEmpty()) {
+    static void changes(HtmlPage page, List<Reconfiguration> changes) {
+        if (!changes.isEmpty()) {
             List<List<String>> rows = new ArrayList<>(List.of(List.of("time", "change", "voters", "outcome", "evidence")));
-            table.changes().stream().limit(TABLE_ROWS).forEach(one -> rows.add(List.of(When.text(one.timestamp().orElse(-1)),
+            changes.forEach(one -> rows.add(List.of(When.text(one.timestamp().orElse(-1)),
                 one.summary(), QuorumWords.voters(one), QuorumWords.outcome(one), one.evidence())));
             page.element("h3", "Every change of the voters");
             page.table("changes", rows, List.of(), List.of());
-            more(table.changes().size() - TABLE_ROWS, "voter-changes.csv has them all");
         }
-        CoverageSentences.all(table).forEach(page::prose);
     }
 
     private void more(int count, String where) {

@@ -14,10 +14,8 @@ import kraftaudit.audit.answers.FindingLine;
 import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.QuorumSentences;
-import kraftaudit.audit.evidence.Evidence;
 import kraftaudit.audit.quorum.Excerpt;
 import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.Names;
 
 /**
@@ -33,7 +31,7 @@ final class PageOneHtml {
     private static final int CLUSTERS = 7;
     /** A longer name would make the row of its signature higher. */
     private static final int SIGNER = 24;
-    /** Letters that are sure to fit on a line of ordinary text. Other scripts than Latin take twice the room. */
+    /** Letters that are sure to fit on a line of ordinary text. */
     private static final int LETTERS = 75;
     /**
      * @param lines how many of them are printed on page one
@@ -41,7 +39,7 @@ final class PageOneHtml {
      */
     private record Entry(String name, String text, int lines, boolean ours) {
         boolean mayBeCut() {
-            return text.codePoints().map(letter -> letter < 0x250 ? 1 : 2).sum() > lines * LETTERS;
+            return LineBudget.width(text) > lines * LETTERS;
         }
     }
 
@@ -49,6 +47,7 @@ final class PageOneHtml {
     private final Answers answers;
     private final List<ClusterCase> clusters;
     private final List<Entry> cut = new ArrayList<>();
+    private final LineBudget room = new LineBudget();
 
     PageOneHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
         this.page = page;
@@ -86,19 +85,28 @@ final class PageOneHtml {
             + "agree: the voters, also called controllers. This audit read copies of their files, not the running cluster."
             + (inFolder ? " An auditor needs only this page, `controls.csv` and `quorum-history.csv`. `kraft-audit verify` "
                 + "checks that this folder and the copies are unchanged." : "")).close("p");
-        evidence.ifPresent(hash -> page.open("p", "small").text("SHA-256 of the list of evidence (" + Evidence.TABLE + "): ")
+        signatures(page, caseFile, evidence);
+        page.close("header");
+    }
+
+    /** Who ran the audit, when, and on what. */
+    static List<List<String>> particulars(CaseFile caseFile) {
+        return scope(caseFile).stream().map(entry -> List.of(entry.name(), entry.text())).toList();
+    }
+
+    static void signatures(HtmlPage page, CaseFile caseFile, Optional<String> evidence) {
+        evidence.ifPresent(hash -> page.open("p", "small").text("SHA-256 of the list of evidence (evidence.csv): ")
             .inline("code", hash).close("p"));
         String signer = caseFile.examiner().filter(name -> name.length() <= SIGNER).orElse("");
         page.table("signatures", List.of(List.of("", "name", "date", "signature"), List.of("Examined by", signer, "", ""),
             List.of("Reviewed by", "", "", "")), List.of(), List.of());
-        page.close("header");
     }
 
     private void oneCluster(ClusterCase cluster, Optional<String> picture) {
         page.clamped("h2", 1).text(Words.cluster(cluster.report().clusterId())).close("h2");
         limited(period(cluster));
-        ControlsHtml.verdict(page, List.of(cluster.compliance()));
-        ControlsHtml.brief(page, cluster.compliance());
+        ControlsHtml.verdict(page, List.of(cluster.compliance()), room);
+        ControlsHtml.brief(page, cluster.compliance(), room);
         page.open("div", "spare").open("p", "small")
             .link("#table", "The history of the quorum (the full table is on a later page)").close("p");
         picture.ifPresent(svg -> page.open("figure").raw(svg).close("figure"));
@@ -114,7 +122,7 @@ final class PageOneHtml {
     /** Those that fail come first, and those that pass last. */
     private void severalClusters() {
         page.clamped("h2", 1).text(Names.count(clusters.size(), "cluster")).close("h2");
-        ControlsHtml.verdict(page, clusters.stream().map(ClusterCase::compliance).toList());
+        ControlsHtml.verdict(page, clusters.stream().map(ClusterCase::compliance).toList(), room);
         limited(Stream.of(Compliance.Result.FAIL, Compliance.Result.INCOMPLETE, Compliance.Result.PASS)
             .flatMap(verdict -> clusters.stream().filter(cluster -> cluster.compliance().verdict() == verdict)).limit(CLUSTERS)
             .map(cluster -> new Entry(cluster.compliance().verdict().name(), "Cluster " + nameAmongOthers(cluster.report()) + ". "
@@ -133,7 +141,8 @@ final class PageOneHtml {
                 page.element("h3", Words.cluster(cluster.report().clusterId()));
                 entries(Stream.concat(period(cluster).stream(), access(cluster).stream()).toList(), false);
             }
-            ControlsHtml.full(page, cluster.compliance());
+            ControlsHtml.full(page, cluster.verdict().decision());
+            cluster.compliance().notes().forEach(note -> page.element("p", note));
             entries(basis(i), false);
         }
         page.close("section");
@@ -154,7 +163,7 @@ final class PageOneHtml {
         for (Entry entry : entries) {
             page.inline("dt", entry.name());
             if (limited) {
-                page.clamped("dd", entry.lines());
+                page.clamped("dd", room.linesFor(entry.text(), entry.lines(), LETTERS));
             } else {
                 page.open("dd");
             }
@@ -210,8 +219,8 @@ final class PageOneHtml {
                 : captures.get(0) + " and " + (captures.size() - 1) + " more, up to " + captures.get(captures.size() - 1), 1,
                 false));
         }
-        facts.add(new Entry("Audited with", Product.THIS.name() + " " + Product.THIS.version() + ", " + Rules.ALL.size()
-            + " rules" + (caseFile.options().isEmpty() ? "" : ", " + String.join(" ", caseFile.options()))
+        facts.add(new Entry("Audited with", Product.THIS.name() + " " + Product.THIS.version()
+            + (caseFile.options().isEmpty() ? "" : ", " + String.join(" ", caseFile.options()))
             + ". Times that end in Z are UTC.", 2, false));
         return facts;
     }

@@ -1,5 +1,6 @@
 package kraftaudit.audit.voters;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ public final class QuorumText {
                 page.blank();
             }
             if (tables.size() > 1) {
-                page.line(0, 2, Words.cluster(table.cluster().cluster()));
+                page.line(0, 2, heading(table.cluster().cluster(), tables));
             }
             answers(table);
             if (!askedFor.isBeyondRows()) {
@@ -205,5 +206,12 @@ public final class QuorumText {
                 + (stopped.provenEndThen() > stopped.provenEnd()
                 ? "proves the log up to " + Names.number(stopped.provenEndThen()) + "."
                     : "can decide whether more records were committed.")));
+    }
+
+    private static String heading(CaptureHistory cluster, List<QuorumTable> tables) {
+        long histories = tables.stream().map(table -> table.cluster().cluster().clusterIds())
+            .filter(ids -> !Collections.disjoint(ids, cluster.clusterIds())).count();
+        return Words.cluster(cluster) + (histories < 2 ? "" : " has " + histories + " histories that share no record. This is "
+            + "the one in " + Names.some(cluster.copies().stream().map(copy -> copy.id().name())) + ".");
     }
 }

@@ -1,0 +1,90 @@
+package kraftaudit.audit.report;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.casefile.QuorumSentences;
+import kraftaudit.audit.compliance.ClusterVerdict;
+import kraftaudit.audit.compliance.Decision;
+import kraftaudit.audit.quorum.CoverageSentences;
+
+/** The report of {@code check}. Page one is what an auditor signs, and the later pages have the evidence. No text is cut. */
+final class VerdictHtml {
+    private final HtmlPage page = new HtmlPage();
+    private final List<ClusterVerdict> verdicts;
+    private final CaseFile caseFile;
+
+    VerdictHtml(List<ClusterVerdict> verdicts, CaseFile caseFile) {
+        this.verdicts = verdicts;
+        this.caseFile = caseFile;
+    }
+
+    /** @param evidence the SHA-256 of the list of evidence */
+    String document(Optional<String> picture, String evidence) {
+        String ids = English.list(verdicts.stream().map(verdict -> PageOneHtml.name(verdict.history().cluster())).toList());
+        page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft compliance report for " + ids,
+            caseFile.date().map(date -> "Report of " + date).orElse(""));
+        page.open("header", "flowing").element("h1", "Compliance report on a Kafka controller quorum");
+        verdicts.forEach(this::summary);
+        picture.ifPresent(svg -> page.open("figure").raw(svg).close("figure"));
+        page.facts(PageOneHtml.particulars(caseFile));
+        page.open("div", "whole").open("p", "small").text("Kafka records its configuration in a metadata log, on which a "
+            + "majority of its controllers, the voters, must agree. The signatures attest that this report was produced from the "
+            + "listed copies of their files, for this period and with any statements shown above. They do not attest that the "
+            + "cluster was available, or that its topic data is intact.").close("p");
+        PageOneHtml.signatures(page, caseFile, Optional.of(evidence));
+        page.close("div").close("header");
+        section("history", "The history of the quorum", this::history);
+        section("controls", "The controls in detail", verdict -> ControlsHtml.full(page, verdict.decision()));
+        section("copies", "The copies", verdict -> CopiesHtml.write(page, verdict.history().cluster().cluster()));
+        page.section("files", "How to check this folder").prose("`controls.csv` and `quorum-history.csv` have the results and "
+            + "the history for a spreadsheet. `evidence.csv` lists every file that was examined. `kraft-audit verify FOLDER "
+            + "COPIES` names each file that was changed, removed or added since, in this folder or in the copies. Add "
+            + "`--manifest-sha256` with the hash that the examiner noted, to rule out that the whole folder was rewritten.")
+            .close("section");
+        return page.end();
+    }
+
+    private void summary(ClusterVerdict verdict) {
+        Decision decision = verdict.decision();
+        QuorumSentences sentences = new QuorumSentences(verdict.history());
+        page.element("h2", Words.cluster(verdict.compliance().clusterId())).open("dl");
+        entries("Period", List.of(sentences.period()));
+        entries("Not covered", sentences.notCovered().stream().toList());
+        page.close("dl");
+        ControlsHtml.verdict(page, List.of(verdict.compliance()), new LineBudget());
+        ControlsHtml.brief(page, verdict.compliance(), new LineBudget());
+        page.open("dl");
+        entries("Statements", decision.statements().isEmpty() ? List.of("The operator made none.")
+            : Stream.concat(decision.statements().stream(), Stream.of("A statement is not evidence.")).toList());
+        entries("Notes", verdict.compliance().notes());
+        entries("Next steps", verdict.compliance().nextSteps().stream().map(step -> step.replace("`", "")).toList());
+        page.close("dl");
+    }
+
+    private void entries(String name, List<String> paragraphs) {
+        for (int i = 0; i < paragraphs.size(); i++) {
+            page.inline("dt", i == 0 ? name : "").element("dd", paragraphs.get(i));
+        }
+    }
+
+    private void section(String id, String heading, Consumer<ClusterVerdict> content) {
+        page.section(id, heading);
+        for (ClusterVerdict verdict : verdicts) {
+            if (verdicts.size() > 1) {
+                page.element("h3", Words.cluster(verdict.compliance().clusterId()));
+            }
+            content.accept(verdict);
+        }
+        page.close("section");
+    }
+
+    private void history(ClusterVerdict verdict) {
+        page.prose("A high watermark is a position in the metadata log, up to which the voters had committed its records.");
+        HistoryHtml.lines(page, verdict.lines());
+        HistoryHtml.changes(page, verdict.history().changes());
+        CoverageSentences.all(verdict.history()).forEach(page::prose);
+    }
+}
