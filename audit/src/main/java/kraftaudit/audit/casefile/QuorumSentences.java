@@ -65,7 +65,8 @@ public final class QuorumSentences {
     }
 
     private boolean isAllBeforeCluster() {
-        return table.rows().size() == 1 && table.rows().get(0).place() == QuorumRow.Place.BEFORE_CLUSTER;
+        return table.rows().size() == 1 && table.rows().get(0).place() == QuorumRow.Place.BEFORE_CLUSTER
+            && table.cluster().analysis().migration().isEmpty();
     }
 
     /** The times of the period that no copy holds; empty if there are none. */

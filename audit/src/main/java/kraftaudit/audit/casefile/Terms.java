@@ -12,6 +12,7 @@ public final class Terms {
         new Term("broker", "broker", "A server that stores messages and serves applications."),
         new Term("by the settings", "by the settings", "Known only from a node's settings at its last start, which can differ "
             + "from the earlier ones."),
+        new Term("stated by the operator", "stated by the operator", "Given by whoever ran the audit. The files do not show it."),
         new Term("by the text logs", "by the text logs", "Known only from Kafka's server.log. That is evidence, but not proof."),
         new Term("checkpoint", "checkpoint", "A file with the whole state of the cluster at one offset. Kafka writes it only "
             + "from committed records, so it proves everything before it."),

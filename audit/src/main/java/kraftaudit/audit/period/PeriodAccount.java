@@ -70,15 +70,6 @@ public final class PeriodAccount {
         return Collections.unmodifiableList(stretches);
     }
 
-    /**
-     * Whether a stretch is the time before the cluster's first record, in a period that goes on into the log. Nothing is missing
-     * there, unless the cluster came from ZooKeeper and so is older than its log.
-     */
-    boolean isBeforeCluster(Stretch stretch) {
-        return stretch.extent() == Stretch.Extent.BEFORE_LOG && stretch.untilOffset().orElseThrow() == 0
-            && lastHeld().isPresent() && analysis.migration().isEmpty();
-    }
-
     private void divide(Branch main) throws IOException {
         LogClock clock = new LogClock(analysis.cluster(), main);
         long next = main.held().startOffset();
@@ -170,7 +161,7 @@ public final class PeriodAccount {
         Coverage within = new Coverage(Optional.of(origin(held.get(0).fromOffset().orElseThrow(), held.get(0).from())),
             Optional.of(origin(last.untilOffset().orElseThrow() - 1, last.until())), holes);
         boolean outside = stretches.stream().anyMatch(stretch -> stretch.extent() == Stretch.Extent.AFTER_LOG
-            || stretch.extent() == Stretch.Extent.BEFORE_LOG && !isBeforeCluster(stretch));
+            || stretch.extent() == Stretch.Extent.BEFORE_LOG);
         return outside ? within.with(Coverage.none(Coverage.Reason.OUTSIDE_LOG).holes()) : within;
     }
 

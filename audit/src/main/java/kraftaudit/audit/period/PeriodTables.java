@@ -77,7 +77,7 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
         for (PeriodAccount account : accounts) {
             for (Stretch stretch : account.stretches()) {
                 cells.text(Words.clusterId(account.analysis().cluster()))
-                    .text(Boolean.toString(stretch.extent() == Stretch.Extent.COVERED || account.isBeforeCluster(stretch)));
+                    .text(Boolean.toString(stretch.extent() == Stretch.Extent.COVERED));
                 bounds(cells, stretch).text(stretch.extent().name())
                     .number(stretch.isHeld() ? OptionalLong.of(stretch.unproven()) : OptionalLong.empty())
                     .number(stretch.net().stream().mapToLong(List::size).findFirst()).text(PeriodWords.note(stretch));

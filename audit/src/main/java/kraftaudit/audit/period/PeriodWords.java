@@ -32,7 +32,7 @@ public final class PeriodWords {
             rows.add(List.of(When.text(stretch.from()), When.text(stretch.until()),
                 stretch.fromOffset().isEmpty() || stretch.untilOffset().orElse(0) <= stretch.fromOffset().getAsLong() ? ""
                     : stretch.fromOffset().getAsLong() + " to " + (stretch.untilOffset().getAsLong() - 1),
-                coverage(account, stretch) + (note(stretch).isEmpty() ? "" : ": " + note(stretch))));
+                coverage(stretch) + (note(stretch).isEmpty() ? "" : ": " + note(stretch))));
         }
         return Optional.of(new PeriodSection(Words.cluster(account.analysis().cluster()) + ": the period", summary(account), rows,
             account.isWhole() ? "" : "Faults, routine events, the timeline and the tables of voters, changes and access cover "
@@ -40,16 +40,15 @@ public final class PeriodWords {
                 + "copies."));
     }
 
-    private static String coverage(PeriodAccount account, Stretch stretch) {
+    private static String coverage(Stretch stretch) {
         if (stretch.isHeld()) {
             return stretch.extent() == Stretch.Extent.COVERED ? "covered" : "PARTLY covered";
         }
-        return account.isBeforeCluster(stretch) ? "nothing to cover" : "NOT covered";
+        return "NOT covered";
     }
 
     private static String summary(PeriodAccount account) {
-        List<Stretch> missing = account.stretches().stream()
-            .filter(stretch -> !stretch.isHeld() && !account.isBeforeCluster(stretch)).toList();
+        List<Stretch> missing = account.stretches().stream().filter(stretch -> !stretch.isHeld()).toList();
         String period = account.isWhole() ? "the time from the first record to the last"
             : "the period" + account.period().given();
         if (missing.isEmpty() || missing.size() == account.stretches().size()) {

@@ -67,7 +67,7 @@ class CaseReportTest {
         String html = html("lost-voter-change", options);
         String pageOne = pageOne(html);
         for (String part : List.of("Case Case 42", "Examiner Platform team", "Date 2026-12-31",
-            "Verdict: ■ FAIL A voter change was lost", "FAIL Every voter change was completed",
+            "Verdict: ■ FAIL A voter change was lost", "FAIL Every recorded voter change was completed",
             "Period 2026-11-29 20:06:40Z to 2026-11-29 20:07:53Z", "The voters were 1, 2, 3 at the end",
             "NOT APPLICABLE The cluster id is recorded", "An auditor needs only this page, controls.csv and quorum-history.csv",
             "47 to 69 1, 2, 3 added controller 3 committed",
@@ -150,16 +150,16 @@ class CaseReportTest {
         assertEquals(isNew, pageOne.contains("That is before the cluster's first record"), pageOne);
     }
 
-    /** A cluster that was migrated had a life in ZooKeeper, of which its log shows nothing. */
+    /** The cluster may have been wiped, or had a life in ZooKeeper. Its log shows nothing of either. */
     @ParameterizedTest
-    @CsvSource({"reconfiguration, true", "migration-5-finalised, false"})
-    void theTimeBeforeANewClusterIsNoGap(String capture, boolean covered) throws IOException {
+    @CsvSource({"reconfiguration", "migration-5-finalised"})
+    void theTimeBeforeTheFirstRecordIsNotCovered(String capture) throws IOException {
         String pageOne = pageOne(html(capture, "--since", "2020-01-01"));
         List<String> first = List.of(Files.readAllLines(written.resolve("coverage.csv")).get(1).split(","));
         assertTrue(first.contains("BEFORE_LOG"), first::toString);
-        assertEquals(Boolean.toString(covered), first.get(1));
-        assertEquals(covered, !pageOne.contains("Not covered"), pageOne);
-        assertEquals(covered, !Files.readString(written.resolve("report.txt")).contains("NOT covered"));
+        assertEquals("false", first.get(1));
+        assertTrue(pageOne.contains("Not covered"), pageOne);
+        assertTrue(Files.readString(written.resolve("report.txt")).contains("NOT covered"));
     }
 
     @Test
