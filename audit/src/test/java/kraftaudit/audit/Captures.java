@@ -36,6 +36,11 @@ public final class Captures {
         return Samples.folder(name);
     }
 
+    /** The contents of any tar.xz, unpacked once for all tests. */
+    public static Path unpacked(Path archive) {
+        return unpacked(archive, archive.getFileName().toString().replace(PACKED, ""));
+    }
+
     /** The names of all captures, without the samples. */
     public static List<String> names() {
         try (Stream<Path> packed = Files.list(TESTS.resolve("packed"))) {

@@ -14,11 +14,19 @@ import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.compliance.ClusterVerdict;
+import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.simulation.SimulatedCapture;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +68,58 @@ class SimulatedVerdictsTest {
             }
         });
         report("split: FAIL");
+    }
+
+    @Test
+    void whatAPassClaimsIsTrueOnAgedClusters() {
+        SimulatedCapture.eachAged(Simulated.FIRST_SEED, Simulated.SWEPT_HISTORIES, capture -> {
+            ReplayOptions options = new ReplayOptions(capture.isStopped(), Optional.empty(), List.of());
+            try {
+                AuditReport report = ComplianceCheck.applyRules(Pipe.load(List.of(capture.folder()),
+                    new Pipe.Settings(Profiles.builtIn().get(0), Schemas.builtIn(), options, 1)));
+                for (ClusterVerdict verdict : ComplianceCheck.all(report, ComplianceRequest.DEFAULT)) {
+                    Result result = verdict.compliance().verdict();
+                    counts.merge((capture.isAged() ? "aged: " : "young: ") + result, 1, Integer::sum);
+                    if (result == Result.PASS) {
+                        falseClaims(verdict.history(), capture).forEach(claim -> faults.add(claim + " " + capture));
+                    }
+                }
+            } catch (IOException | NothingFound failed) {
+                throw new AssertionError(capture.toString(), failed);
+            }
+        });
+        report("aged: PASS");
+    }
+
+    /** A PASS claims one history, no abandoned change, and the voters at each high watermark with every change between them. */
+    private List<String> falseClaims(QuorumTable history, SimulatedCapture capture) {
+        List<String> wrong = new ArrayList<>();
+        if (capture.holdsSplit() || capture.heldChanges().stream().anyMatch(change -> isAbandoned(capture, change))) {
+            wrong.add("a split or an abandoned change");
+        }
+        HeldOffsets held = history.cluster().cluster().main().orElseThrow().held();
+        Optional<List<Integer>> before = Optional.empty();
+        for (QuorumRow row : history.coverage().rows()) {
+            VoterAnswer claimed = row.facts().map(QuorumRow.Facts::voters).or(() -> history.votersAcross(row)).orElseThrow();
+            for (long high = row.first().orElseThrow(); high <= row.last().orElseThrow() && !claimed.bootstrap(); high++) {
+                long offset = Math.max(0, high - 1);
+                Optional<List<Integer>> truth = capture.votersOf(offset,
+                    held.epochAt(offset).orElse(capture.committedEpoch(offset)));
+                if (truth.isEmpty()) {
+                    continue;
+                }
+                counts.merge("high watermarks of a PASS", 1, Integer::sum);
+                if (!truth.equals(claimed.ids())) {
+                    wrong.add("voters " + claimed.ids() + " instead of " + truth + " at " + high);
+                }
+                if (before.isPresent() && !before.equals(truth) && history.changes().stream().filter(Reconfiguration::isProven)
+                    .noneMatch(change -> change.offset().orElseThrow() >= offset && change.after().equals(truth.get()))) {
+                    wrong.add("no change to " + truth + " at " + high);
+                }
+                before = truth;
+            }
+        }
+        return wrong;
     }
 
     private void report(String... tried) {

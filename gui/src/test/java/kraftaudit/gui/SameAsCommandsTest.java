@@ -69,6 +69,9 @@ class SameAsCommandsTest {
                     .filter(row -> row[3].equals("false") && !row[2].equals("UNRECORDED"))
                     .map(row -> millis(row[row.length - 2]) + " " + row[6] + " " + millis(row[5])).sorted().toList(),
                 clusters.stream().flatMap(SameAsCommandsTest::bands).sorted().toList());
+            assertEquals(rows("check", "--format", "csv", path).map(row -> row[1] + " " + row[3]).toList(), clusters.stream()
+                .flatMap(cluster -> cluster.compliance().compliance().controls().stream())
+                .map(control -> control.id() + " " + control.result()).toList());
             if (clusters.size() == 1 && !clusters.get(0).report().cluster().conflict()) {
                 cursorAgrees(clusters.get(0), path);
             }

@@ -37,6 +37,9 @@ final class Cluster {
         this(seed, telling, false);
     }
 
+    /** Whether {@link Retention} rolls and deletes the segments, instead of chance. */
+    boolean ages;
+
     /** @param resizing whether a static quorum has spare controllers to grow with */
     Cluster(long seed, boolean telling, boolean resizing) {
         random = new Random(seed * 0x9E3779B97F4A7C15L + 17);

@@ -106,6 +106,7 @@ final class Disks {
             deleteQuorumState(node);
         }
         node.role = node.leader == node.id ? Node.Role.RESIGNED : node.leader >= 0 ? Node.Role.FOLLOWER : Node.Role.UNATTACHED;
+        node.startedAt = log.end();
         cluster.tell(node + " restarts");
     }
 
@@ -166,16 +167,18 @@ final class Disks {
     void moveStart(Node node) {
         Optional<Long> to = cluster.any(List.copyOf(node.checkpoints.keySet()).stream()
                 .filter(end -> end > node.log.start && end <= node.highWatermark && end <= node.log.end()).toList());
-        if (to.isPresent()) {
-            node.log.moveStart(to.get());
-            node.zero = Optional.empty();
-            for (Checkpoint old : List.copyOf(node.checkpoints.headMap(to.get()).values())) {
-                node.checkpoints.remove(old.end());
-                node.deleted.add(old);
-            }
-            cluster.count("log starts moved");
-            cluster.tell(node.name() + " log start " + to.get());
+        to.filter(any -> !cluster.ages).ifPresent(start -> moveStart(node, start));
+    }
+
+    void moveStart(Node node, long start) {
+        node.log.moveStart(start);
+        node.zero = Optional.empty();
+        for (Checkpoint old : List.copyOf(node.checkpoints.headMap(start).values())) {
+            node.checkpoints.remove(old.end());
+            node.deleted.add(old);
         }
+        cluster.count("log starts moved");
+        cluster.tell(node.name() + " log start " + start);
     }
 
     /** A stopped node returns with an empty disk and a new directory id. In a static quorum it keeps its node id. */

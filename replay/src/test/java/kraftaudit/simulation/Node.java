@@ -38,6 +38,8 @@ final class Node {
     enum Role { UNATTACHED, FOLLOWER, CANDIDATE, LEADER, RESIGNED }
 
     boolean up = true;
+    /** The end of its log at its last start. Kafka leaves a producer snapshot there, as it does when it rolls a segment. */
+    long startedAt;
     Role role = Role.UNATTACHED;
     /** -1 if unknown. */
     long highWatermark = -1;

@@ -42,6 +42,7 @@ final class NodeCopy {
     private int voted;
     private int votedGeneration;
     private int stateVersion;
+    private long producerSnapshot;
     private List<Integer> stateVoters;
     OptionalLong cleanShutdown = OptionalLong.empty();
 
@@ -74,6 +75,7 @@ final class NodeCopy {
                 voted = node.voted;
                 votedGeneration = node.votedGeneration;
                 stateVersion = node.stateVersion;
+                producerSnapshot = Math.max(node.log.segments.last(), Math.min(node.startedAt, node.log.end()));
                 stateVoters = node.stateVoters;
                 cleanShutdown = node.cleanShutdown;
             }
@@ -155,6 +157,11 @@ final class NodeCopy {
         }
         cleanShutdown.ifPresent(epoch -> directory.file(".kafka_cleanshutdown", NodeFiles.cleanShutdown(epoch)));
         return directory;
+    }
+
+    /** The name of its newest producer snapshot, if it has one. */
+    Optional<String> producerSnapshot() {
+        return Optional.of(producerSnapshot).filter(offset -> offset > 0).map("%020d.snapshot"::formatted);
     }
 
     /** Whether its quorum-state names these static voters. */

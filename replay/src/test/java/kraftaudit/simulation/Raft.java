@@ -183,7 +183,7 @@ final class Raft {
         long time = leader.leadership.queuedAt.getOrDefault(entries, cluster.time());
         Batch batch = new Batch(leader.log.end(), leader.epoch, time, entries);
         leader.leadership.begun = true;
-        if (cluster.chance(6)) {
+        if (cluster.ages ? Retention.rolls(leader.log, cluster.time()) : cluster.chance(6)) {
             leader.log.roll();
         }
         entries.stream().filter(Entry.VoterChange.class::isInstance).forEach(e -> appendsVoters(leader, (Entry.VoterChange) e));
@@ -324,7 +324,7 @@ final class Raft {
             cluster.tell(node.name() + " downloads " + response.checkpoint().get().name());
         } else {
             for (Batch batch : response.batches()) {
-                if (cluster.chance(6)) {
+                if (cluster.ages ? Retention.rolls(node.log, batch.time) : cluster.chance(6)) {
                     node.log.roll();
                 }
                 node.log.append(batch);

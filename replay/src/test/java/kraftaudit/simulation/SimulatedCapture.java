@@ -17,6 +17,7 @@ import kraftaudit.reader.DirectoryScan;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
+import kraftaudit.written.NodeDirectory;
 
 /**
  * A capture of a simulated history together with what really happened, for tests of other modules. Copies are named by the
@@ -66,6 +67,35 @@ public final class SimulatedCapture {
                 });
             }
         }
+    }
+
+    /** All captures of histories that age by Kafka's retention rules. In every other one, a static quorum also changes. */
+    public static void eachAged(long firstSeed, long histories, Consumer<SimulatedCapture> test) {
+        try (Pipe pipe = new Pipe()) {
+            for (long seed = firstSeed; seed < firstSeed + histories; seed++) {
+                Simulation history = new Simulation(seed, false, seed % 2 == 0);
+                history.cluster.ages = true;
+                history.run();
+                if (isLegal(history) || history.cluster.isSplit()) {
+                    for (Copies capture : history.captures) {
+                        test.accept(new SimulatedCapture(history, capture, withProducerSnapshots(capture, pipe.write(capture))));
+                    }
+                }
+            }
+        }
+    }
+
+    private static Path withProducerSnapshots(Copies capture, Path folder) {
+        for (int i = 0; i < capture.nodes.size(); i++) {
+            Path node = folder.resolve(capture.label(i));
+            capture.nodes.get(i).producerSnapshot().ifPresent(name -> new NodeDirectory().inLog(name, new byte[0]).write(node));
+        }
+        return folder;
+    }
+
+    /** Whether retention had deleted the first segment from every copy. */
+    public boolean isAged() {
+        return capture.nodes.stream().allMatch(copy -> copy.log.firstBase() > 0);
     }
 
     /** Whether it has copies of the same nodes from several times. */

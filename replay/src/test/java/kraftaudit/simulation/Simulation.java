@@ -63,6 +63,9 @@ final class Simulation {
 
     void step() {
         cluster.step++;
+        if (cluster.ages) {
+            Retention.step(cluster, disks, raft);
+        }
         int dice = cluster.random.nextInt(1000);
         if (stopping == 0 && usurpation.isUnderWay()) {
             usurpation.step();

@@ -251,8 +251,8 @@ class VoterChangesTest {
     }
 
     @Test
-    void theLevelOfConfluentServerIsUnknown() throws Exception {
-        assertEquals("UNKNOWN", Ran.run("audit", "--format=json", "src/test/packed/confluent-feature-name.tar.xz").json()
+    void theReleaseOfConfluentServerNeedsNoRecord() throws Exception {
+        assertEquals("NOT_NEEDED", Ran.run("audit", "--format=json", "src/test/packed/confluent-feature-name.tar.xz").json()
             .at("/answers/clusters/0/kip1262/state").asText());
     }
 

@@ -24,6 +24,7 @@ import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.traces.StaticList;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
@@ -149,8 +150,8 @@ class WatermarkCasesTest {
         try (KraftAudit audit = KraftAudit.read(Samples.folder("static-resized"))) {
             VoterAnswer known = Watermarks.at(audit.clusters().get(0), 40).get(0);
             for (Status below : List.of(Status.PROVEN, Status.UNPROVEN)) {
-                assertTrue(QuorumWords.answer(new VoterAnswer(known.branch(), known.span(), below, false, false, false, true,
-                    Optional.empty())).contains("by the settings"));
+                assertTrue(QuorumWords.answer(new VoterAnswer(known.branch(), known.span(), below, false, false, false,
+                    Optional.of(StaticList.Basis.LAST_START), Optional.empty())).contains("by the settings"));
             }
         }
     }
@@ -241,12 +242,12 @@ class WatermarkCasesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void aLeaderWithoutClusterIdFailsTheCheck(int version) throws Exception {
+    void aLeaderWithoutClusterIdLeavesTheCheckUndecided(int version) throws Exception {
         Samples.copy(Samples.folder("cluster-id-at-format").resolve("node1"), folder.resolve("node1"));
         Path file = folder.resolve("node1/meta.properties");
         Files.writeString(file, Files.readString(file).replaceAll("cluster.id=.*", "")
             .replace("version=1", "version=" + version));
-        assertEquals(List.of("FAIL DIFFERS M15"), cells(folder, 20, "result cluster_id_check broken_rules"));
+        assertEquals(List.of("UNDECIDED UNKNOWN"), cells(folder, 20, "result cluster_id_check broken_rules"));
         assertTrue(findings(folder).contains("M15 IRREGULAR"));
         assertEquals(1, Ran.run("voters", "--fail-on=irregular", folder.toString()).code());
     }

@@ -1,0 +1,161 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Verdicts on real clusters of a realistic age, and on copies that lack evidence. Each note says what really happened. */
+class VerdictCasesTest {
+    private static final String LOG = "__cluster_metadata-0/";
+
+    @TempDir
+    private Path folder;
+
+    static Path capture(String name) {
+        return Stream.of("src/test/verdicts", "src/test/members", "src/test/voters", "../samples")
+            .map(home -> Path.of(home, name + ".tar.xz")).filter(Files::exists).findFirst().map(Captures::unpacked)
+            .orElseGet(() -> Captures.folder(name));
+    }
+
+    private static Ran run(String command, Path copies) {
+        return Ran.run(Stream.concat(Stream.of(command.split(" +")), Stream.of(copies.toString())).toArray(String[]::new));
+    }
+
+    private static void assertSays(String words, Ran ran) {
+        assertTrue((ran.flat() + ran.err()).contains(words), ran.out() + ran.err());
+    }
+
+    private static String result(String control, String options, Path copies) throws Exception {
+        return run("check --format csv " + options, copies).csv().stream().filter(row -> row.get("control").equals(control))
+            .findFirst().orElseThrow().get("result");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        zeroed-segments-pass        | ''                            | files-intact      | INCOMPLETE | Replace node2
+        cut-segments-pass           | ''                            | files-intact      | INCOMPLETE | Replace node3
+        reformatted-3-all-stray     | --since 2026-10-01            | one-history       | FAIL       | was wiped
+        wiped-cluster-passes        | --since 2026-10-01            | one-history       | INCOMPLETE | 2026-12-26T18:27:46Z
+        short-retention             | --since 100 --until 200       | voters-known      | INCOMPLETE | up to offset 200
+        short-retention             | --since 0                     | voters-known      | INCOMPLETE | were taken before
+        reconfiguration             | --since 10 --until 2026-12-31 | one-history       | INCOMPLETE | to 2026-12-31 23:59:59Z
+        stale-copy-makes-majority   | --expect-voters 1,3,5         | expected-voters   | INCOMPLETE | Copy controllers 3 and 5
+        old-copy-counts-as-recent   | ''                            | one-history       | INCOMPLETE | copy of controller 2
+        static-followers-pass       | --expect-voters 1,2,4         | expected-voters   | INCOMPLETE | controller 2, the leader
+        static-followers-pass       | ''                            | changes-completed | INCOMPLETE | voters are unknown
+        expected-without-leader     | --expect-voters 1,3,5         | expected-voters   | INCOMPLETE | Copy controller 5
+        unreadable-voter-list       | --expect-voters 1,2,3         | expected-voters   | INCOMPLETE | settings of node 2
+        expected-voter-has-new-disk | --expect-voters 1,2,3         | expected-voters   | FAIL       | remove-controller
+        retired-leader              | ''                            | changes-completed | INCOMPLETE | node 11001 has another
+        static-leader-list-ignored  | ''                            | changes-completed | INCOMPLETE | nodes 1 and 4 have another
+        clone-same-node-id          | ''                            | one-history       | FAIL       | acted as controller 1
+        static-change-unlisted      | --static-voters 1,2,4         | voters-known      | INCOMPLETE | files contradict
+        aged-static                 | --static-voters 7,8,9         | voters-known      | INCOMPLETE | files contradict
+        cut-text-logs-pass          | --strict                      | changes-completed | INCOMPLETE | Add the server.log
+        old-fault-fails-later-period | ''                           | voters-known      | FAIL       | 2026-12-30 08:22:36Z
+        lost-change-given-up        | ''                            | changes-completed | FAIL       | --accept add-4-at-
+        cluster-id-not-persisted    | ''                          | cluster-id-recorded | INCOMPLETE | meta.properties of node1
+        """)
+    void nothingPassesWithoutEvidence(String name, String options, String control, String result, String words) throws Exception {
+        assertEquals(result, result(control, options, capture(name)));
+        assertSays(words, run("check " + options, capture(name)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        aged-static                  | --strict --expect-voters 1,2,3 | The voters were 1, 2, 3.
+        static-after-retention       | ''                             | The voters were 1, 2, 3.
+        static-change-unlisted       | ''                             | 1 voter change: 1 committed.
+        static-change-unlisted       | --static-voters 1,2,3          | The voters were 1, 2, 4 at the end.
+        before-oldest-checkpoint     | --expect-voters 2,3,4          | The period leaves out the first
+        level-before-upgrade-unknown | --expect-voters 1,2            | No record is needed
+        gap-within-one-epoch         | ''                             | The copies cover 69.2% of the period
+        usual-upgrade-fails          | ''                             | The quorum is still static.
+        confluent-feature-name       | ''                             | this release of Confluent Server
+        later-capture-spoils-period  | --until 2027-01-01T00:03:50    | all 3 voters
+        old-fault-fails-later-period | --since -10s                   | Outside the period: The list of voters
+        old-fault-fails-later-period | --until 10                     | Outside the period: The list of voters
+        index-newer-than-segment     | ''                             | No record is damaged
+        retry-after-period           | --since 00:10:30 --until 00:11:20 | at 2027-01-01 00:11:32Z, outside the period
+        cut-text-logs-pass           | ''                             | whole period. No server.log covers 1 election
+        voter-changes                | --strict                       | was repeated successfully
+        mv-4.5-without-cluster-id    | --profile none                 | relies on 1 statement by the operator
+        """)
+    void aHealthyPeriodPasses(String name, String options, String words) {
+        Ran ran = run("check " + options, capture(name));
+        assertEquals(0, ran.code(), ran.out() + ran.err());
+        assertSays(words, ran);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        static-leader-list-ignored | voters                 | Committed voters: 1, 2, 3
+        static-followers-pass      | voters                 | Committed voters: unknown
+        static-change-unlisted     | voters --changes       | from 1, 2, 3 to 1, 2, 4
+        static-change-unlisted     | voters --at 400        | : 1, 2, 3 (
+        gap-within-one-epoch       | voters --changes       | the static voters cannot have changed
+        partial-wipe               | voters                 | has 2 histories that share no record
+        short-retention            | check --since -3M      | could mean months or minutes
+        cluster-id-at-upgrade      | check --profile none   | these files contain a ClusterIdRecord
+        cluster-id-other-numbers   | check --profile none   | these files contain a ClusterIdRecord
+        """)
+    void otherAnswersFollowTheSameEvidence(String name, String command, String words) {
+        assertSays(words, run(command, capture(name)));
+    }
+
+    @Test
+    void aDateCanHaveAZone() throws Exception {
+        Ran ran = Ran.run("check", capture("snapshots").toString(), "--since", "2026-11-29 Europe/Berlin", "--format", "csv");
+        assertEquals("2026-11-28T23:00:00.000Z", ran.csv().get(0).get("from"));
+    }
+
+    /** The copy has lost the times of its files. A start leaves a producer snapshot at the end of the log. */
+    @Test
+    void theListOfALeaderThatMayHaveRestartedNeedsAStatement() throws Exception {
+        Samples.copy(capture("aged-static").resolve("aged-static"), folder);
+        assertEquals("PASS", result("voters-known", "", folder));
+        Files.createFile(folder.resolve("node1/data/" + LOG + "00000000000000001030.snapshot"));
+        assertEquals("INCOMPLETE", result("voters-known", "", folder));
+        assertSays("PASS Every control that applies passed, and the copies cover the whole period. This relies on 1 statement",
+            run("check --static-voters 1,2,3", folder));
+        assertSays("1, 2, 3 (stated by the operator)", run("voters --static-voters 1,2,3", folder));
+    }
+
+    @Test
+    void aSegmentWithoutItsFirstBatchIsNotWhole() throws Exception {
+        Samples.copy(capture("short-retention"), folder);
+        Path segment = folder.resolve("node2/" + LOG + "00000000000000000280.log");
+        byte[] bytes = Files.readAllBytes(segment);
+        Files.write(segment, Arrays.copyOfRange(bytes, 12 + ByteBuffer.wrap(bytes).getInt(8), bytes.length));
+        assertEquals("INCOMPLETE", result("files-intact", "", folder));
+    }
+
+    @Test
+    void aVoterLineThatCannotBeReadIsIncomplete() throws Exception {
+        Samples.copy(capture("voter-changes").resolve("voter-changes"), folder);
+        Path log = folder.resolve("node2/logs/server.log");
+        Files.writeString(log, Files.readString(log).replaceAll("(?m)^(.{1000}).+", "$1"));
+        assertEquals("INCOMPLETE", result("changes-completed", "", folder));
+    }
+
+    @Test
+    void anIdThatWasComparedWithNothingIsIncompleteInTheHistoryToo() throws Exception {
+        Path segment = Files.copy(capture("cluster-id-at-upgrade").resolve("node1/" + LOG + "00000000000000000000.log"),
+            folder.resolve("00000000000000000000.log"));
+        assertEquals("INCOMPLETE", result("cluster-id-recorded", "", segment));
+        assertEquals(List.of("NOT_APPLICABLE", "INCOMPLETE"), run("check --history --format csv", segment).csv().stream()
+            .map(row -> row.get("cluster_id_check")).distinct().toList());
+    }
+}

@@ -1,0 +1,67 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
+import kraftaudit.audit.Simulated;
+import kraftaudit.audit.cli.VerdictLaws.Law;
+import kraftaudit.audit.cli.VerdictLaws.Trial;
+import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Sweep;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The {@link VerdictLaws} on the packed captures and on simulated ones. A campaign prints how often each law was tried. */
+class VerdictLawsTest {
+    private static final boolean IS_CAMPAIGN = Long.getLong("histories") != null;
+
+    @TempDir
+    private Path work;
+    private final Map<Law, Integer> tried = new EnumMap<>(Law.class);
+    private final Map<Law, Integer> broken = new EnumMap<>(Law.class);
+    private final List<String> violations = new ArrayList<>();
+
+    @Test
+    void theyHoldOnRealCaptures() {
+        List<String> homes = IS_CAMPAIGN ? List.of("verdicts", "voters", "members", "packed") : List.of("verdicts", "voters");
+        Sweep.of(homes.stream().flatMap(home -> Stream.of(Path.of("src/test", home).toFile().listFiles())).map(Object::toString)
+            .sorted()).map(Path::of).forEach(archive -> judge(Captures.unpacked(archive), archive.getFileName().toString()));
+        report();
+    }
+
+    @Test
+    void theyHoldOnSimulatedCaptures() {
+        SimulatedCapture.eachAged(Simulated.FIRST_SEED, Long.getLong("histories", Sweep.of(15)),
+            capture -> judge(capture.folder(), capture.toString().split(" \\(")[0]));
+        report();
+    }
+
+    private void judge(Path capture, String name) {
+        Random random = new Random(Simulated.FIRST_SEED * 1_000_003 + name.hashCode());
+        try {
+            for (Trial trial : new VerdictLaws(new TrialCopies(capture, work), random).tryAll()) {
+                tried.merge(trial.law(), 1, Integer::sum);
+                broken.merge(trial.law(), trial.violation().isPresent() ? 1 : 0, Integer::sum);
+                trial.violation().ifPresent(how -> violations.add(trial.law() + " " + name + ": " + how.replaceAll("\\s+", " ")));
+            }
+        } catch (Exception failed) {
+            throw new AssertionError(name, failed);
+        }
+    }
+
+    private void report() {
+        if (IS_CAMPAIGN) {
+            tried.forEach((law, count) -> System.out.println(law + " broke in " + broken.get(law) + " of " + count ));
+        }
+        assertEquals("", String.join("\n", violations));
+        assertTrue(tried.size() >= (Sweep.takesAll() ? Law.values().length : 4), tried::toString);
+    }
+}
