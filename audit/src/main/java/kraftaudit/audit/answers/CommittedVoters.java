@@ -109,7 +109,8 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
                 return brief ? "by the settings" : "a static quorum, according to the setting at the last start";
             }
             String source = fromFiles ? "as listed in quorum-state" : "known from " + span.why();
-            return brief ? "static quorum" : "a static quorum, " + source;
+            String certainty = history.provenEnd() > 0 && !history.conflict() ? "proven, " : "";
+            return brief ? certainty + "static quorum" : "a static quorum, " + source;
         }
         Optional<Cause> record = span.record().filter(cause -> cause.kind() != Cause.Kind.ZERO_CHECKPOINT);
         if (record.isEmpty()) {
@@ -124,7 +125,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             String earlier = watermarks.at(main.exposedEnd()).filter(reached -> reached.reached() == Status.PROVEN)
                 .flatMap(VoterAnswer::ids).filter(ids -> !ids.equals(List.copyOf(span.voters().orElseThrow().ids())))
                 .map(ids -> "; the earlier voters were " + English.list(ids)).orElse("");
-            return brief ? "committed"
+            return brief ? "proven" + When.text(", last set at ", record.get().timestamp())
                 : "the change can no longer be lost, but no file shows when it took effect" + earlier;
         }
         if (brief) {

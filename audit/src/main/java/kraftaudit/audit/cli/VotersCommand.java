@@ -111,7 +111,7 @@ final class VotersCommand extends CaptureCommand {
             tellOfMissing(QuorumText.whyItFails(failing));
         }
         print(changes ? changes(capture, tables, failing) : switch (format.format()) {
-            case TEXT -> text(capture, new QuorumText(output().style(), asked, table).of(tables, failing), asked);
+            case TEXT -> text(capture, new QuorumText(output().style(), asked, table, details).of(tables, failing), asked);
             case CSV -> table ? csv(QuorumDocument.of(tables, asked), high)
                 : VotersCsv.asked(capture, asked, output().csvRaw());
             case JSON -> Json.write(table ? QuorumDocument.of(tables, asked) : Documents.votersAsked(capture, asked));

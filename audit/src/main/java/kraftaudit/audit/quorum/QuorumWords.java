@@ -121,10 +121,10 @@ public final class QuorumWords {
     }
 
     private static String certainty(VoterAnswer answer) {
-        if (answer.reached() != Status.UNPROVEN || answer.assumed()) {
-            return proof(answer);
+        if (answer.standing() == Standing.COMMITTED) {
+            return "proven";
         }
-        return (isFinalButNotReached(answer) ? Standing.COMMITTED : Standing.UNDECIDED).word();
+        return answer.reached() != Status.UNPROVEN || answer.assumed() ? proof(answer) : Standing.UNDECIDED.word();
     }
 
     /** Whether the voters can no longer be lost, although no file shows that the high watermark got this far. */

@@ -46,9 +46,11 @@ public final class QuorumText {
     private final OptionalLong at;
     private final AskedFor askedFor;
     private final boolean everyRow;
+    private final boolean details;
 
     /** @param everyRow whether a new metadata.version begins a line of its own */
-    public QuorumText(Style style, AskedFor askedFor, boolean everyRow) {
+    public QuorumText(Style style, AskedFor askedFor, boolean everyRow, boolean details) {
+        this.details = details;
         this.style = style;
         page = new Page(style);
         at = askedFor.highWatermark();
@@ -179,10 +181,10 @@ public final class QuorumText {
             page.line(0, 2, "The static voters of the next election are unknown, because " + fixed.source() + "."));
         // The answer at the top rests on the proof of the last committed voters.
         long asked = at.orElseGet(() -> table.committed().stream().mapToLong(CommittedSpan::first).max().orElse(0));
-        if (askedFor.then().isEmpty() && Watermarks.at(cluster, asked).stream().filter(one -> one.span().record().isPresent())
+        if (details && askedFor.then().isEmpty() && Watermarks.at(cluster, asked).stream()
             .anyMatch(QuorumWords::isFinalButNotReached)) {
-            page.line(0, 2, "\"Committed\" means that the record of these voters can no longer be lost. They would be \"proven\" "
-                + "if a file showed that the high watermark reached " + Names.number(asked) + ".");
+            page.line(0, 2, "These voters can no longer be lost, but no file shows that the high watermark reached "
+                + Names.number(asked) + ".");
         }
         Stream<String> ofTime = askedFor.then().stream()
             .flatMap(then -> then.assumptions().stream())

@@ -80,7 +80,9 @@ class WatermarkCasesTest {
             .toList());
         assertEquals("", Ran.run("voters", "--stopped", "--at=296", "--format=csv", stalled).csv().get(0).get("proven_to"));
         String first = Ran.run("voters", "--stopped", stalled).lines().get(0);
-        assertTrue(first.contains("(committed)") && !first.contains("(proven"), first);
+        assertTrue(first.contains("1, 3 (proven"), first);
+        assertTrue(Ran.run("voters", "--stopped", "--details", stalled).flat()
+            .contains("can no longer be lost, but no file shows that the high watermark reached 296"));
     }
 
     @ParameterizedTest
