@@ -1,8 +1,12 @@
 package kraftaudit.audit.voters;
 
+import java.util.ArrayList;
 import java.util.List;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.controllers.LostRecords;
+import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
@@ -28,18 +32,24 @@ public final class ChangeListText {
             }
             Split.all(table.cluster().cluster()).forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
             page.line(0, 2, QuorumWords.outcomes(table.changes()));
-            table.changes().forEach(change -> change(page, change));
+            table.changes().forEach(change -> change(page, change, table.cluster().analysis()));
             page.blank();
             CoverageSentences.all(table).forEach(sentence -> page.line(0, 2, sentence));
         }
         return page;
     }
 
-    private static void change(Page page, Reconfiguration change) {
+    private static void change(Page page, Reconfiguration change, Analysis analysis) {
         String time = change.timestamp().isPresent() ? When.text(change.timestamp().getAsLong()) : "time unknown";
         page.blank().line(0, 4, time + "  " + change.summary()
             + (change.offset().isPresent() ? " (offset " + Names.number(change.offset().getAsLong()) + ")" : ""));
-        page.table(2, List.of(List.of("outcome", QuorumWords.outcome(change)), List.of("voters", QuorumWords.voters(change)),
-            List.of("evidence", change.evidence())));
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("outcome", QuorumWords.outcome(change))));
+        if (change.outcome() == Reconfiguration.Outcome.LOST) {
+            LostRecords.of(analysis).shortfallOf(change).ifPresent(lost -> rows.add(List.of("why",
+                "it " + MajorityWords.majority(lost) + MajorityWords.neverReached(lost).map("; "::concat).orElse(""))));
+        }
+        rows.add(List.of("voters", QuorumWords.voters(change)));
+        rows.add(List.of("evidence", change.evidence()));
+        page.table(2, rows);
     }
 }

@@ -68,6 +68,12 @@ class VoterChangesTest {
     }
 
     @Test
+    void theListSaysWhyAChangeWasLost() {
+        assertTrue(Ran.run("voters", "--changes", SAMPLE).flat().contains("why it needed 3 of the 4 new voters, but only "
+            + "controllers 2 and 4 had it; it never reached controllers 1 and 3"));
+    }
+
+    @Test
     void aLostChangeThatWasRepeatedNeedsNoAction() {
         String text = Ran.run("audit", SAMPLE).flat();
         assertTrue(text.contains("never reached controllers 1 and 3. It was later repeated with success"), text);
