@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import kraftaudit.reader.collect.Collector;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.written.WrittenVoter;
@@ -97,8 +99,10 @@ class CollectedHistoriesTest {
         List<CopyHistory> copies = answers.stream().flatMap(answer -> answer.copies().stream()).toList();
         for (CopyHistory copy : copies) {
             assertEquals(List.of(), copy.held().gaps(), "seed " + history.seed);
-            assertTrue(seen.nodes.stream().anyMatch(look -> isOf(copy, look) && liesOn(copy, look.log.lineage())),
-                "seed " + history.seed + ": no node ever had the log of " + copy.id().label());
+            int epoch = copy.scan().quorumState().flatMap(FileReading::value).map(QuorumState::leaderEpoch).orElse(0);
+            assertTrue(seen.nodes.stream().filter(look -> isOf(copy, look) && look.epoch == epoch)
+                    .anyMatch(look -> liesOn(copy, look.log.lineage())),
+                "seed " + history.seed + ": no node ever had the log and the epoch of " + copy.id().label());
         }
         for (NodeCopy look : seen.nodes) {
             List<CopyHistory> own = copies.stream().filter(copy -> isOf(copy, look)).toList();
