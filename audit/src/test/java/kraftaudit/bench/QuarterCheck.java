@@ -40,20 +40,33 @@ public final class QuarterCheck {
 
         begun = System.nanoTime();
         Process check = check(launcher, archives, work.resolve("packed.json"));
-        long mostBytes = 0;
-        while (!check.waitFor(2, TimeUnit.SECONDS)) {
-            mostBytes = Math.max(mostBytes, 1024 * Long.parseLong(shell("du -sk \"$2\" 2>/dev/null | cut -f1", archives, work)));
-        }
+        long mostBytes = temporaryBytes(check, work);
         double seconds = (System.nanoTime() - begun) / 1e9;
         System.out.printf(Locale.ROOT, "gzip -dc %.1f s; check %.1f s (%.2f times), with %.2f GB of temporary space%n", gzip,
             seconds, seconds / gzip, mostBytes / 1e9);
+
+        long voters = temporaryBytes(start(work.resolve("voters.txt"), launcher, "voters", archives.toString()), work);
+        long report = temporaryBytes(start(work.resolve("report.txt"), launcher, "check", "--output",
+            work.resolve("report").toString(), archives.toString()), work);
+        System.out.printf(Locale.ROOT, "voters needs %.2f GB, and check --output %.2f GB%n", voters / 1e9, report / 1e9);
 
         shell(UNPACK, archives, work.resolve("unpacked"));
         check(launcher, work.resolve("unpacked"), work.resolve("unpacked.json")).waitFor();
         boolean same = check.exitValue() <= 1
             && answer(work.resolve("packed.json")).equals(answer(work.resolve("unpacked.json")));
         System.out.println("The answer for the unpacked copies " + (same ? "is the same." : "DIFFERS."));
-        return same && mostBytes <= MOST_BYTES;
+        return same && Math.max(mostBytes, Math.max(voters, report)) <= MOST_BYTES;
+    }
+
+    private static long temporaryBytes(Process command, Path work) throws Exception {
+        long most = 0;
+        while (!command.waitFor(1, TimeUnit.SECONDS)) {
+            most = Math.max(most, 1024 * Long.parseLong(shell("du -sk \"$1\" 2>/dev/null | cut -f1", work, work)));
+        }
+        if (command.exitValue() > 1) {
+            throw new IOException("a command exited with " + command.exitValue());
+        }
+        return most;
     }
 
     /** The names of the archives are part of those of their files. */
@@ -62,8 +75,11 @@ public final class QuarterCheck {
     }
 
     private static Process check(String launcher, Path copies, Path answer) throws IOException {
-        ProcessBuilder command = new ProcessBuilder(launcher, "check", "--format", "json", copies.toString()).inheritIO()
-            .redirectOutput(answer.toFile());
+        return start(answer, launcher, "check", "--format", "json", copies.toString());
+    }
+
+    private static Process start(Path answer, String... words) throws IOException {
+        ProcessBuilder command = new ProcessBuilder(words).inheritIO().redirectOutput(answer.toFile());
         command.environment().putAll(Map.of("JDK_JAVA_OPTIONS", "-Xmx1g", "TMPDIR", answer.getParent().toString()));
         return command.start();
     }
