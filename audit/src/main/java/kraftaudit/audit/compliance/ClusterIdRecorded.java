@@ -80,9 +80,10 @@ final class ClusterIdRecorded implements PeriodControl {
             return Optional.empty();
         }
         // The period can begin or end within the gap.
-        QuorumRow gap = whole.at(stretch.first().getAsLong()).get(0);
+        long first = whole.at(stretch.first().getAsLong()).get(0).first().orElseThrow();
+        long last = whole.at(stretch.last().orElseThrow()).get(0).last().orElseThrow();
         ClusterIdSpans spans = new ClusterIdSpans(cluster, cluster.main().orElseThrow(), profile);
-        return switch (spans.across(gap.first().orElseThrow(), gap.last().orElseThrow()).result()) {
+        return switch (spans.across(first, last).result()) {
             case PASS -> Optional.of(Judgement.supportedBy("the same recorded id on both sides of a gap"));
             case NOT_APPLICABLE -> Optional.of(Judgement.notApplicable("No record is needed even at a later metadata.version."));
             case FAIL, UNDECIDED -> Optional.empty();

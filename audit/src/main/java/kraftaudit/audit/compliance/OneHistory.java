@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.English;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.compliance.Majorities.Majority;
 import kraftaudit.audit.quorum.Extent;
@@ -46,9 +45,9 @@ final class OneHistory implements PeriodControl {
         long last = stretch.last().orElseThrow();
         long accepted = majority.reach() >= last ? last : tolerated(majority, answer.get());
         if (accepted >= last) {
-            return Judgement.supportedBy("the metadata log of "
-                + English.and(majorities.copiesWith(majority.voters(), Math.min(last, majority.reach()))))
-                .during(Extent.of(stretch));
+            String[] logs = majorities.copiesWith(majority.voters(), Math.min(last, majority.reach())).stream()
+                .map("the log of "::concat).toArray(String[]::new);
+            return Judgement.supportedBy(logs[0]).shownBy(logs).during(Extent.of(stretch));
         }
         long first = Math.max(stretch.first().orElseThrow(), accepted + 1);
         List<Integer> missing = majorities.votersWithout(majority.voters(), last);
@@ -68,19 +67,18 @@ final class OneHistory implements PeriodControl {
     }
 
     @Override
-    public String passed(QuorumTable period) throws IOException {
+    public String passed(QuorumTable period) {
         QuorumRow end = period.coverage().last();
         Majority majority = majorities.in(end);
         long last = end.last().orElseThrow();
-        List<Integer> missing = majorities.votersWithout(majority.voters(), Math.min(last, majority.reach()));
+        List<Integer> missing = majorities.votersWithout(majority.voters(), 0);
         int voters = majority.voters().voters().size();
         if (voters == 1) {
             return "The only voter was copied.";
         }
-        String tail = majority.reach() >= last ? "" : " The last " + Names.count(last - majority.reach(), "record")
-            + " did not change the voters, and " + (last - majority.reach() == 1 ? "is" : "are") + " in fewer copies (up to "
-            + TOLERANCE.toMinutes() + " minutes are tolerated).";
-        return "The logs of " + (missing.isEmpty() ? "all" : voters - missing.size() + " of") + " " + voters
-            + " voters reach the end of the period with one history." + tail;
+        String tail = majority.reach() >= last ? "" : ", except for its last " + Names.count(last - majority.reach(), "record")
+            + " (" + TOLERANCE.toMinutes() + " minutes without a voter change are tolerated)";
+        return "A majority of the " + voters + " voters has the same log" + tail + "."
+            + (missing.isEmpty() ? "" : " There is no log of " + Names.nodes("voter", missing) + ".");
     }
 }

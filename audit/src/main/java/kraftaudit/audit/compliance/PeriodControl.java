@@ -15,7 +15,7 @@ interface PeriodControl {
     Ruling judge(QuorumRow stretch, HistoryCoverage period) throws IOException;
 
     /** What was shown, as sentences, if the control has passed in a period. */
-    String passed(QuorumTable period) throws IOException;
+    String passed(QuorumTable period);
 
     /** Sentences about what the operator stated for this control in a period. */
     default List<String> statements(QuorumTable period) {

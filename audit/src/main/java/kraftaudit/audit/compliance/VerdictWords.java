@@ -1,6 +1,5 @@
 package kraftaudit.audit.compliance;
 
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,8 +30,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
     private static final int MOST_LISTED = 5;
 
     /** @param caveat what a PASS does not claim */
-    ClusterVerdict verdict(QuorumTable whole, ComplianceRequest request, Optional<String> caveat, List<NextStep> periods)
-        throws IOException {
+    ClusterVerdict verdict(QuorumTable whole, ComplianceRequest request, Optional<String> caveat, List<NextStep> periods) {
         QuorumTable period = rulings.period();
         HistoryCoverage coverage = period.coverage();
         Map<Control, Judgement> folded = new EnumMap<>(Control.class);
@@ -54,7 +52,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
         return TimeWords.isTime(timestamp) ? Optional.of(Instant.ofEpochMilli(timestamp)) : Optional.empty();
     }
 
-    private Judgement fold(Control control) throws IOException {
+    private Judgement fold(Control control) {
         List<Judgement> deciding = rulings.deciding(control);
         Judgement first = deciding.get(0);
         PeriodControl own = controls.get(control);
@@ -69,7 +67,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
                 + (others == 0 ? "" : " There" + Names.verb(others, "is ", "are ") + Names.count(others, "more reason") + ".");
         };
         List<String> evidence = deciding.stream().flatMap(one -> one.evidence().isEmpty() && one.preventsPass()
-            && !one.details().equals(first.details()) ? Stream.of(one.details()) : one.evidence().stream()).distinct().toList();
+            && others > 0 ? Stream.of(one.details()) : one.evidence().stream()).distinct().toList();
         return new Judgement(first.result(), Stream.concat(Stream.of(details), own.statements(rulings.period()).stream())
             .collect(Collectors.joining(" ")), limited(evidence, MOST_SOURCES), first.next());
     }

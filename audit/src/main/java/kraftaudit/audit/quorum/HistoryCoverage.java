@@ -1,6 +1,7 @@
 package kraftaudit.audit.quorum;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
@@ -39,6 +40,7 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
         if (table.period().until().isEmpty()) {
             rows = withoutLateCheckpoints(rows, table);
         }
+        rows = withWholeGaps(rows);
         long from = rows.get(0).from();
         long until = rows.get(rows.size() - 1).until();
         Interval period = new Interval(from, until < 0 ? Long.MAX_VALUE : until);
@@ -48,6 +50,29 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
         return new HistoryCoverage(table.period(), rows, examined, leftOut,
             Reconfigurations.of(table.cluster().analysis()).blindSpots().stream().filter(spot -> spot.time().overlaps(period))
                 .toList());
+    }
+
+    /** A checkpoint shows one high watermark within a gap. It does not divide the gap, and need not show the voters. */
+    private static List<QuorumRow> withWholeGaps(List<QuorumRow> rows) {
+        List<QuorumRow> joined = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            QuorumRow row = rows.get(i);
+            boolean gapGoesOn = i + 1 < rows.size() && isGap(rows.get(i + 1));
+            boolean isOnlyCheckpoint = row.first().equals(row.last()) && row.facts()
+                .filter(facts -> facts.voters().branch().held().epochAt(row.last().orElseThrow() - 1).isEmpty()).isPresent();
+            if (i > 0 && isGap(joined.get(joined.size() - 1))
+                && (isGap(row) || isOnlyCheckpoint && (gapGoesOn || !row.showsVotersAndLevel()))) {
+                QuorumRow gap = joined.remove(joined.size() - 1);
+                joined.add(new QuorumRow(gap.from(), row.until(), gap.first(), row.last(), gap.place(), gap.facts(), List.of()));
+            } else {
+                joined.add(row);
+            }
+        }
+        return joined;
+    }
+
+    private static boolean isGap(QuorumRow row) {
+        return row.facts().isEmpty() && row.first().isPresent();
     }
 
     /** All of the rows if none is wanted. */

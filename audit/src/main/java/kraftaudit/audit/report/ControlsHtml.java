@@ -37,8 +37,8 @@ final class ControlsHtml {
                 + control.id() + ")").open("dl");
             page.inline("dt", "Criterion").open("dd").coded(control.criterion()).close("dd");
             page.inline("dt", "Result").element("dd", judgement.details());
-            if (!judgement.evidence().isEmpty()) {
-                page.inline("dt", "Evidence").element("dd", String.join("; ", judgement.evidence()));
+            for (int i = 0; i < judgement.evidence().size(); i++) {
+                page.inline("dt", i == 0 ? "Evidence" : "").element("dd", judgement.evidence().get(i));
             }
             page.inline("dt", judgement.preventsPass() ? "Remedy" : "Remedy if not met").open("dd")
                 .coded(judgement.next().map(NextStep::text).orElse(control.remedy())).close("dd").close("dl").close("div");

@@ -84,7 +84,7 @@ class VerdictCasesTest {
         gap-within-one-epoch         | ''                             | The copies cover 69.2% of the period
         usual-upgrade-fails          | ''                             | The quorum is still static.
         confluent-feature-name       | ''                             | this release of Confluent Server
-        later-capture-spoils-period  | --until 2027-01-01T00:03:50    | all 3 voters
+        later-capture-spoils-period  | --until 2027-01-01T00:03:50    | of the 3 voters has the same log.
         old-fault-fails-later-period | --since -10s                   | Outside the period: The list of voters
         old-fault-fails-later-period | --until 10                     | Outside the period: The list of voters
         index-newer-than-segment     | ''                             | No record is damaged
