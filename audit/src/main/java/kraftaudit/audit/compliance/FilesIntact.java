@@ -54,7 +54,11 @@ final class FilesIntact implements PeriodControl {
         for (CopyHistory copy : cluster.copies()) {
             List<Scan> segments = copy.scan().segments();
             for (Scan segment : segments) {
-                if (isBlank(segment)) {
+                if (hadRecords(segment, segments) && segment.regions().stream().noneMatch(Run.class::isInstance)) {
+                    String name = segment.file().name();
+                    objections.add(Judgement.fail("A segment of " + copy.id().name() + " has lost all its records.",
+                        copyAgain(copy.id().name())).shownBy(name).during(files.ofFile(name).orElseThrow()));
+                } else if (isBlank(segment)) {
                     objections.add(objection(copy, segment, "has zeros or other bytes in place of its records", ""));
                 }
             }
@@ -64,6 +68,11 @@ final class FilesIntact implements PeriodControl {
             }
         }
         return objections;
+    }
+
+    /** Kafka begins a new segment only after one with records, unless it fetches a snapshot and renames the old ones. */
+    private static boolean hadRecords(Scan segment, List<Scan> all) {
+        return segment != all.get(all.size() - 1) && segment.file().kind() == FileKind.SEGMENT;
     }
 
     private static boolean isBlank(Scan segment) {

@@ -32,8 +32,11 @@ record FindingExtents(CaptureHistory cluster, FileExtents files) {
         if (rule == RuleId.F14 && offset < files.ofCopy(where.copy()).first()) {
             return Extent.of(offset, files.ofCopy(where.copy()).first() - 1);
         }
-        if (subject == Subject.FILES || subject == Subject.CHECKPOINTS || rule == RuleId.O01) {
-            return rule == RuleId.O01 ? ofGap(where) : ofFile(where);
+        if (rule == RuleId.O01 || rule == RuleId.C01) {
+            return rule == RuleId.O01 ? ofGap(where) : Extent.of(offset, offset);
+        }
+        if (subject == Subject.FILES || subject == Subject.CHECKPOINTS) {
+            return ofFile(where);
         }
         if (where.epoch().isPresent() && offset >= main.startOffset() && !where.epoch().equals(main.epochAt(offset))) {
             return ofDivergence(offset);

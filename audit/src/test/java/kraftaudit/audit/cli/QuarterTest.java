@@ -84,8 +84,8 @@ class QuarterTest {
         assertEquals("UNPROVEN", rows.get(1).get("reached"), "the last records before the gap");
         assertTrue(column(rows, "from").containsAll(column(table("quarter/coverage.csv"), "from")));
         String pageOne = CaseReportTest.pageOne(Files.readString(folder.resolve("quarter/report.html")));
-        for (String answer : List.of("Not covered 2027-01-12 01:", "(6 d 10 h)", "The voters were 1, 2, 3.",
-            "INCOMPLETE The copies cover only 92.7% of the period", "NOT APPLICABLE The cluster id is recorded",
+        for (String answer : List.of("Not covered 2027-01-12 01:", "(6 d 10 h)", "1, 2, 3 committed",
+            "Verdict: ▲ INCOMPLETE", "The copies cover 92.7% of the period", "NOT APPLICABLE The cluster id is recorded",
             "User:newcomer", "User:contractor had READ on topic clickstream-0 from")) {
             assertTrue(pageOne.contains(answer), answer + " in " + pageOne);
         }

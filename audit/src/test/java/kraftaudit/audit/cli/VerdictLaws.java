@@ -1,13 +1,12 @@
 package kraftaudit.audit.cli;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +101,10 @@ final class VerdictLaws {
         options.forEach((name, value) -> words.add(value.isEmpty() ? name : name + "=" + value));
         words.addAll(List.of(more));
         Ran ran = Ran.run(words.toArray(String[]::new));
-        assertNotEquals(ExitCode.FAULT, ran.code(), words + ran.err());
+        if (ran.code() == ExitCode.FAULT) {
+            words.add("--verbose");
+            throw new IllegalStateException(words + Ran.run(words.toArray(String[]::new)).err());
+        }
         return ran;
     }
 
@@ -163,8 +165,9 @@ final class VerdictLaws {
     }
 
     private void moreCopies(Path whole, Map<String, String> period) throws IOException {
-        if (copies.directories().size() > 1) {
-            Path added = copies.directories().get(random.nextInt(copies.directories().size()));
+        List<Path> shuffled = new ArrayList<>(copies.directories());
+        Collections.shuffle(shuffled, random);
+        for (Path added : shuffled.stream().skip(1).limit(3).toList()) {
             if (passes(copies.without(List.of(added)), period)) {
                 expect(Law.MORE_COPIES, passes(whole, period), () -> added + " " + period + run("check", whole, period).out());
             }

@@ -53,7 +53,7 @@ class VerdictLawsTest {
                 trial.violation().ifPresent(how -> violations.add(trial.law() + " " + name + ": " + how.replaceAll("\\s+", " ")));
             }
         } catch (Exception failed) {
-            throw new AssertionError(name, failed);
+            violations.add(name + ": " + failed);
         }
     }
 
