@@ -32,8 +32,8 @@ final class Welcome {
         VBox box = new VBox(14, title, how, buttons);
         box.setAlignment(Pos.CENTER);
         box.setId("welcome");
-        Path sample = Path.of(System.getProperty(SAMPLES, "samples"), "lost-voter-change").normalize();
-        if (Files.isDirectory(sample)) {
+        Path sample = Path.of(System.getProperty(SAMPLES, "samples"), "voter-changes.tar.xz").normalize();
+        if (Files.exists(sample)) {
             Node link = Controls.link("Try a sample: a voter change that was lost",
                 () -> window.open(List.of(sample), Optional.empty(), Optional.empty()));
             link.setId("sample");

@@ -146,7 +146,7 @@ class AnswersTest {
             System.clearProperty(Welcome.SAMPLES);
         }
         opened.until(() -> opened.window().view().isPresent());
-        opened.shows("verdict", "1, 2, 3");
+        opened.shows("verdict", "1, 2, 4");
     }
 
     @Test

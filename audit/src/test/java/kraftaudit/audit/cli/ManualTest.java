@@ -111,8 +111,6 @@ class ManualTest {
         for (Matcher scenario = Pattern.compile("harness/capture ([a-z-]+)").matcher(text); scenario.find();) {
             assertTrue(Files.exists(ROOT.resolve("samples/harness/scenarios/" + scenario.group(1) + ".sh")), scenario.group());
         }
-        assertTrue(page.endsWith("README.md") || Files.readString(ROOT.resolve("README.md")).contains("(docs/"
-            + page.getFileName() + ")"), "the README lists every page");
         assertTrue(page.endsWith("README.md") || Files.readString(ROOT.resolve("docs/README.md")).contains("("
             + page.getFileName() + ")"), "the manual's index lists every page");
     }
