@@ -28,6 +28,7 @@ public final class Branch {
     private final List<BranchRecords> parts;
     private final Series series;
     private final Map<Integer, StaticList> loggedLists;
+    private Map<Integer, StaticList> staticLists;
     private final ProofIndex index;
     private final long provenEnd;
     private final long exposedEnd;
@@ -173,7 +174,15 @@ public final class Branch {
         return loggedLists;
     }
 
-    /** This branch with those lists, and without spans. */
+    /** Found once, because that looks at the files of every leader. */
+    synchronized Map<Integer, StaticList> staticLists(CaptureHistory history) {
+        if (staticLists == null) {
+            staticLists = Map.copyOf(new LeaderLists(history, this).byEpoch());
+        }
+        return staticLists;
+    }
+
+    /** This branch with the lists from text logs, and without spans. */
     Branch with(Map<Integer, StaticList> logged) {
         return new Branch(held, state, copies, copies, OptionalLong.empty(), false, proofs, List.of(), staticVoters,
             contradictions, parts, series, logged);

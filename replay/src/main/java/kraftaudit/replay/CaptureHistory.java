@@ -70,7 +70,7 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     /** The voters of the epochs of a branch, as far as they are known. They only apply while the quorum is static. */
     @SuppressWarnings("exports")
     public Map<Integer, StaticList> staticLists(Branch branch) {
-        return new LeaderLists(this, branch).byEpoch();
+        return branch.staticLists(this);
     }
 
     /** The main branch. */

@@ -44,7 +44,8 @@ final class LeaderLists {
             Quorum.quorumState(copy).filter(state -> isLeadersOwn(state, copy)).ifPresent(state -> stored(state, copy)
                 .ifPresent(list -> lists.merge(state.leaderEpoch(), list, LeaderLists::better)));
         }
-        branch.loggedLists().forEach((epoch, list) -> lists.merge(epoch, list, LeaderLists::better));
+        branch.loggedLists().forEach((epoch, list) -> lists.merge(epoch, list,
+            (stored, logged) -> stored.ids().equals(logged.ids()) ? better(stored, logged) : logged));
         stated().ifPresent(list -> branch.held().ranges().stream().map(EpochRange::epoch).filter(epoch -> fits(list, epoch))
             .forEach(epoch -> lists.merge(epoch, list, LeaderLists::better)));
         List<Event.LeaderChange> elections = branch.state().events().only(Event.LeaderChange.class).toList();

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
@@ -24,6 +26,7 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.traces.StaticList;
 
 /**
  * The voter changes that are not finished, by the conclusions that {@code audit} prints: a written change whose outcome is
@@ -92,10 +95,11 @@ final class OpenChanges {
 
     private Optional<Ruling> otherLists() {
         List<Integer> nodes = Members.of(analysis).concerned(Concern.Type.LISTS_DIFFER, Concern.Type.BROKER_LIST);
-        // With --static-voters, E08 compares the election with that statement instead of the nodes' files.
-        List<String> evidence = whole.cluster().findings().stream().filter(finding -> isAboutLists(finding, cluster))
+        List<String> evidence = Stream.concat(whole.cluster().findings().stream()
+            .filter(finding -> isAboutLists(finding, cluster))
+            // With --static-voters, E08 compares the election with that statement instead of the nodes' files.
             .filter(finding -> RuleId.I08.is(finding.ruleId()) || cluster.options().staticVoters().isEmpty())
-            .map(RuleControls::evidence).toList();
+            .map(RuleControls::evidence), newerLists()).toList();
         if (nodes.isEmpty() && evidence.isEmpty()) {
             return Optional.empty();
         }
@@ -104,6 +108,17 @@ final class OpenChanges {
         return Optional.of(Judgement.incomplete("A change of " + VOTERS + " is not finished: " + who + ".",
             NextStep.of("Finish the change, and copy the controllers again. `kraft-audit audit` prints the safe steps."))
             .shownBy(evidence.toArray(String[]::new)).during(sinceLastAgreement()));
+    }
+
+    /** Nodes can all have restarted with one new list, which no leader has used yet. */
+    private Stream<String> newerLists() {
+        Branch main = cluster.main().orElseThrow();
+        int epoch = main.held().lastEpoch().orElse(-1);
+        StaticList led = cluster.staticLists(main).get(epoch);
+        return cluster.series().current().stream().filter(copy -> led != null && copy.held().lastEpoch().orElse(-1) == epoch)
+            .filter(copy -> !storedList(copy).isEmpty() && !storedList(copy).equals(Set.copyOf(led.ids())))
+            .filter(copy -> !Members.of(analysis).isRetired(copy.id().nodeId().orElse(-1)))
+            .map(copy -> "the quorum-state of " + copy.id().name() + " does not list the voters " + English.list(led.ids()));
     }
 
     private Optional<Ruling> unreadableLists() {

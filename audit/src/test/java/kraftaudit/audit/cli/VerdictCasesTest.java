@@ -134,6 +134,17 @@ class VerdictCasesTest {
     }
 
     @Test
+    void aNewListThatNoLeaderHasUsedIsAnOpenChange() throws Exception {
+        Samples.copy(capture("static-after-retention"), folder);
+        for (int node = 1; node <= 3; node++) {
+            Path state = folder.resolve("node" + node + "/data/" + LOG + "quorum-state");
+            Files.writeString(state, Files.readString(state).replace("\"voterId\":3", "\"voterId\":4"));
+        }
+        assertEquals("INCOMPLETE", result("changes-completed", "", folder));
+        assertSays("Committed voters: 1, 2, 3", run("voters", folder));
+    }
+
+    @Test
     void aSegmentWithoutItsFirstBatchIsNotWhole() throws Exception {
         Samples.copy(capture("short-retention"), folder);
         Path segment = folder.resolve("node2/" + LOG + "00000000000000000280.log");
