@@ -34,7 +34,7 @@ public final class CaptureFinder {
     private final List<LogDirectory> directories = new ArrayList<>();
     private final List<CapturedFile> others = new ArrayList<>();
     /** Those of the directories that came out of archives. */
-    private final List<LogDirectory> unpacked = new ArrayList<>();
+    private final Map<LogDirectory, Path> unpacked = new LinkedHashMap<>();
     /** Real paths of the folders whose files are already in {@link #directories}. */
     private final Set<Path> taken = new HashSet<>();
 
@@ -132,10 +132,10 @@ public final class CaptureFinder {
         return new Capture(distinctLabels(), others.stream().map(CaptureFinder::unused).sorted(BY_NAME).toList());
     }
 
-    /** People often unpack an archive and keep it. That makes no second copy. */
-    private void dropIfRepeated(LogDirectory directory) {
-        directories.stream().filter(other -> other != directory && Duplicates.repeats(directory, other)).findFirst()
-            .ifPresent(other -> {
+    /** People often unpack an archive and keep it. That makes no second copy, unlike two equal disks in one archive. */
+    private void dropIfRepeated(LogDirectory directory, Path archive) {
+        directories.stream().filter(other -> !archive.equals(unpacked.get(other)) && Duplicates.repeats(directory, other))
+            .findFirst().ifPresent(other -> {
                 directories.remove(directory);
                 directory.files().forEach(file -> others.add(file.kind() == FileKind.FOREIGN ? file
                     : file.as(FileKind.FOREIGN, "the same as in " + other.label() + ": read once")));

@@ -3,10 +3,13 @@ package kraftaudit.reader.capture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,20 +27,20 @@ final class FolderWalk {
     private final GivenPath path;
     private final FolderListing listing;
     private final List<LogDirectory> directories;
-    private final List<LogDirectory> unpacked;
+    private final Map<LogDirectory, Path> unpacked;
     private final Set<Path> taken;
     /** What may hold a copy and was not read. It belongs to no log directory, even if it lies in one. */
     private final List<CapturedFile> unread = new ArrayList<>();
     /** Folders that {@link #lookInto} has seen, and that the walk has not reached yet. */
     private final Set<Path> withoutCopy = new HashSet<>();
-    private int openArchives;
+    private final Deque<Path> openArchives = new ArrayDeque<>();
 
     /**
      * @param directories log directories are added here
-     * @param unpacked    and also here, if they come out of an archive
+     * @param unpacked    and also here, with the folder of the archive that they come from
      * @param taken       real paths of the folders whose files are already in {@code directories}; added to as well
      */
-    FolderWalk(GivenPath path, FolderListing listing, List<LogDirectory> directories, List<LogDirectory> unpacked,
+    FolderWalk(GivenPath path, FolderListing listing, List<LogDirectory> directories, Map<LogDirectory, Path> unpacked,
         Set<Path> taken) {
         this.unpacked = unpacked;
         this.path = path;
@@ -152,8 +155,8 @@ final class FolderWalk {
             return new Rest(placed, count);
         }
         directories.add(new LogDirectory(label(folder, name, own), placed.stream().sorted(CaptureFinder.BY_NAME).toList()));
-        if (openArchives > 0 || path.unpacked()) {
-            unpacked.add(directories.get(directories.size() - 1));
+        if (!openArchives.isEmpty() || path.unpacked()) {
+            unpacked.put(directories.get(directories.size() - 1), openArchives.isEmpty() ? path.real() : openArchives.peek());
         }
         return new Rest(List.of(), count);
     }
@@ -243,9 +246,9 @@ final class FolderWalk {
             return Rest.of(SettingsByContent.recognised(TextLogFiles.recognised(file, path.unpacker()), false), 1);
         }
         int before = directories.size();
-        openArchives++;
+        openArchives.push(contents.get());
         Rest inside = folder(contents.get(), file.name(), file.ownName(), depth + 1);
-        openArchives--;
+        openArchives.pop();
         List<CapturedFile> files = new ArrayList<>();
         boolean holdsTextLog = inside.files().stream().anyMatch(member -> member.kind() == FileKind.TEXT_LOG);
         // The archive of a node with new disks has only empty folders beside its settings.
