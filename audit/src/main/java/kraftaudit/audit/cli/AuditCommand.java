@@ -26,7 +26,6 @@ import kraftaudit.audit.files.CompliancePackage;
 import kraftaudit.audit.files.Manifest;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.RunFacts;
-import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.process.ProgressLine;
 import kraftaudit.audit.report.AnswersText;
@@ -240,7 +239,7 @@ final class AuditCommand extends CaptureCommand {
             return new Audited(report, code, "", chosen.sections(), List.of());
         }
         ComplianceRequest request = verdict.request(period).withStrict(evidence.isStrict());
-        List<ClusterVerdict> verdicts = VerdictOptions.decide(period.isGiven() ? ComplianceCheck.applyRules(capture) : report,
+        List<ClusterVerdict> verdicts = ComplianceCheck.all(period.isGiven() ? ComplianceCheck.applyRules(capture) : report,
             request);
         List<Checked> checked = Checked.all(report, verdicts);
         VerdictOptions.refuseUnknownIds(request, checked);
@@ -249,9 +248,8 @@ final class AuditCommand extends CaptureCommand {
     }
 
     private PeriodTables chosen(CaptureInput capture) throws IOException, WrongUsage {
-        PeriodTables chosen = period.tables(capture, authorizer.given(), output().csvRaw());
-        period.refuseReversed(chosen.accounts().stream().map(PeriodAccount::period).toList());
-        return chosen;
+        period.refuseReversed(capture.clusters());
+        return period.tables(capture, authorizer.given(), output().csvRaw());
     }
 
     // ---- many captures ----

@@ -177,8 +177,9 @@ final class CheckCommand extends CaptureCommand {
 
     /** @param prefix of the names of its report's files */
     private List<Checked> checked(CaptureInput capture, String prefix) throws WrongUsage, IOException, OutputRefused {
+        period.refuseReversed(capture.clusters());
         AuditReport findings = ComplianceCheck.applyRules(capture);
-        List<ClusterVerdict> verdicts = VerdictOptions.decide(findings, request());
+        List<ClusterVerdict> verdicts = ComplianceCheck.all(findings, request());
         List<Checked> clusters = Checked.all(findings, verdicts);
         if (folder.isPresent() && !verdicts.isEmpty()) {
             int code = lacksEveryLog(capture.clusters()) ? ExitCode.INPUT : exitCode(clusters);

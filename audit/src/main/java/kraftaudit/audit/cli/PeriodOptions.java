@@ -12,6 +12,7 @@ import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.period.PeriodTables;
+import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.access.Authorizer;
 import picocli.CommandLine.Option;
@@ -36,9 +37,11 @@ final class PeriodOptions {
         }
     }
 
-    void refuseReversed(List<Period> periods) throws WrongUsage {
-        if (until.isPresent() && periods.stream().anyMatch(Period::isReversed)) {
-            throw new WrongUsage("the period ends before it begins");
+    void refuseReversed(List<CaptureHistory> clusters) throws WrongUsage, IOException {
+        for (CaptureHistory cluster : clusters) {
+            if (AskedPeriod.of(request(), cluster).isReversed()) {
+                throw new WrongUsage("the period ends before it begins");
+            }
         }
     }
 

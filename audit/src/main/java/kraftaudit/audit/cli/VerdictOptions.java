@@ -1,17 +1,13 @@
 package kraftaudit.audit.cli;
 
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.check.Checked;
-import kraftaudit.audit.compliance.ClusterVerdict;
-import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.compliance.LostChanges;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -64,15 +60,6 @@ final class VerdictOptions {
             }
         }
         return reasons;
-    }
-
-    /** @param report of the whole history */
-    static List<ClusterVerdict> decide(AuditReport report, ComplianceRequest request) throws WrongUsage, IOException {
-        List<ClusterVerdict> verdicts = ComplianceCheck.all(report, request);
-        if (verdicts.stream().anyMatch(verdict -> verdict.history().period().isReversed())) {
-            throw new WrongUsage("the period ends before it begins");
-        }
-        return verdicts;
     }
 
     static void refuseUnknownIds(ComplianceRequest request, List<Checked> clusters) throws WrongUsage {

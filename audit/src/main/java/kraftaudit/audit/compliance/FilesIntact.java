@@ -108,6 +108,9 @@ final class FilesIntact implements PeriodControl {
 
     /** Whether a node went on writing between the copy of its segments and that of a file which shows a later offset. */
     private boolean grewWhileCopied(CopyHistory copy, long end, long shown) throws IOException {
+        if (copy.held().isEmpty()) {
+            return false;
+        }
         if (FileExtents.laterCopies(copy, cluster).anyMatch(later -> later.held().epochAt(end).isPresent()
             && later.held().endBelow(end) >= shown)) {
             return true;
@@ -116,7 +119,7 @@ final class FilesIntact implements PeriodControl {
         boolean lacksSegment = copy.scan().directory().files().stream().anyMatch(file -> file.offset().orElse(-1) >= end
             && (file.kind() == FileKind.OFFSET_INDEX || file.kind() == FileKind.TIME_INDEX));
         long reached = lacksSegment ? Math.max(shown, cluster.main().orElseThrow().held().endOffset()) : shown;
-        if (reached <= end || copy.held().isEmpty()) {
+        if (reached <= end) {
             return false;
         }
         long delay = log.holds(end) && log.holds(reached - 1) ? log.timeOf(reached - 1) - log.timeOf(end)

@@ -145,6 +145,26 @@ class VerdictCasesTest {
     }
 
     @Test
+    void equalDisksInOneArchiveAreStillTwoMachines() throws Exception {
+        Path copies = new TrialCopies(capture("twin-without-majority"), folder).without(List.of());
+        assertEquals("FAIL", result("one-history", "", TrialCopies.archive(copies)));
+    }
+
+    @Test
+    void aCaseFolderTakesAPeriodBeyondTheLog() {
+        assertSays("Compliance verdict: INCOMPLETE.", Ran.run("audit", "--since=5000", "--until=6000", "--output",
+            folder.resolve("case").toString(), capture("reconfiguration").toString()));
+    }
+
+    @Test
+    void theOnlyLogCanBeEmpty() throws Exception {
+        Samples.copy(capture("reconfiguration").resolve("node1"), folder);
+        Files.write(folder.resolve(LOG + "00000000000000000000.log"), new byte[0]);
+        Files.write(folder.resolve(LOG + "00000000000000000000.index"), new byte[0]);
+        assertEquals(ExitCode.INPUT, run("check", folder).code());
+    }
+
+    @Test
     void aSegmentWithoutItsFirstBatchIsNotWhole() throws Exception {
         Samples.copy(capture("short-retention"), folder);
         Path segment = folder.resolve("node2/" + LOG + "00000000000000000280.log");
