@@ -26,26 +26,34 @@ import kraftaudit.audit.members.MemberRows;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.start.NextStart;
+import kraftaudit.audit.start.Problem;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Coverage.Extent;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeEnd.State;
 import kraftaudit.replay.nodes.NodeSigns.Sign;
 
 /**
- * The ten rules that every first screen obeys. Each compares one part of the result with another, or with the files, so it needs
+ * The rules that every first screen obeys. Each compares one part of the result with another, or with the files, so it needs
  * no knowledge of what really happened. The product does not run this check: a violation is a bug in the decision behind it.
  */
 public final class ScreenRules {
     /** A node goes on fetching and logging for a moment while it shuts down. */
     private static final long SLACK_MS = 5_000;
+    /** Longer than a shutdown that is cut short by a kill. */
+    private static final long LATER_MS = 60_000;
     private static final Pattern NO_CAUSE = Pattern.compile("do not show the cause");
+    private static final Pattern ELECTIONS = Pattern.compile("elect|no (working )?leader");
     private static final Pattern WORKING = Pattern.compile("only (\\d+) of its \\d+ voters");
     private static final Pattern SETTING = Pattern.compile("([a-z][a-z0-9._]*)=(\\S*)");
 
@@ -77,6 +85,10 @@ public final class ScreenRules {
         screen.report().clusters().forEach(rules::lostLeaderFails);
         screen.diagnoses().forEach(rules::diagnosisIsFounded);
         screen.diagnoses().stream().findFirst().ifPresent(rules::knownCauseIsNamed);
+        screen.diagnoses().stream().findFirst().ifPresent(rules::filesOutrankStockExplanation);
+        screen.diagnoses().forEach(rules::unknownLevelIsNotStatic);
+        screen.diagnoses().forEach(rules::causePrecedesEffect);
+        screen.report().clusters().forEach(rules::ongoingIncidentIsShown);
         rules.logHasOneEnd();
         for (Diagnosis diagnosis : screen.diagnoses()) {
             screen.analysisOf(diagnosis).map(analysis -> new StatedTimes(diagnosis, analysis))
@@ -249,13 +261,14 @@ public final class ScreenRules {
         }
     }
 
-    /** Rule 6: a node's log file has one end, and only its last process can still be running. */
+    /** Rule 6: a node's log file has one end, and only its last process can still be running, unless a port was in use. */
     private void logHasOneEnd() {
         Set<List<Object>> seen = new HashSet<>();
         for (NodeLog log : screen.input().textLogs().nodes()) {
             log.files().forEach(file -> forbid(6, log.current().isPresent() && !seen.add(List.of(file, log.nodeId())), file
                 + " ends several times"));
-            forbid(6, log.processes().stream().limit(Math.max(0, log.processes().size() - 1))
+            boolean overlaps = log.events().stream().anyMatch(event -> event.is("PORT_IN_USE"));
+            forbid(6, !overlaps && log.processes().stream().limit(Math.max(0, log.processes().size() - 1))
                 .anyMatch(process -> process.ending().isEmpty()), "an earlier process still runs in " + log.files());
         }
         for (ShownNode node : screen.nodes()) {
@@ -305,5 +318,65 @@ public final class ScreenRules {
             .anyMatch(id -> examined(screen, source).noneMatch(one -> one.nodes().contains(id)))).toList();
         boolean isNamed = reduced.stream().flatMap(source -> examined(screen, source)).anyMatch(one -> !one.missing().isEmpty());
         forbid(10, !reduced.isEmpty() && !isNamed, "calmer, and silent about " + reduced + ": " + screen.answers().lead());
+    }
+
+    /**
+     * Rule 11: a logged error does not lead by itself if the rule that looks for its cause has found one in the files. That
+     * finding names the node with the fault, which need not be the one that logged the error.
+     */
+    private void filesOutrankStockExplanation(Diagnosis first) {
+        if (first.urgency() != Urgency.DOWN) {
+            return;
+        }
+        List<String> explaining = screen.input().textLogs().nodes().stream().filter(log -> log.nodeId().isPresent())
+            .flatMap(log -> log.events().stream()).filter(event -> first.evidence().contains(event.line().toString()))
+            .flatMap(event -> event.known().flatMap(KnownMessage::rule).stream()).filter(rule -> !rule.equals("H10")).toList();
+        List<Integer> faulty = screen.analysisOf(first).map(NextStart::of).stream()
+            .flatMap(start -> explaining.stream().flatMap(rule -> start.of(rule).stream()))
+            .filter(problem -> problem.effect() == Problem.Effect.REFUSES).map(Problem::node).toList();
+        for (ShownNode node : screen.nodes()) {
+            forbid(11, !faulty.isEmpty() && !faulty.contains(node.id()) && node.leadsOrFollows()
+                && first.summary().matches("\\w+ " + node.id() + " .*"), "a sound node is blamed: " + name(first));
+        }
+        boolean isBare = first.rules().equals(List.of("H10"));
+        for (Diagnosis other : screen.diagnoses()) {
+            forbid(11, isBare && other.urgency().isPressing() && !Collections.disjoint(other.rules(), explaining),
+                name(first) + " stands above " + name(other));
+        }
+    }
+
+    /** Rule 12: no finding rests on an unknown value. Damage can hide kraft.version, but a voters record shows it. */
+    private void unknownLevelIsNotStatic(Diagnosis diagnosis) {
+        boolean isDynamic = screen.analysisOf(diagnosis).flatMap(analysis -> analysis.cluster().main()).stream()
+            .flatMap(main -> main.state().voters().steps().stream()).anyMatch(step -> step.value().isPresent());
+        forbid(12, isDynamic && says(diagnosis, "the quorum is static"), "a dynamic quorum: " + name(diagnosis));
+    }
+
+    private static boolean says(Diagnosis diagnosis, String words) {
+        return diagnosis.summary().contains(words) || diagnosis.shortWhy().stream().anyMatch(why -> why.contains(words));
+    }
+
+    /** Rule 13: a cause comes before its effect. A broker was not fenced because of a kill that came later. */
+    private void causePrecedesEffect(Diagnosis diagnosis) {
+        for (Incident incident : diagnosis.incident().stream().toList()) {
+            long effect = incident.from().timestamp();
+            boolean hasOnlyLaterKills = !incident.absences().isEmpty() && incident.absences().stream()
+                .allMatch(absence -> absence.cause() == CauseKind.KILLED && !absence.lasts()
+                    && absence.ending().filter(end -> end.at().millis() - effect > LATER_MS).isPresent());
+            forbid(13, hasOnlyLaterKills && diagnosis.causeKind().equals(CauseKind.KILLED.name()), name(diagnosis));
+        }
+    }
+
+    /** Rule 14: an incident that is still going on is shown, and so are its elections. */
+    private void ongoingIncidentIsShown(ClusterReport cluster) {
+        List<Diagnosis> present = screen.diagnoses().stream().filter(one -> one.urgency() != Urgency.OVER).toList();
+        boolean namesQuorum = present.stream().map(Diagnosis::summary).anyMatch(ELECTIONS.asPredicate())
+            || present.stream().limit(1).anyMatch(first -> first.urgency() == Urgency.ACT_NOW || says(first, "elect"));
+        for (Incident incident : cluster.analysis().unplanned()) {
+            forbid(14, incident.lasts() && present.isEmpty(), "an ongoing incident is missing: " + screen.answers().lead());
+            boolean elects = incident.of(Episode.Type.ELECTION_STORM).stream().anyMatch(Episode::lasts);
+            forbid(14, elects && !cluster.cluster().options().stopped() && !namesQuorum,
+                "ongoing elections are missing: " + screen.answers().lead());
+        }
     }
 }

@@ -55,7 +55,7 @@ class ScreenRulesTest {
         Screen outage = screen("night-of-trouble");
 
         assertEquals(Set.of(), broken(outage));
-        assertEquals(Set.of(1), broken(changed(outage, List.of(), List.of())));
+        assertEquals(Set.of(1, 14), broken(changed(outage, List.of(), List.of())));
     }
 
     @Test
