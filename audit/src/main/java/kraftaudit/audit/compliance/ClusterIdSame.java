@@ -68,7 +68,10 @@ final class ClusterIdSame implements PeriodControl {
             return Judgement.fail("The copies have " + byId.size() + " different cluster ids.", step).shownBy(evidence)
                 .during(Extent.ALWAYS);
         }
-        return (byId.isEmpty() ? withoutId("any copy") : Judgement.supportedBy(evidence[0])).during(Extent.ALWAYS);
+        if (byId.isEmpty()) {
+            return (unreadable.isEmpty() ? withoutId("any copy") : unreadable.get(0).judgement()).during(Extent.ALWAYS);
+        }
+        return Judgement.supportedBy(evidence[0]).during(Extent.ALWAYS);
     }
 
     @Override

@@ -52,7 +52,9 @@ public final class ComplianceCheck {
         controls.put(Control.CLUSTER_ID_SAME, new ClusterIdSame(report, files));
         controls.put(Control.FILES_INTACT, new FilesIntact(cluster, files, log));
         for (Control control : controls.keySet()) {
-            List<Ruling> ofRules = RuleControls.objections(control, report, whole.cluster(), new FindingExtents(cluster, files));
+            // Files that are all empty show a failed copy, and nothing about the cluster.
+            List<Ruling> ofRules = MissingEvidence.areAllFilesEmpty(cluster) ? List.of()
+                : RuleControls.objections(control, report, whole.cluster(), new FindingExtents(cluster, files));
             objections.put(control, Stream.concat(controls.get(control).objections().stream(), ofRules.stream()).toList());
         }
     }

@@ -1,5 +1,6 @@
 package kraftaudit.audit.compliance;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import kraftaudit.audit.analysis.Analysis;
@@ -13,6 +14,7 @@ import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.reader.batch.Scan;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
@@ -21,6 +23,9 @@ import kraftaudit.replay.VoterSource;
 
 /** The results for stretches that lack their records or their voters. Several controls need both. */
 final class MissingEvidence {
+    private static final NextStep COPY_ALL = NextStep.of("Copy the whole metadata log directory of each controller, after the "
+        + "quorum has started.");
+
     private MissingEvidence() {
     }
 
@@ -30,8 +35,16 @@ final class MissingEvidence {
             .or(() -> table.votersAcross(stretch));
     }
 
+    static boolean areAllFilesEmpty(CaptureHistory cluster) {
+        List<Scan> files = cluster.copies().stream().flatMap(copy -> copy.scan().scans().stream()).toList();
+        return files.size() > 1 && files.stream().allMatch(file -> file.length() == 0);
+    }
+
     /** Why {@link #votersOf} is empty. */
     static Ruling voters(QuorumRow stretch, HistoryCoverage period, CaptureHistory cluster) {
+        if (areAllFilesEmpty(cluster)) {
+            return Judgement.incomplete("Every copied segment and checkpoint is empty.", COPY_ALL).during(Extent.ALWAYS);
+        }
         if (stretch.facts().isEmpty() || period.examined().isEmpty()) {
             return records(stretch, period);
         }
@@ -62,8 +75,7 @@ final class MissingEvidence {
             case AFTER_LOG -> Judgement.incomplete(missing, NextStep.of("Copy the controllers after the end of the period."));
             case GAP, DIVERGED -> Judgement.incomplete(missing, NextStep.of("Add a copy of a controller that was taken"
                 + (TimeWords.isTime(stretch.until()) ? " around " + When.text(stretch.until()) : " at that time") + "."));
-            case NO_LOG, IN_LOG -> Judgement.incomplete("The copies contain no metadata records.",
-                NextStep.of("Copy the whole metadata log directory of each controller, after the quorum has started."));
+            case NO_LOG, IN_LOG -> Judgement.incomplete("The copies contain no metadata records.", COPY_ALL);
         };
         return judgement.during(Extent.of(stretch));
     }

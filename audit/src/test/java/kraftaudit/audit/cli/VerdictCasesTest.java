@@ -162,6 +162,10 @@ class VerdictCasesTest {
         Files.write(folder.resolve(LOG + "00000000000000000000.log"), new byte[0]);
         Files.write(folder.resolve(LOG + "00000000000000000000.index"), new byte[0]);
         assertEquals(ExitCode.INPUT, run("check", folder).code());
+        for (Path file : TrialCopies.evidenceIn(folder)) {
+            Files.write(file, new byte[0]);
+        }
+        assertSays("INCOMPLETE Every copied segment and checkpoint is empty.", run("check", folder));
     }
 
     @Test

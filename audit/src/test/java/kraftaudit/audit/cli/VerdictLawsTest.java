@@ -59,7 +59,7 @@ class VerdictLawsTest {
 
     private void report() {
         if (IS_CAMPAIGN) {
-            tried.forEach((law, count) -> System.out.println(law + " broke in " + broken.get(law) + " of " + count ));
+            tried.forEach((law, count) -> System.out.println(law + " broke in " + broken.get(law) + " of " + count));
         }
         assertEquals("", String.join("\n", violations));
         assertTrue(tried.size() >= (Sweep.takesAll() ? Law.values().length : 4), tried::toString);
