@@ -186,11 +186,12 @@ public final class RepairActions {
         }
     }
 
-    /** Whether a segment may only have been left out of the copy. */
+    /** Whether a segment, or the end of one, may only have been left out of the copy. */
     private boolean lacksSegment(int node) {
         List<CopyHistory> copies = analysis.cluster().series().current();
         return copies.stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(node)))
-            .anyMatch(copy -> copy.scan().segments().isEmpty() && MissingRecords.of(copy, copies).atEnd());
+            .anyMatch(copy -> MissingRecords.of(copy, copies).after().stream()
+                .anyMatch(trace -> trace.weight() != MissingRecords.Weight.LIKELY));
     }
 
     private void stopAndCopy(Repair.Hold hold, String stop) {
