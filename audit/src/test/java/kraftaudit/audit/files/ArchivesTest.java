@@ -342,8 +342,8 @@ class ArchivesTest {
         assertFalse(Archives.isArchive(folder));
         assertFalse(Archives.isArchive(folder.resolve("nowhere.zip")));
         try (Stream<Path> walk = Files.walk(Samples.all())) {
-            assertEquals(List.of(Samples.all().resolve("voter-changes.tar.xz")),
-                walk.filter(Archives::isArchive).filter(file -> !file.getParent().endsWith("emergencies")).toList());
+            assertEquals(List.of(Samples.all().resolve("aged-static.tar.xz"), Samples.all().resolve("voter-changes.tar.xz")),
+                walk.filter(Archives::isArchive).filter(file -> !file.getParent().endsWith("emergencies")).sorted().toList());
         }
     }
 
