@@ -82,6 +82,13 @@ final class LeaderLists {
             .filter(state -> state.leaderEpoch() == epoch && !state.currentVoters().isEmpty()).toList();
     }
 
+    /** How many of the listed voters were copied in the same epoch. */
+    private long votersIn(QuorumState state) {
+        return history.copies().stream()
+            .filter(copy -> Quorum.quorumState(copy).filter(own -> own.leaderEpoch() == state.leaderEpoch()).isPresent())
+            .flatMapToInt(copy -> copy.id().nodeId().stream()).distinct().filter(state.currentVoters()::contains).count();
+    }
+
     private static boolean has(QuorumState state, Collection<Integer> ids) {
         return Set.copyOf(state.currentVoters()).equals(Set.copyOf(ids));
     }
@@ -102,25 +109,29 @@ final class LeaderLists {
         }
         String source = "currentVoters in quorum-state of " + leader.id().name();
         boolean isOnlyController = ids.size() == 1 && has(state, registered);
-        if (isOnlyController || wasStillLeading(leader, state.leaderEpoch())) {
+        boolean undisputed = statesOf(state.leaderEpoch()).stream().allMatch(other -> has(other, ids));
+        boolean isCorroborated = undisputed && votersIn(state) > ids.size() / 2
+            && (registered.isEmpty() || registered.containsAll(ids));
+        if (isOnlyController || wasStillLeading(leader, state.leaderEpoch(), isCorroborated)) {
             return Optional.of(new StaticList(ids, Basis.LEADER, source));
         }
-        boolean undisputed = statesOf(state.leaderEpoch()).stream().allMatch(other -> has(other, ids));
         return undisputed ? Optional.of(new StaticList(ids, Basis.LAST_START, source)) : Optional.empty();
     }
 
     /**
      * Whether the process that led the epoch wrote the copied quorum-state. A later record of that epoch shows this. So do the
      * producer snapshots, because Kafka writes one at the end of the log when it stops, and when it recovers the log at a start.
+     *
+     * @param isCorroborated whether the other files agree with the list. Without that, a snapshot may just not have been copied
      */
-    private boolean wasStillLeading(CopyHistory leader, int epoch) {
+    private boolean wasStillLeading(CopyHistory leader, int epoch, boolean isCorroborated) {
         if (!leader.held().lastEpoch().equals(OptionalInt.of(epoch))) {
             return false;
         }
         long end = leader.held().endOffset();
         OptionalLong lastSnapshot = leader.scan().directory().files().stream()
             .filter(file -> file.kind() == FileKind.PRODUCER_SNAPSHOT).flatMapToLong(file -> file.offset().stream()).max();
-        boolean hasNotRestarted = lastSnapshot.isPresent() && lastSnapshot.getAsLong() < end;
+        boolean hasNotRestarted = isCorroborated && lastSnapshot.isPresent() && lastSnapshot.getAsLong() < end;
         boolean wroteAfterCopy = leader.held().firstBreak().isEmpty() && lastSnapshot.orElse(end) <= end
             && branch.held().endOfEpoch(epoch, branch.held().endOffset()) > end;
         return hasNotRestarted || wroteAfterCopy || isOlderThanLastRecord(leader);
