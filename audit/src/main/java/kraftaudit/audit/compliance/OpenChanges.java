@@ -1,21 +1,29 @@
 package kraftaudit.audit.compliance;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
+import kraftaudit.audit.Registrations;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.identity.FileReading;
@@ -46,7 +54,7 @@ final class OpenChanges {
     }
 
     /** @param places the extent of each of the table's changes */
-    static List<Ruling> of(QuorumTable whole, List<Extent> places) {
+    static List<Ruling> of(QuorumTable whole, List<Extent> places) throws IOException {
         if (whole.hasNoSegment()) {
             return List.of();
         }
@@ -56,7 +64,8 @@ final class OpenChanges {
             open.undecided(whole.changes().get(i), places.get(i)).ifPresent(all::add);
         }
         if (QuorumSigns.isStatic(open.cluster)) {
-            open.unreadableLists().or(open::otherLists).ifPresent(all::add);
+            open.unreadableLists().ifPresent(all::add);
+            open.otherLists().ifPresent(all::add);
         }
         return all;
     }
@@ -93,7 +102,7 @@ final class OpenChanges {
             && finding.where().epoch().equals(cluster.main().orElseThrow().held().epochAt(finding.where().offset().orElse(-1)));
     }
 
-    private Optional<Ruling> otherLists() {
+    private Optional<Ruling> otherLists() throws IOException {
         List<Integer> nodes = Members.of(analysis).concerned(Concern.Type.LISTS_DIFFER, Concern.Type.BROKER_LIST);
         List<String> evidence = Stream.concat(whole.cluster().findings().stream()
             .filter(finding -> isAboutLists(finding, cluster))
@@ -104,10 +113,10 @@ final class OpenChanges {
             return Optional.empty();
         }
         String who = nodes.isEmpty() ? "the nodes and the last leader do not all have the same list"
-            : Names.nodes("node", nodes) + Names.verb(nodes.size(), "has", "have") + " another list than the last leader";
+            : Names.nodes("node", nodes) + Names.verb(nodes.size(), "has", "have") + " another list than the one in force";
         return Optional.of(Judgement.incomplete("A change of " + VOTERS + " is not finished: " + who + ".",
             NextStep.of("Finish the change, and copy the controllers again. `kraft-audit audit` prints the safe steps."))
-            .shownBy(evidence.toArray(String[]::new)).during(sinceLastAgreement()));
+            .shownBy(evidence.toArray(String[]::new)).during(sinceLastAgreement(nodes)));
     }
 
     /** Nodes can all have restarted with one new list, which no leader has used yet. */
@@ -121,7 +130,7 @@ final class OpenChanges {
             .map(copy -> "the quorum-state of " + copy.id().name() + " does not list the voters " + English.list(led.ids()));
     }
 
-    private Optional<Ruling> unreadableLists() {
+    private Optional<Ruling> unreadableLists() throws IOException {
         List<Integer> nodes = analysis.settings().entrySet().stream()
             .filter(node -> node.getValue().voterIds().size() < node.getValue().list(VOTERS).size()).map(Map.Entry::getKey)
             .toList();
@@ -130,18 +139,38 @@ final class OpenChanges {
         }
         return Optional.of(Judgement.incomplete("A change may be in progress, because " + VOTERS + " of "
             + Names.nodes("node", nodes) + " cannot be read.", NextStep.of("Copy the settings of " + Names.nodes("node", nodes)
-                + " again, with " + VOTERS + " in the form ID@HOST:PORT,ID@HOST:PORT.")).during(sinceLastAgreement()));
+                + " again, with " + VOTERS + " in the form ID@HOST:PORT,ID@HOST:PORT.")).during(sinceLastAgreement(nodes)));
     }
 
-    /** No file shows when a list was edited. It was after every voter was last copied with the leader's list. */
-    private Extent sinceLastAgreement() {
+    /** No file shows when a list was edited. The change began after each of these nodes last ran with the leader's list. */
+    private Extent sinceLastAgreement(List<Integer> reported) throws IOException {
         List<VoterSpan> spans = cluster.main().orElseThrow().spans();
         VoterSpan last = spans.get(spans.size() - 1);
         Set<Integer> voters = last.voters().<Set<Integer>>map(VoterSet::ids).orElse(Set.of());
-        long agreed = voters.stream().mapToLong(id -> cluster.series().of(id).stream()
-            .filter(copy -> cluster.series().isEarlier(copy.id().name()) && storedList(copy).equals(voters))
-            .mapToLong(copy -> copy.held().endOffset()).max().orElse(-1)).min().orElse(-1);
-        return Extent.from(Math.min(last.to(), Math.max(last.from(), agreed + 1)));
+        Set<Integer> nodes = new TreeSet<>(reported);
+        cluster.series().current().stream().filter(copy -> !storedList(copy).isEmpty() && !storedList(copy).equals(voters))
+            .forEach(copy -> nodes.add(copy.id().nodeId().orElse(-1)));
+        long agreed = nodes.isEmpty() || voters.isEmpty() ? -1 : last.to();
+        for (int node : nodes) {
+            agreed = Math.min(agreed, lastAgreement(node, voters));
+        }
+        return Extent.from(Math.max(last.from(), agreed));
+    }
+
+    /** The high watermark up to which a node is shown to have run with a list, or not to have joined yet; -1 if none. */
+    private long lastAgreement(int node, Set<Integer> voters) throws IOException {
+        Branch main = cluster.main().orElseThrow();
+        LongStream copied = cluster.series().of(node).stream().filter(copy -> storedList(copy).equals(voters))
+            .mapToLong(copy -> copy.held().endOffset());
+        LongStream led = Leader.all(cluster, main).values().stream().filter(leader -> leader.id() == node)
+            .mapToLong(leader -> main.held().endOfEpoch(leader.epoch(), main.held().endOffset()));
+        LongStream joined = Registrations.of(analysis).all().stream().filter(one -> one.node() == node).limit(1)
+            .filter(first -> first.logged() && !voters.contains(node)).mapToLong(Registrations.Registration::from);
+        OptionalLong logged = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.processes().stream())
+            .filter(process -> process.settings().filter(own -> Set.copyOf(own.voterIds()).equals(voters)).isPresent())
+            .flatMapToLong(process -> process.last().utc().stream()).max();
+        return Stream.of(copied, led, joined).flatMapToLong(Function.identity())
+            .reduce(logged.isPresent() ? new Extents(cluster).at(logged.getAsLong()).first() : -1, Math::max);
     }
 
     private static Set<Integer> storedList(CopyHistory copy) {

@@ -77,6 +77,7 @@ class VerdictCasesTest {
     @CsvSource(delimiter = '|', textBlock = """
         aged-static                  | --strict --expect-voters 1,2,3 | The voters were 1, 2, 3.
         static-after-retention       | ''                             | The voters were 1, 2, 3.
+        static-leader-list-ignored   | --until 23:58:00               | Outside the period: A change of controller
         static-change-unlisted       | ''                             | 1 voter change: 1 committed.
         static-change-unlisted       | --static-voters 1,2,3          | The voters were 1, 2, 4 at the end.
         before-oldest-checkpoint     | --expect-voters 2,3,4          | The period leaves out the first
@@ -131,6 +132,16 @@ class VerdictCasesTest {
         assertSays("PASS Every control that applies passed, and the copies cover the whole period. This relies on 1 statement",
             run("check --static-voters 1,2,3", folder));
         assertSays("1, 2, 3 (stated by the operator)", run("voters --static-voters 1,2,3", folder));
+    }
+
+    @Test
+    void aMissingSnapshotDoesNotConfirmAListByItself() throws Exception {
+        Samples.copy(capture("aged-static").resolve("aged-static"), folder);
+        Path state = folder.resolve("node1/data/" + LOG + "quorum-state");
+        Files.writeString(state, Files.readString(state).replace("\"voterId\":3", "\"voterId\":4"));
+        Files.delete(folder.resolve("node2/data/" + LOG + "quorum-state"));
+        Files.delete(folder.resolve("node3/data/" + LOG + "quorum-state"));
+        assertEquals("INCOMPLETE", result("expected-voters", "--expect-voters 1,2,4", folder));
     }
 
     @Test
