@@ -62,7 +62,10 @@ final class FilesIntact implements PeriodControl {
                     objections.add(objection(copy, segment, "has zeros or other bytes in place of its records", ""));
                 }
             }
-            if (!segments.isEmpty() && !isBlank(segments.get(segments.size() - 1))) {
+            List<Scan> kept = copy.scan().keptSegments();
+            if (kept.size() > 1 && kept.get(kept.size() - 1).length() == 0 && !log.holds(copy.held().endOffset())) {
+                objections.add(objection(copy, kept.get(kept.size() - 1), "ends with an empty segment", ""));
+            } else if (!segments.isEmpty() && !isBlank(segments.get(segments.size() - 1))) {
                 signOfLostEnd(copy).ifPresent(sign -> objections.add(objection(copy, segments.get(segments.size() - 1),
                     "ends too early", ", because " + sign.name() + " shows later records")));
             }
@@ -87,7 +90,8 @@ final class FilesIntact implements PeriodControl {
     }
 
     static NextStep copyAgain(String copy) {
-        return NextStep.of("Replace " + copy + " with a new copy. If that has the same problem, run `kraft-audit audit` on it.");
+        return NextStep.of("Replace " + copy + " with an intact copy, or leave it out. If the node's own files have the problem, "
+            + "run `kraft-audit audit` on them.");
     }
 
     private Optional<Trace> signOfLostEnd(CopyHistory copy) throws IOException {

@@ -55,14 +55,15 @@ final class MissingEvidence {
                 NextStep.of("Add an older copy of a controller, with a checkpoint from that time.")).during(Extent.of(stretch));
         }
         int epoch = answer.branch().held().epochAt(stretch.last().orElseThrow() - 1).orElse(-1);
-        String leader = Leader.of(cluster, answer.branch(), epoch).map(known -> "controller " + known.id() + ", the leader then")
-            .orElse("the controller that was the leader then");
+        Optional<Integer> id = Leader.of(cluster, answer.branch(), epoch).map(Leader::id);
+        String leader = id.map(known -> "controller " + known + ", the leader then").orElse("the leader of that time");
         String why = answer.ids().isEmpty() ? answer.span().why() : "a restart may have rewritten the leader's quorum-state";
-        boolean isCopied = answer.ids().isPresent() || epoch < answer.branch().held().lastEpoch().orElse(-1);
+        boolean isOver = epoch < answer.branch().held().lastEpoch().orElse(-1);
+        String directory = isOver ? "" : ", or its log directory with the times of its files (cp -a)";
         String statement = cluster.options().staticVoters().isEmpty()
-            ? " If that is gone, you can state the voters with --static-voters." : "";
-        return Judgement.incomplete(unknown + why + ".", NextStep.of("Add the " + (isCopied ? "" : "log directory or the ")
-            + "server.log of " + leader + "." + statement)).during(Extent.of(stretch));
+            ? " If that does not help, you can state the voters with --static-voters." : "";
+        return Judgement.incomplete(unknown + why + ".",
+            NextStep.of("Add the server.log of " + leader + directory + "." + statement)).during(Extent.of(stretch));
     }
 
     static Ruling records(QuorumRow stretch, HistoryCoverage period) {

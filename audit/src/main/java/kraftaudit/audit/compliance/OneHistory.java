@@ -79,6 +79,6 @@ final class OneHistory implements PeriodControl {
         String tail = majority.reach() >= last ? "" : ", except for its last " + Names.count(last - majority.reach(), "record")
             + " (" + TOLERANCE.toMinutes() + " minutes without a voter change are tolerated)";
         return "A majority of the " + voters + " voters has the same log" + tail + "."
-            + (missing.isEmpty() ? "" : " There is no log of " + Names.nodes("voter", missing) + ".");
+            + (missing.isEmpty() ? "" : " No copied log is from the disk of " + Names.nodes("voter", missing) + ".");
     }
 }

@@ -1,19 +1,23 @@
 package kraftaudit.audit.compliance;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.When;
 import kraftaudit.audit.history.WipedMetadata;
 import kraftaudit.audit.members.DuplicateControllers;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
@@ -22,8 +26,8 @@ import kraftaudit.replay.traces.RaftMessage;
 
 /** The signs of a second history: a split, a log that may be one, a log that was wiped, and two machines with one node id. */
 final class OtherHistories {
-    static final NextStep AUDIT = NextStep.of("Run `kraft-audit audit` on these copies before you start or restart any "
-        + "node, and follow its steps.");
+    private static final NextStep AUDIT = RuleControls.AUDIT;
+    private static final String WIPED = "The cluster had an earlier metadata log, which was wiped.";
 
     private final Analysis analysis;
     private final CaptureHistory cluster;
@@ -53,6 +57,13 @@ final class OtherHistories {
     }
 
     private Ruling split(Split split) {
+        LogClock main = new LogClock(cluster, split.main().branch());
+        LogClock other = new LogClock(cluster, split.other().branch());
+        long laterStart = Math.max(main.start().orElse(-1), other.start().orElse(-1));
+        if (split.offset() == 0 && Math.min(main.end().orElse(laterStart), other.end().orElse(laterStart)) < laterStart) {
+            return Judgement.fail(WIPED, NextStep.of("The copies have both logs. Check those from before and after "
+                + When.text(laterStart) + " separately.")).shownBy(split.sides()).during(Extent.ALWAYS);
+        }
         return Judgement.fail(split.sentence() + " Both sides committed different records from offset "
             + Names.number(split.offset()) + " on.", AUDIT).during(extentOf(split.other().branch(), cluster));
     }
@@ -76,11 +87,14 @@ final class OtherHistories {
         if (cluster.main().orElseThrow().held().epochAt(0).isEmpty()) {
             return Stream.empty();
         }
-        Judgement wiped = Judgement.fail("The cluster had an earlier metadata log, which was wiped.", AUDIT);
+        Judgement wiped = Judgement.fail(WIPED, AUDIT);
+        long birth = Extents.startOfSecond(new LogClock(cluster, cluster.main().orElseThrow()).start().orElse(0));
+        Judgement logged = Judgement.fail(WIPED, NextStep.of("Find out why the controllers were formatted again. The new log "
+            + "can be checked by itself with --since " + Instant.ofEpochMilli(birth) + "."));
         Stream<Ruling> byPartitions = WipedMetadata.brokersShowing(analysis).stream().map(broker -> wiped
             .shownBy("broker " + broker + " has partitions of topics that this log never had").during(Extent.ALWAYS));
         Stream<Ruling> byTextLogs = analysis.textLogs().nodes().stream().flatMap(log -> repeatedEpoch(log).stream())
-            .map(line -> wiped.shownBy(line + " shows the election for an epoch that this node had already passed")
+            .map(line -> logged.shownBy(line + " shows the election for an epoch that this node had already passed")
                 .during(Extent.of(Long.MIN_VALUE, -1)));
         return Stream.concat(byPartitions, byTextLogs);
     }

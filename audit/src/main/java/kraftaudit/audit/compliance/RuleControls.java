@@ -2,6 +2,7 @@ package kraftaudit.audit.compliance;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
@@ -23,7 +24,9 @@ import kraftaudit.audit.rules.Rules;
 
 /** Applies the findings of the rules to their controls. */
 final class RuleControls {
-    static final NextStep AUDIT = NextStep.of("Run `kraft-audit audit` on these copies for the cause and the steps.");
+    static final NextStep AUDIT = NextStep.of("Run `kraft-audit audit` on these copies before you restart any node, and follow "
+        + "its steps.");
+    private static final Set<RuleId> MISSING_PART = Set.of(RuleId.F10, RuleId.F13, RuleId.F14, RuleId.O01, RuleId.C01);
 
     private RuleControls() {
     }
@@ -73,16 +76,26 @@ final class RuleControls {
         NextStep step = AUDIT;
         if (unread.isPresent()) {
             step = NextStep.of("Replace what could not be read with a new copy, or move it out of the folder.");
-        } else if ((subject == Subject.FILES || subject == Subject.CHECKPOINTS) && !copy.isEmpty()) {
+        } else if (RuleId.R03.is(finding.ruleId())) {
+            step = NextStep.of("If the cluster was formatted again on purpose, check the copies from before and after that "
+                + "separately. Otherwise, follow the steps of `kraft-audit audit`.");
+        } else if ((subject == Subject.FILES || subject == Subject.CHECKPOINTS || lacksPart(finding)) && !copy.isEmpty()) {
             step = FilesIntact.copyAgain(copy);
         }
         String details = unread.orElseGet(() -> sentence(finding, subject));
         return (fails(finding) ? Judgement.fail(details, step) : Judgement.incomplete(details, step)).shownBy(evidence(finding));
     }
 
+    private static boolean lacksPart(Finding finding) {
+        return MISSING_PART.contains(RuleId.of(finding.ruleId()));
+    }
+
     /** For a reader who does not know the records. The evidence has the technical message. */
     private static String sentence(Finding finding, Subject subject) {
         String copy = finding.where().copy().isEmpty() ? "" : " of " + finding.where().copy();
+        if (lacksPart(finding)) {
+            return "Part of the metadata log" + copy + " is missing or out of place.";
+        }
         String written = When.text(" from ", finding.where().timestamp().orElse(-1));
         String what = switch (subject) {
             case FILES -> "The metadata files" + copy + " fail";

@@ -42,7 +42,7 @@ final class VotersKnown implements PeriodControl {
                 + " that the operator stated.", NextStep.of("Correct --static-voters, or leave it out.")).during(Extent.ALWAYS));
         }
         Split.all(cluster).forEach(split -> objections.add(Judgement.incomplete("There are two histories from offset "
-            + Names.number(split.offset()) + " on, so there is no single set of voters.", OtherHistories.AUDIT)
+            + Names.number(split.offset()) + " on, so there is no single set of voters.", RuleControls.AUDIT)
             .during(OtherHistories.extentOf(split.other().branch(), cluster))));
         if (cluster.provenEnd() == 0) {
             objections.add(Judgement.incomplete("The copies do not prove that any metadata record was committed.",
