@@ -19,6 +19,7 @@ import java.util.function.LongFunction;
 import kraftaudit.reader.collect.CollectedCopy.Located;
 import kraftaudit.reader.collect.CollectedCopy.Position;
 import kraftaudit.reader.collect.Notice.Kind;
+import kraftaudit.reader.folder.SegmentHeaders;
 
 /**
  * Keeps a {@link CollectedCopy} up to date with one of Kafka's log directories. It repeats these steps until it has caught up:
@@ -162,7 +163,7 @@ final class DirectoryFollower {
 
     /** Starts a new copy with Kafka's first segment at or above an offset. */
     private void begin(long offset, Instant now) throws IOException {
-        LogListing log = LogListing.of(source);
+        LogListing log = LogListing.withCleaned(source);
         Long base = log.segments().ceilingKey(offset);
         if (base == null || log.segments().lastKey() == 0 && Chunk.at(log.segment(0), 0, 0, true).isEmpty()) {
             notices.accept(new Notice(Kind.FAILURE, source + ": the metadata log has no records yet"));
@@ -174,7 +175,8 @@ final class DirectoryFollower {
                 destination.copy(source.resolve(name), 0, unfinished.resolve(name));
             }
         }
-        destination.append(unfinished.resolve(source.relativize(log.segment(base))), new byte[0]);
+        destination.append(unfinished.resolve(source.relativize(log.folder())).resolve(SegmentHeaders.name(base, ".log")),
+            new byte[0]);
         Position origin = new Position(base, 0);
         CollectedCopy copy = new CollectedCopy(destination, unfinished, origin);
         // With the oldest checkpoint, the state is known for as much of the log as possible. A log from offset 0 needs none.

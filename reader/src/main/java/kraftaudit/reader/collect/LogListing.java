@@ -5,6 +5,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,6 +14,8 @@ import java.util.regex.Pattern;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.folder.SegmentHeaders;
+import kraftaudit.reader.folder.SoundBatches;
+import kraftaudit.reader.folder.SoundBatches.Batch;
 
 /** The segments of a metadata log by their base offsets, and its checkpoints by their end offsets, at one moment. */
 record LogListing(Path folder, NavigableMap<Long, Path> segments, NavigableMap<Long, Path> checkpoints) {
@@ -44,6 +47,30 @@ record LogListing(Path folder, NavigableMap<Long, Path> segments, NavigableMap<L
             listing.segments.putAll(deleted.headMap(listing.segments.firstKey()));
         }
         return listing;
+    }
+
+    /** Has the deleted segments that lead up to the log without a gap. Those from before a fetched snapshot do not. */
+    static LogListing withCleaned(Path logDirectory) throws IOException {
+        LogListing listing = withDeleted(logDirectory);
+        for (long base : List.copyOf(listing.segments.descendingKeySet())) {
+            if (isDeleted(listing.segment(base)) && !listing.leadsToNext(base)) {
+                listing.segments.headMap(base, true).clear();
+                break;
+            }
+        }
+        return listing;
+    }
+
+    private boolean leadsToNext(long base) throws IOException {
+        long next = segments.higherKey(base);
+        try (SoundBatches batches = new SoundBatches(segment(base), base)) {
+            Optional<Batch> last = batches.next();
+            while (last.isPresent() && last.get().end() < next) {
+                last = batches.next();
+            }
+            return last.filter(batch -> batch.end() == next
+                && checkpointAt(next).stream().allMatch(id -> id.epoch() == batch.epoch())).isPresent();
+        }
     }
 
     static boolean isDeleted(Path segment) {

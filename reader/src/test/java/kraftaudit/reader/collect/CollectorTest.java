@@ -81,6 +81,14 @@ class CollectorTest {
     }
 
     @Test
+    void aNewCopyBeginsWithTheSegmentsThatRetentionHasRenamed() throws Exception {
+        collect(node(LOG.upTo(10)));
+        collect(node(LOG, 20).without(FIRST).inLog("00000000000000000015.log.deleted", LOG.bytes(15, 20))
+            .checkpoint(22, 1, CHECKPOINT));
+        assertLogs(LOG.bytes(0, 10), LOG.bytes(15, 30));
+    }
+
+    @Test
     void readsTheRestOfASegmentThatATruncationHasRenamed() throws Exception {
         WrittenLog next = LOG.upTo(22).then("lead 2; noop 20");
         collect(node(LOG.upTo(27), 25));
