@@ -186,12 +186,17 @@ public final class RepairActions {
         }
     }
 
-    /** Whether a segment, or the end of one, may only have been left out of the copy. */
+    /** Whether a segment may only have been left out of the copy. */
     private boolean lacksSegment(int node) {
         List<CopyHistory> copies = analysis.cluster().series().current();
         return copies.stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(node)))
-            .anyMatch(copy -> MissingRecords.of(copy, copies).after().stream()
-                .anyMatch(trace -> trace.weight() != MissingRecords.Weight.LIKELY));
+            .anyMatch(copy -> lacksSegment(copy, MissingRecords.of(copy, copies)));
+    }
+
+    /** Kafka discards segments that end before the node's own checkpoint, so those count as none. */
+    private static boolean lacksSegment(CopyHistory copy, MissingRecords missing) {
+        boolean endsBeforeCheckpoint = copy.checkpoints().stream().anyMatch(own -> own.id().endOffset() > missing.end());
+        return missing.atEnd() && (copy.scan().segments().isEmpty() || endsBeforeCheckpoint);
     }
 
     private void stopAndCopy(Repair.Hold hold, String stop) {
