@@ -261,15 +261,16 @@ public final class ScreenRules {
         }
     }
 
-    /** Rule 6: a node's log file has one end, and only its last process can still be running, unless a port was in use. */
+    /** Rule 6: a node's log file has one end, and an earlier process can only still run if the next found its port in use. */
     private void logHasOneEnd() {
         Set<List<Object>> seen = new HashSet<>();
         for (NodeLog log : screen.input().textLogs().nodes()) {
             log.files().forEach(file -> forbid(6, log.current().isPresent() && !seen.add(List.of(file, log.nodeId())), file
                 + " ends several times"));
-            boolean overlaps = log.events().stream().anyMatch(event -> event.is("PORT_IN_USE"));
-            forbid(6, !overlaps && log.processes().stream().limit(Math.max(0, log.processes().size() - 1))
-                .anyMatch(process -> process.ending().isEmpty()), "an earlier process still runs in " + log.files());
+            for (int i = 1; i < log.processes().size(); i++) {
+                forbid(6, log.processes().get(i - 1).ending().isEmpty() && !foundPortInUse(log.processes().get(i), log),
+                    "an earlier process still runs in " + log.files());
+            }
         }
         for (ShownNode node : screen.nodes()) {
             long lastLine = node.analysis().textLogs().ofNode(node.id()).stream().flatMapToLong(log -> log.last().utc().stream())
@@ -378,5 +379,10 @@ public final class ScreenRules {
             forbid(14, elects && !cluster.cluster().options().stopped() && !namesQuorum,
                 "ongoing elections are missing: " + screen.answers().lead());
         }
+    }
+
+    private static boolean foundPortInUse(KafkaProcess process, NodeLog log) {
+        return log.events().stream().anyMatch(event -> event.is("PORT_IN_USE")
+            && process.first().compareTo(event.first()) <= 0 && event.first().compareTo(process.last()) <= 0);
     }
 }
