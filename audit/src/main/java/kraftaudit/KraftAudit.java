@@ -28,7 +28,6 @@ import kraftaudit.audit.changes.KnownMoment;
 import kraftaudit.audit.changes.LoggedChange;
 import kraftaudit.audit.check.Checked;
 import kraftaudit.audit.compliance.ComplianceCheck;
-import kraftaudit.audit.compliance.LostChanges;
 import kraftaudit.audit.disk.Usage;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
@@ -199,7 +198,7 @@ public final class KraftAudit implements AutoCloseable {
         }
         AuditReport report = ComplianceCheck.applyRules(capture);
         List<Checked> all = Checked.all(report, ComplianceCheck.all(report, request));
-        Optional<String> unknown = LostChanges.unknownId(request, all.stream().flatMap(one -> one.lostIds().stream()).toList());
+        Optional<String> unknown = Checked.unknownId(request, all);
         if (unknown.isPresent()) {
             throw new IllegalArgumentException(unknown.get());
         }

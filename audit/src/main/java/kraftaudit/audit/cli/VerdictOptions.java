@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.check.Checked;
-import kraftaudit.audit.compliance.LostChanges;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -63,8 +62,7 @@ final class VerdictOptions {
     }
 
     static void refuseUnknownIds(ComplianceRequest request, List<Checked> clusters) throws WrongUsage {
-        Optional<String> unknown = LostChanges.unknownId(request,
-            clusters.stream().flatMap(cluster -> cluster.lostIds().stream()).distinct().toList());
+        Optional<String> unknown = Checked.unknownId(request, clusters);
         if (unknown.isPresent()) {
             throw new WrongUsage("--accept: " + unknown.get());
         }

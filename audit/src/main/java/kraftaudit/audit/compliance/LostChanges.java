@@ -1,9 +1,7 @@
 package kraftaudit.audit.compliance;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import kraftaudit.audit.English;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -34,12 +32,5 @@ public final class LostChanges {
     public static Optional<String> acceptance(Reconfiguration change, ComplianceRequest request) {
         return Optional.of(change).filter(one -> one.outcome() == Reconfiguration.Outcome.LOST)
             .map(lost -> request.accepted().get(id(lost)));
-    }
-
-    /** An error message if the request accepts a change that is not among the lost ones. */
-    public static Optional<String> unknownId(ComplianceRequest request, List<String> known) {
-        return request.accepted().keySet().stream().filter(id -> !known.contains(id)).sorted().findFirst()
-            .map(id -> "no lost change has the id '" + id + "'; "
-                + (known.isEmpty() ? "these copies show none" : "these copies show " + English.and(known)));
     }
 }
