@@ -37,7 +37,7 @@ final class ChangesCompleted implements PeriodControl {
         this.log = log;
         analysis = whole.cluster().analysis();
         places = log.of(whole.changes());
-        open = OpenChanges.of(whole, places);
+        open = OpenChanges.of(whole, places, log);
         elections = UnloggedElection.all(analysis, log);
     }
 

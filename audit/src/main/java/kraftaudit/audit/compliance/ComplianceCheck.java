@@ -37,6 +37,8 @@ public final class ComplianceCheck {
     private final ChangesCompleted changes;
     private final Map<Control, PeriodControl> controls = new EnumMap<>(Control.class);
     private final Map<Control, List<Ruling>> objections = new EnumMap<>(Control.class);
+    /** What rules out an answer for expected-voters if it lasts until the end of the period. */
+    private final List<Ruling> doubts;
 
     private ComplianceCheck(AuditReport report, QuorumTable whole, ComplianceRequest request) throws IOException {
         this.whole = whole;
@@ -51,12 +53,16 @@ public final class ComplianceCheck {
         controls.put(Control.CLUSTER_ID_RECORDED, new ClusterIdRecorded(whole));
         controls.put(Control.CLUSTER_ID_SAME, new ClusterIdSame(report, files));
         controls.put(Control.FILES_INTACT, new FilesIntact(cluster, files, log));
+        Map<Control, List<Ruling>> own = new EnumMap<>(Control.class);
         for (Control control : controls.keySet()) {
+            own.put(control, controls.get(control).objections());
             // Files that are all empty show a failed copy, and nothing about the cluster.
             List<Ruling> ofRules = MissingEvidence.areAllFilesEmpty(cluster) ? List.of()
                 : RuleControls.objections(control, report, whole.cluster(), new FindingExtents(cluster, files));
-            objections.put(control, Stream.concat(controls.get(control).objections().stream(), ofRules.stream()).toList());
+            objections.put(control, Stream.concat(own.get(control).stream(), ofRules.stream()).toList());
         }
+        doubts = Stream.of(own.get(Control.VOTERS_KNOWN), changes.open(), own.get(Control.FILES_INTACT)).flatMap(List::stream)
+            .toList();
     }
 
     /** Applies the rules that the controls need. A full audit of the whole history includes them. */
@@ -111,8 +117,6 @@ public final class ComplianceCheck {
 
     private Judgement expectedVoters(QuorumTable period, List<Integer> expected) throws IOException {
         PeriodControl voters = controls.get(Control.VOTERS_KNOWN);
-        List<Ruling> doubts = Stream.of(voters.objections(), changes.open(), controls.get(Control.FILES_INTACT).objections())
-            .flatMap(List::stream).toList();
         HistoryCoverage coverage = period.coverage();
         return new ExpectedVoters(period, majorities, log).judge(expected, voters.judge(coverage.last(), coverage).judgement(),
             doubts);

@@ -46,19 +46,21 @@ final class OpenChanges {
     private final QuorumTable whole;
     private final Analysis analysis;
     private final CaptureHistory cluster;
+    private final Extents log;
 
-    private OpenChanges(QuorumTable whole) {
+    private OpenChanges(QuorumTable whole, Extents log) {
         this.whole = whole;
+        this.log = log;
         analysis = whole.cluster().analysis();
         cluster = analysis.cluster();
     }
 
     /** @param places the extent of each of the table's changes */
-    static List<Ruling> of(QuorumTable whole, List<Extent> places) throws IOException {
+    static List<Ruling> of(QuorumTable whole, List<Extent> places, Extents log) throws IOException {
         if (whole.hasNoSegment()) {
             return List.of();
         }
-        OpenChanges open = new OpenChanges(whole);
+        OpenChanges open = new OpenChanges(whole, log);
         List<Ruling> all = new ArrayList<>();
         for (int i = 0; i < places.size(); i++) {
             open.undecided(whole.changes().get(i), places.get(i)).ifPresent(all::add);
@@ -170,7 +172,7 @@ final class OpenChanges {
             .filter(process -> process.settings().filter(own -> Set.copyOf(own.voterIds()).equals(voters)).isPresent())
             .flatMapToLong(process -> process.last().utc().stream()).max();
         return Stream.of(copied, led, joined).flatMapToLong(Function.identity())
-            .reduce(logged.isPresent() ? new Extents(cluster).at(logged.getAsLong()).first() : -1, Math::max);
+            .reduce(logged.isPresent() ? log.at(logged.getAsLong()).first() : -1, Math::max);
     }
 
     private static Set<Integer> storedList(CopyHistory copy) {
