@@ -63,11 +63,10 @@ final class ClusterIdRecorded implements PeriodControl {
     private NextStep step(QuorumRow.Facts facts) {
         if (facts.clusterId().isPresent()) {
             List<String> unnamed = UnnamedVoters.of(cluster).stream().map(copy -> copy.id().name()).toList();
-            return NextStep.of("Add the meta.properties of " + (unnamed.isEmpty() ? "each controller" : English.and(unnamed))
-                + ", once Kafka has stored the cluster.id in it.");
+            return MissingEvidence.addClusterId(unnamed.isEmpty() ? "each controller" : English.and(unnamed));
         }
         if (ClusterIdRequirement.isRecordedIn(cluster)) {
-            return NextStep.of("Add an older copy of a controller, with a checkpoint from that time.");
+            return MissingEvidence.ADD_OLDER_COPY;
         }
         return NextStep.of("If this Kafka does not implement KIP-1262, state that with --profile none.", "--profile", "none");
     }

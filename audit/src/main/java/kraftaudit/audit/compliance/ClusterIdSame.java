@@ -48,8 +48,7 @@ final class ClusterIdSame implements PeriodControl {
     }
 
     private static Judgement withoutId(String copy) {
-        return Judgement.incomplete("There is no readable cluster id in " + copy + ".",
-            NextStep.of("Add the meta.properties of " + copy + ", once Kafka has stored the cluster.id in it."));
+        return Judgement.incomplete("There is no readable cluster id in " + copy + ".", MissingEvidence.addClusterId(copy));
     }
 
     @Override

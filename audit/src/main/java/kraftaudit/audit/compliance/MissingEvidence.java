@@ -23,6 +23,7 @@ import kraftaudit.replay.VoterSource;
 
 /** The results for stretches that lack their records or their voters. Several controls need both. */
 final class MissingEvidence {
+    static final NextStep ADD_OLDER_COPY = NextStep.of("Add an older copy of a controller, with a checkpoint from that time.");
     private static final NextStep COPY_ALL = NextStep.of("Copy the whole metadata log directory of each controller, after the "
         + "quorum has started.");
 
@@ -51,8 +52,7 @@ final class MissingEvidence {
         VoterAnswer answer = stretch.facts().get().voters();
         String unknown = "The voters are unknown " + during(stretch, period) + ", because ";
         if (answer.span().source() != VoterSource.STATIC) {
-            return Judgement.incomplete(unknown + answer.span().why() + ".",
-                NextStep.of("Add an older copy of a controller, with a checkpoint from that time.")).during(Extent.of(stretch));
+            return Judgement.incomplete(unknown + answer.span().why() + ".", ADD_OLDER_COPY).during(Extent.of(stretch));
         }
         int epoch = answer.branch().held().epochAt(stretch.last().orElseThrow() - 1).orElse(-1);
         Optional<Integer> id = Leader.of(cluster, answer.branch(), epoch).map(Leader::id);
@@ -109,5 +109,9 @@ final class MissingEvidence {
 
     static NextStep proof(Analysis analysis, long offset, int epoch) {
         return proof(analysis, stopped -> stopped.status(offset, epoch) != Status.UNPROVEN);
+    }
+
+    static NextStep addClusterId(String copies) {
+        return NextStep.of("Add the meta.properties of " + copies + ", once Kafka has stored the cluster.id in it.");
     }
 }

@@ -10,7 +10,6 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Reconfiguration;
@@ -160,7 +159,7 @@ public final class LostRecords {
     }
 
     private List<Integer> leaderOf(int epoch) {
-        return Stream.ofNullable(Leader.all(cluster, cluster.main().orElseThrow()).get(epoch)).map(Leader::id).toList();
+        return Leader.of(cluster, cluster.main().orElseThrow(), epoch).map(Leader::id).stream().toList();
     }
 
     private List<Integer> copiesWith(long offset, int epoch) {

@@ -115,7 +115,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
 
     /** The rows and changes of a period. A part of the period outside the log is a row too. */
     public QuorumTable within(AskedPeriod asked) throws IOException {
-        if (asked.since().isEmpty() && asked.until().isEmpty()) {
+        if (asked.equals(AskedPeriod.UNBOUNDED)) {
             return this;
         }
         Extents log = new Extents(cluster.cluster());

@@ -26,6 +26,7 @@ import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
@@ -151,7 +152,7 @@ final class UnfinishedNodes {
         List<Integer> others = ClusterEnd.of(analysis).voters().stream()
             .filter(voter -> voter.state() == NodeEnd.State.UP && !voter.isLostVote() && voter.id() != node).map(NodeEnd::id)
             .toList();
-        if (!campaigns || nodes.brokers().contains(node) || 2 * others.size() <= nodes.quorum().voters().size()) {
+        if (!campaigns || nodes.brokers().contains(node) || others.size() < Quorum.majorityOf(nodes.quorum().voters())) {
             return shown;
         }
         return shown.needs(Action.of(Action.Type.STOP, List.of(node), "Stop Kafka until its link is repaired, because its "
