@@ -91,8 +91,8 @@ final class StaticVoterFinder {
             .map(StaticVoterFinder::claim).orElse(NOT_SHOWN);
         NavigableMap<Long, StaticVoters.Claim> changes = new TreeMap<>(Map.of(-1L, otherwise));
         epochs.forEach((offset, epoch) -> {
-            boolean isHeld = branch.held().epochAt(offset).isPresent();
-            change(changes, offset == 0 ? -1 : offset, lists.getOrDefault(epoch, isHeld ? NOT_SHOWN : otherwise));
+            StaticVoters.Claim withoutList = branch.held().epochAt(offset).isPresent() ? NOT_SHOWN : otherwise;
+            change(changes, offset == 0 ? -1 : offset, lists.getOrDefault(epoch, withoutList));
             Map.Entry<Long, Integer> next = epochs.higherEntry(offset);
             if (next != null && next.getKey() > offset + 1 && !next.getValue().equals(epoch)) {
                 change(changes, offset + 1, otherwise);

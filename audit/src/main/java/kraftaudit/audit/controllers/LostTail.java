@@ -5,12 +5,12 @@ import java.util.OptionalInt;
 import kraftaudit.replay.members.Ids;
 
 /**
- * The last records of a leader, which its successor did not have. Times are in milliseconds since 1970.
+ * The last records of a leader, which the next leader did not have. Times are in milliseconds since 1970.
  *
- * @param offset    that of the first lost record, where the successor's epoch begins
+ * @param offset    the offset of the first lost record, where the next leader's epoch begins
  * @param lastKept  when the record before it was written
  * @param firstLost when the first lost record that the files show was written; negative if they show no time
- * @param elected   when the successor was elected
+ * @param elected   when the next leader was elected
  * @param missedBy  the voters that are shown to have had none of these records
  * @param fetchedBy the other controllers that are shown to have fetched some of them
  * @param isLong    whether the leader went on writing for longer than a healthy follower lags

@@ -41,8 +41,8 @@ final class SettingLines {
     private final List<String> removed = new ArrayList<>();
     private final Set<String> byHand = new HashSet<>();
     private final List<String> remarks = new ArrayList<>();
-
     private boolean lacksAddress;
+
     SettingLines(Members members, Move move, Member member, PlannedAddresses addresses) {
         this.members = members;
         this.move = move;
