@@ -4,11 +4,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.capture.FileNames;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
@@ -21,7 +23,8 @@ final class FileExtents {
     FileExtents(CaptureHistory cluster) {
         for (CopyHistory copy : cluster.copies()) {
             List<Scan> segments = copy.scan().segments();
-            long start = segments.isEmpty() ? Long.MIN_VALUE : start(segments.get(0));
+            // Without a record, nothing confirms the names of its segments.
+            long start = copy.held().isEmpty() ? Long.MIN_VALUE : start(segments.get(0));
             long end = endsWithItsLog(copy, cluster) ? copy.held().endOffset()
                 : laterCopies(copy, cluster).filter(later -> endsWithItsLog(later, cluster))
                     .mapToLong(later -> later.held().endOffset()).findFirst().orElse(Long.MAX_VALUE);
@@ -29,8 +32,8 @@ final class FileExtents {
             byCopy.put(copy.id().name(), all);
             copy.scan().bootstraps().forEach(file -> byFile.put(file.file().name(), all));
             for (int i = 0; i < segments.size(); i++) {
-                byFile.put(segments.get(i).file().name(),
-                    Extent.of(start(segments.get(i)), i + 1 < segments.size() ? start(segments.get(i + 1)) : end));
+                long next = i + 1 < segments.size() ? start(segments.get(i + 1)) : end;
+                byFile.put(segments.get(i).file().name(), Extent.of(i == 0 ? start : start(segments.get(i)), next));
             }
             // A checkpoint has the state for the records after it. The oldest one is also the only source for those before it.
             List<Scan> checkpoints = copy.scan().checkpoints();
@@ -68,5 +71,18 @@ final class FileExtents {
     /** Empty unless it is a segment or a checkpoint. */
     Optional<Extent> ofFile(String name) {
         return Optional.ofNullable(byFile.get(name));
+    }
+
+    /** A file that the node had, but that its copy lacks in part or completely. It lasts until the next file of its kind. */
+    Extent ofUncopied(CopyHistory copy, String name) {
+        OptionalLong offset = FileNames.offset(name);
+        Extent all = ofCopy(copy.id().name());
+        if (offset.isEmpty() || copy.held().isEmpty()) {
+            return all;
+        }
+        List<Scan> sameKind = name.contains(".checkpoint") ? copy.scan().checkpoints() : copy.scan().segments();
+        long next = sameKind.stream().mapToLong(FileExtents::start).filter(start -> start > offset.getAsLong()).min()
+            .orElse(all.last());
+        return Extent.of(offset.getAsLong(), next);
     }
 }

@@ -17,6 +17,7 @@ import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.batch.Zeros;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
@@ -62,6 +63,9 @@ final class FilesIntact implements PeriodControl {
                     objections.add(objection(copy, segment, "has zeros or other bytes in place of its records", ""));
                 }
             }
+            copy.scan().leaderEpochs().map(FileReading::file).filter(file -> file.length() == 0 && !copy.held().isEmpty())
+                .ifPresent(file -> objections.add(Judgement.incomplete("The leader-epoch-checkpoint of " + copy.id().name()
+                    + " is empty.", copyAgain(copy.id().name())).shownBy(file.name()).during(files.ofCopy(copy.id().name()))));
             List<Scan> kept = copy.scan().keptSegments();
             if (kept.size() > 1 && kept.get(kept.size() - 1).length() == 0 && !log.holds(copy.held().endOffset())) {
                 objections.add(objection(copy, kept.get(kept.size() - 1), "ends with an empty segment", ""));

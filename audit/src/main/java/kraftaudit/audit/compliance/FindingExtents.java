@@ -24,6 +24,9 @@ record FindingExtents(CaptureHistory cluster, FileExtents files) {
         if (subject == Subject.COPIES || subject == Subject.LINEAGE) {
             return where.offset().isEmpty() ? Extent.ALWAYS : ofDivergence(where.offset().getAsLong());
         }
+        if (rule == RuleId.F01 && where.place().isEmpty()) {
+            return cluster.copy(where.copy()).map(copy -> files.ofUncopied(copy, finding.subject())).orElse(Extent.ALWAYS);
+        }
         if (where.offset().isEmpty() || where.byPlace()) {
             return ofFile(where);
         }

@@ -204,4 +204,12 @@ class VerdictCasesTest {
         assertEquals(List.of("NOT_APPLICABLE", "INCOMPLETE"), run("check --history --format csv", segment).csv().stream()
             .map(row -> row.get("cluster_id_check")).distinct().toList());
     }
+
+    @Test
+    void anEmptyListOfEpochsIsNoBetterThanAMissingOne() throws Exception {
+        Samples.copy(capture("reconfiguration"), folder);
+        assertEquals("PASS", result("files-intact", "", folder));
+        Files.write(folder.resolve("node2/" + LOG + "leader-epoch-checkpoint"), new byte[0]);
+        assertEquals("INCOMPLETE", result("files-intact", "", folder));
+    }
 }

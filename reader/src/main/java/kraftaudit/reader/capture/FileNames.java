@@ -109,7 +109,7 @@ public final class FileNames {
     }
 
     /** The offset at the beginning of a file's own name; empty if it does not begin as Kafka's names do. */
-    static OptionalLong offset(String name) {
+    public static OptionalLong offset(String name) {
         if (name.length() <= LARGEST_OFFSET.length()) {
             return OptionalLong.empty();
         }
