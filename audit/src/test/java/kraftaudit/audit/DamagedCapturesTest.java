@@ -3,7 +3,6 @@ package kraftaudit.audit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import kraftaudit.audit.rules.Rules;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +13,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.fuzz.SmallCapture;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Damaging;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * every bit and cuts at every length.
  */
 class DamagedCapturesTest {
-    private static final boolean WHOLE = "whole".equals(System.getProperty("sweep"));
+    private static final boolean WHOLE = Sweep.isCampaign();
     /** The sample takes one in this many bits and lengths. It is a prime, so that all kinds of fields are hit. */
     private static final int STRIDE = WHOLE ? 1 : 397;
     private static final String LOG = "__cluster_metadata-0/";

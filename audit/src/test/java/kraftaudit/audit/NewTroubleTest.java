@@ -19,6 +19,7 @@ import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.reader.NothingFound;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
+import kraftaudit.written.Captures;
 
 /** {@code audit} and {@code logs} of a node in a crash loop. Ten times the starts may take at most twelve times as long. */
 public final class CrashLoopSpeed {

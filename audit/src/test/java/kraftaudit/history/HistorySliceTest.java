@@ -15,7 +15,6 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.production.Production;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.state.StateFold;
-import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,7 +70,6 @@ class HistorySliceTest {
         assertTrue(figures.get("troubles equal") > 0);
     }
 
-    @Slow
     @Test
     void aWeekAgreesWithItsTruth() throws Exception {
         Production.main(folder.resolve("week").toString(), "small");

@@ -34,7 +34,7 @@ import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.written.Slow;
+import kraftaudit.written.Captures;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,10 +55,10 @@ class SameAsCommandsTest {
         }
     }
 
-    @Slow
     @ParameterizedTest
     @MethodSource("captures")
-    void marksBandsAndCursorAgree(String path) throws Exception {
+    void marksBandsAndCursorAgree(String given) throws Exception {
+        String path = given.endsWith(".tar.xz") ? Captures.unpacked(Path.of(given)).toString() : given;
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             List<Explorer> clusters = load(archives, path);
             assertEquals(rows("voters", "--changes", "--format", "csv", path)

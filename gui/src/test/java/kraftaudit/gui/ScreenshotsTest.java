@@ -15,7 +15,6 @@ import javax.imageio.ImageIO;
 import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +24,6 @@ import org.testfx.framework.junit5.ApplicationExtension;
 // The extension starts JavaFX for this class and the others alike.
 @ExtendWith(ApplicationExtension.class)
 class ScreenshotsTest {
-    @Slow
     @Test
     void aCaptureIsDrawnInBothThemes(@TempDir Path folder) throws Exception {
         Screenshots.write(folder.toString(), Samples.all().toString(), "lost-voter-change");

@@ -28,7 +28,6 @@ import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +57,6 @@ class WorkTest {
         assertEquals(0, opened.window().tabs().getTabs().size());
     }
 
-    @Slow
     @Test
     void everySampleOpens() throws IOException {
         for (Path sample : samples()) {

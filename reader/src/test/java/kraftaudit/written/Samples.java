@@ -34,11 +34,6 @@ public final class Samples {
         }
     }
 
-    /** The names that a long {@link Sweep} takes. */
-    public static List<String> swept() throws IOException {
-        return Sweep.of(names());
-    }
-
     /** The name of every sample, such as {@code made/never}. */
     public static List<String> names() throws IOException {
         Path all = all();

@@ -1,19 +1,23 @@
 package kraftaudit.written;
 
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-
-/** Long sweeps take a fifth of their inputs, and all of them in the Maven profile {@code sweeps} or with {@code -Dsweep}. */
+/**
+ * Samples generated cases: a fifth by default, and all of them in the Maven profile {@code sweeps} or with {@code -Dsweep}.
+ * A case that somebody wrote down or captured is never sampled.
+ */
 public final class Sweep {
     private static final int STRIDE = System.getProperty("sweep") == null ? 5 : 1;
 
     private Sweep() {
     }
 
-    /** Whether all inputs are taken. Only then can a test insist on a rare event. */
+    /** Whether all cases are generated. Only then can a test insist on a rare event. */
     public static boolean takesAll() {
         return STRIDE == 1;
+    }
+
+    /** Whether a campaign asks for more cases than CI has time for, with {@code -Dsweep=whole}. */
+    public static boolean isCampaign() {
+        return "whole".equals(System.getProperty("sweep"));
     }
 
     /** How many of these seeds or rounds to run. */
@@ -21,17 +25,8 @@ public final class Sweep {
         return count / STRIDE;
     }
 
-    /** Which of these cases to take. The first is always among them. */
-    public static <T> List<T> of(List<T> cases) {
-        return IntStream.range(0, cases.size()).filter(Sweep::takes).mapToObj(cases::get).toList();
-    }
-
-    /** Which of these captures to take. A new one does not change the choice of the others. */
-    public static Stream<String> of(Stream<String> namesOrPaths) {
-        return namesOrPaths.filter(name -> name.replaceFirst(".*[/\\\\]", "").hashCode() % STRIDE == 0);
-    }
-
-    static boolean takes(int index) {
-        return index % STRIDE == 0;
+    /** Whether to generate the cases for a capture's name or a number. A new key does not change the choice of the others. */
+    public static boolean takes(Object key) {
+        return key.toString().hashCode() % STRIDE == 0;
     }
 }

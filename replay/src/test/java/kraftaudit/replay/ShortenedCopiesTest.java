@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,7 +23,7 @@ class ShortenedCopiesTest {
     private static final int NODES = 4;
 
     static List<String> missingFiles() {
-        return Sweep.of(List.of("{*.snapshot,*index,leader-epoch-checkpoint}", "*.{snapshot,index,timeindex}", "nothing"));
+        return List.of("{*.snapshot,*index,leader-epoch-checkpoint}", "*.{snapshot,index,timeindex}", "nothing");
     }
 
     @ParameterizedTest

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import kraftaudit.replay.ProofKind;
 import kraftaudit.written.Sweep;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,7 +102,6 @@ class SliceTest {
      * Canaries: the campaign must catch unsound rules, which shows that it can fail. NEXT_ELECTION_ONLY needs three rival
      * branches among five stopped voters, which is too rare for this slice; {@link PermanenceTest} gives the judge such logs.
      */
-    @Swept
     @ParameterizedTest
     @EnumSource(names = "NEXT_ELECTION_ONLY", mode = EnumSource.Mode.EXCLUDE)
     void unsoundInferenceIsCaught(Unsound inference) {

@@ -30,7 +30,7 @@ import kraftaudit.replay.access.Operation;
 import kraftaudit.replay.access.Resource;
 import kraftaudit.replay.access.ResourceType;
 import kraftaudit.replay.access.Ruling;
-import kraftaudit.written.Slow;
+import kraftaudit.written.Sweep;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Random ACLs go into a log and into Kafka's StandardAuthorizer. Both are asked about every moment. */
 class AuthorizerOracleTest {
-    private static final int LOGS = 50;
+    private static final int LOGS = Sweep.of(50);
     private static final int RECORDS = 80;
     private static final int QUESTIONS = 25;
     private static final List<String> NAMES = List.of("o", "ord", "orders", "orders.eu", "ore", "Orders", "pay", "\u00e9", "!");
@@ -80,7 +80,6 @@ class AuthorizerOracleTest {
     private record Asked(long highWatermark, AccessRequest request, String kafka) {
     }
 
-    @Slow
     @Test
     void agreesWithKafka(@TempDir Path folder) throws Exception {
         for (int i = 0; i < LOGS; i++) {
@@ -95,8 +94,8 @@ class AuthorizerOracleTest {
                     new Authorizer(Optional.of(Authorizer.principals(superUsers)), Set.of(), Optional.of(open), true));
             }
         }
-        assertEquals(100_000, reasons.values().stream().mapToInt(count -> count).sum());
-        assertEquals(7, reasons.values().stream().filter(count -> count > 1000).count(), reasons::toString);
+        assertEquals(Sweep.of(100_000), reasons.values().stream().mapToInt(count -> count).sum());
+        assertEquals(7, reasons.values().stream().filter(count -> count > Sweep.of(1000)).count(), reasons::toString);
     }
 
     private List<Asked> play(StandardAuthorizer kafka, Path file) throws IOException {

@@ -21,7 +21,6 @@ import kraftaudit.replay.access.Operation;
 import kraftaudit.replay.access.Resource;
 import kraftaudit.replay.access.ResourceType;
 import kraftaudit.replay.access.Ruling;
-import kraftaudit.written.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,7 +29,7 @@ class BrokerAnswersTest {
     private static final Path RECORDED = Path.of("src/test/resources/kraftaudit/audit/access/broker-answers.tar.xz");
 
     static List<String> campaigns() {
-        return Sweep.of(List.of("4.4.0-closed", "4.4.0-open", "3.9.1-closed", "3.9.1-open"));
+        return List.of("4.4.0-closed", "4.4.0-open", "3.9.1-closed", "3.9.1-open");
     }
 
     @ParameterizedTest

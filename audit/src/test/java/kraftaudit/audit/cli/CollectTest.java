@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.quote.Shell;
@@ -29,8 +28,8 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.IdentityFiles;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -78,7 +77,6 @@ class CollectTest {
         return new Ended(process.waitFor(), Files.readAllBytes(out), Files.readString(err));
     }
 
-    @Swept
     @ParameterizedTest
     @MethodSource("shells")
     void takesTextLogsOnlyWhenAskedAndNeverTheRequestLog(List<String> command) throws Exception {

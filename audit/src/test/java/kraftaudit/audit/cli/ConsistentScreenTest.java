@@ -8,8 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
-import kraftaudit.written.Swept;
+import kraftaudit.written.Captures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +19,6 @@ class ConsistentScreenTest {
     @TempDir
     private Path folder;
 
-    @Swept
     @ParameterizedTest(name = "{0} without {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "members/roles-split | nothing | --running | 1 | AT RISK Node 0 has 3 replicas | Start node",

@@ -15,11 +15,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.quote.Shell;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
-import kraftaudit.written.Swept;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -141,7 +139,6 @@ class DiskCommandTest {
         assertTrue(partitions(archive).toString().contains("chown -R 1001 "));
     }
 
-    @Swept
     @ParameterizedTest
     @CsvSource({"unformatted-log-dir, N01, 'node1/c is in log.dirs, but is empty and not formatted'",
         "lost-and-found, N04, node1/data/lost+found is not named like a partition"})
@@ -163,7 +160,6 @@ class DiskCommandTest {
     }
 
     /** Kafka 3.6.2, 3.9.1 and 4.4.0 exit with "No `meta.properties` found". */
-    @Slow
     @ParameterizedTest
     @CsvSource({"'@/a,@/b,@/gone'", "'@/a, @/gone/ ,@/b'", "'@/a,@/b,\\\n  @/gone'"})
     void collectNotesALogDirectoryThatIsMissing(String directories) throws Exception {
@@ -177,7 +173,6 @@ class DiskCommandTest {
         assertEquals("STARTS", nextStart(partitions(archive)));
     }
 
-    @Slow
     @ParameterizedTest
     @CsvSource({"'/not/mounted/here/a,/not/mounted/here/b,/not/mounted/here/gone'", "'@/a,@/b\nlog.dir=@/gone'"})
     void aPathThatKafkaDoesNotUseHereIsNotMissing(String directories) throws Exception {

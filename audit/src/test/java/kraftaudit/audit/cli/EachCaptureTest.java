@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.audit.files.ArchiveWriter;
-import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVRecord;
@@ -154,7 +153,6 @@ class EachCaptureTest {
             each("--format", "sarif"));
     }
 
-    @Slow
     @Test
     void packagesOfAll(@TempDir Path out) throws Exception {
         Path target = out.resolve("o");

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Swept;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EasyOptionsTest {
     private static final String NIGHT = Samples.folder("night-of-trouble").toString();
 
-    @Swept
     @ParameterizedTest
     @CsvSource({"incidents, kind", "changes, kind", "state, kind", "changes, name", "state, name", "access --since 0, host",
         "access --since 0, principal", "access --since 0, operation", "dump --limit 60, type", "dump --limit 60, epoch",

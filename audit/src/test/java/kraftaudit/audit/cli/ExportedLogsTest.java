@@ -16,10 +16,9 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.logs.LogSystem;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,7 +57,6 @@ class ExportedLogsTest {
         return logs(text, "--format", "csv").out().replaceAll(",server\\.log,[0-9]+,", ",").lines().sorted().toList();
     }
 
-    @Swept
     @ParameterizedTest
     @EnumSource(LogSystem.class)
     void everyExportGivesTheAnswerOfThePlainFile(LogSystem system) throws IOException {

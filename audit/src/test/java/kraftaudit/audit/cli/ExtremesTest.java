@@ -24,7 +24,6 @@ import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.apache.commons.csv.CSVRecord;
@@ -60,7 +59,6 @@ class ExtremesTest {
             DataValues.metadataVersion(33))).write(folder.resolve("node1"));
     }
 
-    @Slow
     @ParameterizedTest
     @ValueSource(longs = {3_186_751_957L, 9_930_471_116L, 9_007_199_254_740_993L, 9_223_372_036_854_770_000L})
     void hugeOffsetsAreExact(long base) throws Exception {

@@ -14,14 +14,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.audit.repair.Planned;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -89,7 +88,6 @@ class FixScriptTest {
     }
 
     /** That release blocked all controllers in step 4, and repaired and released one in step 6. */
-    @Slow
     @Test
     void whatTheReleasedRepairLeftIsFinished() throws Exception {
         Files.move(folder.resolve("fix"), folder.resolve("unused"));
@@ -101,7 +99,6 @@ class FixScriptTest {
         finishWithANewPlan();
     }
 
-    @Slow
     @Test
     void everyNodeThatAStepEditsIsKeptStopped() throws Exception {
         Files.move(folder.resolve("fix"), folder.resolve("unused"));
@@ -115,7 +112,6 @@ class FixScriptTest {
         assertTrue(said.matches(".*Keep nodes 1, 2 and 3 stopped.*On nodes 1, 2 and 3: Give.*"), said);
     }
 
-    @Slow
     @Test
     void theReceiptsAndBlocksOfAReleasedRepairAreUnderstood() throws Exception {
         Files.move(folder.resolve("fix"), folder.resolve("unused"));
@@ -137,7 +133,6 @@ class FixScriptTest {
             replanned().effects(Step.class).stream().filter(step -> !(step instanceof Step.Save)).toList());
     }
 
-    @Slow
     @Test
     void aReplicaThatChangesAfterItsReceiptKeepsItsControllerBlocked() throws Exception {
         repair(1, 2, 3);

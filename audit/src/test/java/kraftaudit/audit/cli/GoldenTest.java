@@ -21,7 +21,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,7 +99,6 @@ class GoldenTest {
         assertSame(outputs, outputs);
     }
 
-    @Slow
     @Test
     void theSameBytesInAnotherFolderLocaleAndTimeZone(@TempDir Path elsewhere) throws IOException {
         Path folder = Samples.folder("lost-voter-change");

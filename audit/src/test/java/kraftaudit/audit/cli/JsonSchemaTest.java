@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,9 +73,8 @@ class JsonSchemaTest {
     }
 
     /** The lines of {@code dump} have a test of their own, and {@code recover} needs voters that fit the sample. */
-    @Swept
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#swept")
+    @MethodSource("kraftaudit.written.Samples#names")
     void samplesFit(String sample) throws Exception {
         String path = Samples.folder(sample).toString();
         for (List<String> question : Questions.all()) {

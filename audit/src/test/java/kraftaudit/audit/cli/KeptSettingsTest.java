@@ -12,10 +12,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.settings.KeptForm;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,7 +89,6 @@ class KeptSettingsTest {
             .map(line -> line.replaceFirst("start with [^:]*:", "start:")).toList();
     }
 
-    @Slow
     @Test
     void everyFormGivesTheAnswerOfThePlainFiles() throws IOException {
         Random random = new Random(1);

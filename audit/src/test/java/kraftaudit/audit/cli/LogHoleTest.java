@@ -12,8 +12,7 @@ import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
-import kraftaudit.written.Swept;
+import kraftaudit.written.Captures;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -57,7 +56,6 @@ class LogHoleTest {
     }
 
     /** Zeros can begin at any byte of a header. Some make it look like that of an old message, or like a sound one. */
-    @Swept
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 4, 8, 11, 12, 16, 17, 24, 40, 60, 70})
     void zerosThatBeginWithinOneOfTheLastHeaders(int within) throws IOException {

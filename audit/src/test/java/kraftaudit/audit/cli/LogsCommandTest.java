@@ -29,7 +29,6 @@ import kraftaudit.audit.compression.Decompressed;
 import kraftaudit.audit.logs.Wrapper;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Swept;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
@@ -97,7 +96,6 @@ class LogsCommandTest {
         assertEquals(Set.of("TextLogDrillCluster00g 1"), Set.copyOf(columns(starts, "cluster_id", "node")));
     }
 
-    @Swept
     @ParameterizedTest
     @ValueSource(strings = {"3.6.2", "3.9.1", "4.4.0"})
     void everyWrapperGivesTheEventsOfThePlainFile(String release) throws Exception {

@@ -10,7 +10,6 @@ import java.util.List;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Pipe;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +44,6 @@ class NewUserTest {
     }
 
     /** It takes another process to have another working directory. */
-    @Slow
     @Test
     void aPlanDoesNotAdviseAFolderThatExists(@TempDir Path folder) throws Exception {
         Files.createDirectory(folder.resolve("fix"));

@@ -13,9 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.WrittenCapture;
-import kraftaudit.written.Slow;
+import kraftaudit.written.Captures;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -63,7 +62,6 @@ class NightlyAuditTest {
         assertFalse(Ran.run("audit", "--strict", "--until=9", folder.toString()).err().contains("no copy holds offsets"));
     }
 
-    @Slow
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void theRecipeAlertsUnlessTheCapturesAreSoundAndFresh() throws Exception {

@@ -37,7 +37,6 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.simulation.SimulatedCapture;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
-import kraftaudit.written.Swept;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,9 +55,8 @@ class OneAnswerTest {
     private record At(String branch, long highWatermark) {
     }
 
-    @Swept
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#swept")
+    @MethodSource("kraftaudit.written.Samples#names")
     void ofSamples(String sample, @TempDir Path folder) throws Exception {
         String path = Samples.folder(sample).toString();
         assertViewsAgree(Path.of(path));

@@ -16,10 +16,10 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Swept;
+import kraftaudit.written.Sweep;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
@@ -49,14 +49,10 @@ class OnePeriodTest {
         }
     }
 
-    private static boolean isSweep() {
-        return "whole".equals(System.getProperty("sweep"));
-    }
-
     static Stream<Path> captures() throws IOException {
         Path emergencies = Samples.folder("emergencies");
         Path causes = Path.of("src/test/causes");
-        if (!isSweep()) {
+        if (!Sweep.isCampaign()) {
             return Stream.of(emergencies.resolve("full-disk.tar.xz"), causes.resolve("killed-and-frozen.tar.xz"),
                 causes.resolve("faults-in-a-row-over.tar.xz"), Captures.folder("unclean-3-truncated"));
         }
@@ -71,7 +67,6 @@ class OnePeriodTest {
         return all.stream();
     }
 
-    @Swept
     @ParameterizedTest
     @MethodSource("captures")
     void allCommandsAndFormatsAgree(Path given) throws Exception {
@@ -99,7 +94,8 @@ class OnePeriodTest {
     }
 
     static Stream<Arguments> capturesWithStates() throws IOException {
-        return isSweep() ? captures().flatMap(one -> Stream.of("--stopped", "--running").map(state -> Arguments.of(one, state)))
+        return Sweep.isCampaign()
+            ? captures().flatMap(one -> Stream.of("--stopped", "--running").map(state -> Arguments.of(one, state)))
             : Stream.of(Arguments.of(Path.of("src/test/members/static-rolled-in-rounds.tar.xz"), "--stopped=2"),
                 Arguments.of(Path.of("src/test/members/static-shrunk.tar.xz"), "--stopped"),
                 Arguments.of(Captures.folder("crash-after-reassignment"), "--running"));
@@ -116,11 +112,8 @@ class OnePeriodTest {
         compareWhatIsOver(faults(incidents), audit);
     }
 
-    private void open(Path given) throws IOException {
-        capture = Files.isDirectory(given) ? given : folder.resolve("capture");
-        if (!capture.equals(given)) {
-            Captures.unpack(given, capture);
-        }
+    private void open(Path given) {
+        capture = Files.isDirectory(given) ? given : Captures.unpacked(given);
     }
 
     /** A diagnosis has the time at which its fault began. A fault without one of its own is part of another diagnosis. */

@@ -9,22 +9,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftaudit.KraftAudit;
 import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Finding;
-import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Simulated;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Urgency;
@@ -33,12 +32,14 @@ import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.screen.AuditedFixtures;
+import kraftaudit.audit.screen.Screen;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -53,7 +54,7 @@ class OnePlanTest {
     private static final Set<String> CAN_GO_ON = Set.of("KILLED", "FROZEN", "CUT_OFF", "SLOW_NETWORK");
 
     static Stream<Arguments> captures() throws IOException {
-        return Sweep.of(Stream.concat(Samples.names().stream(), Captures.names().stream()))
+        return Stream.concat(Samples.names().stream(), Captures.names().stream())
             .flatMap(name -> Stream.of(Arguments.of(name, false), Arguments.of(name, true)));
     }
 
@@ -65,13 +66,12 @@ class OnePlanTest {
 
         String audit = run(name, stopped, "audit").flat();
         if (!report.path("diagnoses").isEmpty()) {
-            Pipe.Settings settings = stopped ? Pipe.Settings.defaults().withStoppedNodes() : Pipe.Settings.defaults();
-            try (KraftAudit capture = KraftAudit.read(List.of(Captures.folder(name)), settings)) {
-                Triage triage = capture.triage();
-                assertEquals(summaries(triage.diagnoses()), report.path("diagnoses").findValuesAsText("summary"));
-                assertInOrder(triage.diagnoses());
-                assertLeads(triage, audit);
-            }
+            Path capture = Captures.folder(name);
+            Optional<Screen> screen = stopped ? Screen.of(List.of(capture), List.of("--stopped")) : AuditedFixtures.of(capture);
+            Triage triage = screen.orElseThrow().answers().triage();
+            assertEquals(summaries(triage.diagnoses()), report.path("diagnoses").findValuesAsText("summary"));
+            assertInOrder(triage.diagnoses());
+            assertLeads(triage, audit);
         }
         if (!report.path("plan").isEmpty()) {
             String partitions = run(name, stopped, "partitions").flat();
@@ -137,9 +137,7 @@ class OnePlanTest {
     @ValueSource(strings = {"night-of-trouble", "split-quorum", "lost-voter-change", "unclean-2-elected", "elections", "isr-flap",
         "jbod-removed", "three-days-offline", "short-tail-after", "stalled-vm"})
     void everyIncidentBreaksItsRuleAndHasASentence(String name) throws Exception {
-        try (KraftAudit capture = KraftAudit.read(Captures.folder(name))) {
-            assertEveryIncidentHasItsRule(capture.audit());
-        }
+        assertEveryIncidentHasItsRule(AuditedFixtures.of(Captures.folder(name)).orElseThrow().report());
     }
 
     private static void assertEveryIncidentHasItsRule(AuditReport report) {

@@ -22,12 +22,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.Captures;
-import kraftaudit.audit.Pipe;
-import kraftaudit.audit.Triage;
-import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.explore.Excerpt;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.LogEntry;
@@ -35,13 +29,10 @@ import kraftaudit.audit.explore.PartitionEntry;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Span;
 import kraftaudit.audit.explore.Story;
-import kraftaudit.audit.files.ArchiveLimits;
-import kraftaudit.audit.files.Archives;
-import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.screen.AuditedFixtures;
 import kraftaudit.audit.words.IncidentWords;
-import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,15 +74,10 @@ class OneValueTest {
         }
     }
 
-    @Slow
     @ParameterizedTest
     @MethodSource("captures")
     void allOutputsAgree(String given, @TempDir Path work) throws Exception {
-        String capture = given;
-        if (given.endsWith(".tar.xz")) {
-            capture = work.resolve("capture").toString();
-            Captures.unpack(Path.of(given), Files.createDirectory(Path.of(capture)));
-        }
+        String capture = given.endsWith(".tar.xz") ? Captures.unpacked(Path.of(given)).toString() : given;
         Path folder = work.resolve("case");
         Ran audited = Ran.run("audit", "--output", folder.toString(), capture);
         if (!Files.exists(folder)) {
@@ -137,16 +123,11 @@ class OneValueTest {
             assertDoesNotThrow(() -> column(csv, column, false)), column);
     }
 
-    /** What the window prints of each cluster, loaded as the window does it. */
+    /** What the window prints of each cluster. */
     private static List<Excerpt> window(String path) throws Exception {
-        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
-            CaptureInput capture = Pipe.load(CaptureFinder.findWithTextLogs(archives.given(List.of(Path.of(path)))),
-                Pipe.Settings.defaults(), Pipe.Progress.NONE);
-            AuditReport report = Rules.check(capture);
-            Triage triage = Answers.of(report).triage();
-            return report.clusters().stream()
-                .map(cluster -> new Explorer(capture, report, cluster, triage).excerpt(Scope.ALL, Optional.empty())).toList();
-        }
+        return AuditedFixtures.of(Path.of(path)).stream().flatMap(audit -> audit.report().clusters().stream()
+            .map(cluster -> new Explorer(audit.input(), audit.report(), cluster, audit.answers().triage())))
+            .map(explorer -> explorer.excerpt(Scope.ALL, Optional.empty())).toList();
     }
 
     private static void assertSameInWindow(List<Excerpt> window, List<JsonNode> diagnoses, List<JsonNode> incidents,

@@ -58,7 +58,7 @@ class PodsScriptTest {
         Shell whole = stop(variables, shell, pods);
         assertEquals(0, whole.code(), whole.printed());
         List<String> all = calls();
-        for (int failing : Sweep.of(IntStream.rangeClosed(1, all.size()).boxed().toList())) {
+        for (int failing : IntStream.rangeClosed(1, all.size()).filter(Sweep::takes).toArray()) {
             assertNotEquals(0, stop(variables + " FAIL=" + failing, shell, pods).code(), all.get(failing - 1));
             assertEquals(all.subList(0, failing), calls());
         }

@@ -13,9 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,7 +124,6 @@ class QuorumMembersTest {
         return Arguments.of(capture, urgency, cause, changes);
     }
 
-    @Swept
     @ParameterizedTest(name = "{0}")
     @MethodSource("cures")
     void theFirstDiagnosisHasTheCauseAndThePlanTheCure(String capture, String urgency, String cause,

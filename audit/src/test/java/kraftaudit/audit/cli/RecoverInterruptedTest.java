@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -66,7 +65,6 @@ final class RecoverInterruptedTest {
         assertEquals(List.of(folder), entries());
     }
 
-    @Slow
     @Test
     void killed() throws Exception {
         Process process = started();
@@ -91,7 +89,6 @@ final class RecoverInterruptedTest {
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    @Slow
     @Test
     void onAFullDisk() throws Exception {
         assertEquals("kraft-audit: " + folder.resolve("recovered") + ": could not be written: No space left on device\ncode 3\n",

@@ -13,12 +13,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.Examined;
 import kraftaudit.audit.Examined.Source;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.screen.AuditedFixtures;
+import kraftaudit.audit.screen.Screen;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.replay.cluster.Coverage.Extent;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,14 +34,14 @@ class RemovedSourceTest {
     private Path folder;
 
     static Stream<String> captures() throws IOException {
-        return Sweep.of(Stream.concat(Samples.names().stream(), Captures.names().stream()));
+        return Stream.concat(Samples.names().stream(), Captures.names().stream()).filter(Sweep::takes);
     }
 
     @ParameterizedTest
     @MethodSource("captures")
     void whatIsRemovedIsNamedAsNotExamined(String name) throws Exception {
         Path whole = Captures.folder(name);
-        Optional<Answers> before = answers(whole);
+        Optional<Answers> before = AuditedFixtures.of(whole).map(Screen::answers);
         List<Source> present = before.stream().flatMap(answers -> answers.triage().examined().stream())
             .filter(one -> one.extent() != Extent.NOT_EXAMINED).map(Examined::source).distinct().toList();
         if (present.isEmpty()) {

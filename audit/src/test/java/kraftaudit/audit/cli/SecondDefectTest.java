@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.replay.crash.ClusterAtEnd;
@@ -29,9 +28,8 @@ import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.RepairPlanner;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -275,7 +273,6 @@ class SecondDefectTest {
             "Start nodes " + others);
     }
 
-    @Swept
     @ParameterizedTest
     @ValueSource(strings = {"gap-before-last-segment", "two-half-replicas"})
     @DisabledOnOs(OS.WINDOWS)
@@ -286,7 +283,6 @@ class SecondDefectTest {
     }
 
     /** Real Kafka took the log directory offline for such a file. A shell does not see zeros when it reads one. */
-    @Slow
     @ParameterizedTest
     @ValueSource(ints = {0, 4})
     @DisabledOnOs(OS.WINDOWS)
@@ -301,7 +297,6 @@ class SecondDefectTest {
         assertEquals(summaries(folder), summaries(archives));
     }
 
-    @Slow
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void theScriptAndTheProgramListFoldersAlike(@TempDir Path archives) throws Exception {
@@ -345,7 +340,6 @@ class SecondDefectTest {
             "Start broker 13");
     }
 
-    @Slow
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void verifiedArchivesShowTheLossOfAnUncleanElection(@TempDir Path archives) throws Exception {

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopies;
-import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,7 +85,6 @@ class SettingsAloneTest {
         return files;
     }
 
-    @Slow
     @Test
     void lessOfAFaultyProjectIsNeverAllClear() throws IOException {
         for (int seed = 0; seed < 16; seed++) {

@@ -11,10 +11,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import kraftaudit.KraftAudit;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.quote.Shell;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,7 +141,6 @@ class SettingsFormsTest {
         }
     }
 
-    @Swept
     @ParameterizedTest
     @ValueSource(strings = {"super.users=User:admin;\\\nssl.truststore.password=CANARY",
         "super.users=User:admin;\\\n  ssl.key.password : CAN\\\n  CANARY",
@@ -177,7 +175,6 @@ class SettingsFormsTest {
     }
 
     /** KafkaRaftServer refuses a log directory without meta.properties, whatever else it holds. */
-    @Swept
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"README | @/capture/node11,@/other | '' | 0 | other had no meta.properties",
         "README | @/capture/node11,@/other | other | 1 | other had no meta.properties",

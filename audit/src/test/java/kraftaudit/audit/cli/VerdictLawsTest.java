@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.Simulated;
 import kraftaudit.audit.cli.VerdictLaws.Law;
 import kraftaudit.audit.cli.VerdictLaws.Trial;
 import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +32,9 @@ class VerdictLawsTest {
     @Test
     void theyHoldOnRealCaptures() {
         List<String> homes = IS_CAMPAIGN ? List.of("verdicts", "voters", "members", "packed") : List.of("verdicts", "voters");
-        Sweep.of(homes.stream().flatMap(home -> Stream.of(Path.of("src/test", home).toFile().listFiles())).map(Object::toString)
-            .sorted()).map(Path::of).forEach(archive -> judge(Captures.unpacked(archive), archive.getFileName().toString()));
+        homes.stream().flatMap(home -> Stream.of(Path.of("src/test", home).toFile().listFiles())).sorted()
+            .filter(archive -> Sweep.takes(archive.getName()))
+            .forEach(archive -> judge(Captures.unpacked(archive.toPath()), archive.getName()));
         report();
     }
 

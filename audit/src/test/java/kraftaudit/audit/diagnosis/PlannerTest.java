@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Purpose;
@@ -15,6 +14,7 @@ import kraftaudit.audit.repair.Planned;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.written.Captures;
 import org.junit.jupiter.api.Test;
 
 class PlannerTest {

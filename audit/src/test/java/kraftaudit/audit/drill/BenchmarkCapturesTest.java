@@ -6,11 +6,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.drill.Truth.Injected;
 import kraftaudit.audit.faults.Heard;
 import kraftaudit.audit.faults.Heard.Command;
-import kraftaudit.written.Swept;
+import kraftaudit.written.Captures;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +25,6 @@ class BenchmarkCapturesTest {
         Captures.unpack(Path.of("src/test/resources/benchmark-captures.tar.xz"), unpacked);
     }
 
-    @Swept
     @ParameterizedTest
     @ValueSource(strings = {"probe-lasts", "probe-cured", "probe-in-two-phases", "restored-disk-down", "wrong-address-cured",
         "slow-voter-3.9-lasts", "slow-voter-3.9-cured", "slow-voter-4.4-lasts", "slow-voter-4.4-cured",

@@ -7,9 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.written.Swept;
+import kraftaudit.written.Captures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +25,6 @@ class VoterScoreTest {
     }
 
     /** The second is of Kafka 3.9.1, and retention has deleted the segments with its changes. */
-    @Swept
     @ParameterizedTest
     @ValueSource(strings = {"../samples/voter-changes", "src/test/voters/changes-after-retention"})
     void theListIsWhatTheLiveQuorumSaid(String archive) throws Exception {

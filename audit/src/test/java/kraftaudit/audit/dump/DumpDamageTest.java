@@ -19,7 +19,6 @@ import kraftaudit.written.Damaging;
 import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
-import kraftaudit.written.Swept;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -115,7 +114,6 @@ class DumpDamageTest {
         return Arrays.copyOf(bytes, end);
     }
 
-    @Swept
     @ParameterizedTest
     @EnumSource(Sort.class)
     void everyByteIsThereOnceAndEveryLineCanBeRead(Sort sort) throws IOException {

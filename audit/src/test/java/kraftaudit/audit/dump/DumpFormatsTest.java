@@ -25,7 +25,6 @@ import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Swept;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -106,7 +105,6 @@ class DumpFormatsTest {
         assertEquals(json.all("zeros").size(), text.lines().stream().filter(l -> l.startsWith("zeros ")).count());
     }
 
-    @Swept
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#names")
     void formatsTellTheSame(String name) throws IOException {
@@ -122,9 +120,8 @@ class DumpFormatsTest {
         }
     }
 
-    @Swept
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#swept")
+    @MethodSource("kraftaudit.written.Samples#names")
     void linesFitTheirSchema(String name) throws IOException {
         Path sample = Samples.folder(name);
         JsonSchema schema = schema();

@@ -16,7 +16,6 @@ import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +29,6 @@ class DumpToolOracleTest {
     @TempDir
     Path folder;
 
-    @Swept
     @ParameterizedTest
     @MethodSource("kraftaudit.audit.dump.Dumped#samples")
     void printsWhatTheToolPrints(Path file) throws IOException {

@@ -18,7 +18,6 @@ import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.faults.Judge.Invariant;
 import kraftaudit.production.Agenda;
 import kraftaudit.written.Sweep;
-import kraftaudit.written.Swept;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
@@ -86,7 +85,6 @@ class FaultSimulationTest {
     }
 
     /** Each of these once broke an invariant. */
-    @Swept
     @ParameterizedTest
     @ValueSource(longs = {10161, 10275, 10860, 10954, 11116, 11202, 11302, 20469, 20473, 20528, 20813, 21107, 30365, 30981,
         40269, 40501, 40800, 50103, 51900, 51931, 60421, 61049, 61121, 61304, 61420, 61722, 61984, 62433, 63649, 65076, 105842,

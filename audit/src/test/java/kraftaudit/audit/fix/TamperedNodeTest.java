@@ -21,12 +21,11 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.reader.folder.SoundBatches;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -45,7 +44,6 @@ class TamperedNodeTest {
     private Path folder;
 
     /** The result is right if the files on which the plan depends are those of an undisturbed run. */
-    @Swept
     @ParameterizedTest
     @CsvSource({"two-half-replicas,false", "gap-before-last-segment,false", "gap-before-last-segment,true"})
     void theProgramStopsOrTheResultIsStillRight(String capture, boolean finishesEarlierRepair) throws IOException {

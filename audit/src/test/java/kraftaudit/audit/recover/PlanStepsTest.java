@@ -20,11 +20,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.quote.Shell;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,10 +139,9 @@ final class PlanStepsTest {
     }
 
     static List<String> shells() {
-        return Sweep.of(List.of("sh", "bash"));
+        return List.of("sh", "bash");
     }
 
-    @Slow
     @ParameterizedTest
     @MethodSource("shells")
     void aCombinedNodeGoesForwardAndBack(String name) throws Exception {
@@ -175,7 +173,6 @@ final class PlanStepsTest {
         assertEquals(before, files(""));
     }
 
-    @Slow
     @Test
     void goingBackIsRefusedOnceAPartitionHasTakenMessages() throws Exception {
         recover("reformatted-1-one-copy-left", "1");
@@ -191,7 +188,6 @@ final class PlanStepsTest {
         works(node, "ACCEPT_LOSS=yes " + PrintedPlan.back("restore"));
     }
 
-    @Slow
     @Test
     void aDryRunChangesNothingAndEveryStepNeedsItsVariables() throws Exception {
         recover("reformatted-1-one-copy-left", "1");
@@ -258,7 +254,6 @@ final class PlanStepsTest {
         assertEquals(List.of(), missing);
     }
 
-    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"signups", "si"})
     void strayFoldersComeBackUnderTheNameOfTheirTopicAndWithoutTheirIndexes(String shortened) throws Exception {
@@ -283,7 +278,6 @@ final class PlanStepsTest {
             "node.id=${env:NODE_ID}\nlog.dirs=@/data1,@/data2");
     }
 
-    @Slow
     @ParameterizedTest
     @MethodSource("oddSettings")
     void settingsAreReadAsKafkaReadsThem(String settings) throws Exception {

@@ -10,12 +10,11 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +27,6 @@ class BegunRecoveryTest {
     @TempDir
     private Path folder;
 
-    @Swept
     @ParameterizedTest
     @ValueSource(strings = {"--margin=10", "--dynamic"})
     void noNodeIsStartedAndNoRepairIsWritten(String option) throws Exception {

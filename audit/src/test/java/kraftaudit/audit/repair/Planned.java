@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.KraftAudit;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Triage;
@@ -14,6 +13,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.written.Captures;
 
 /** The diagnoses and the plan for some copies, as values. */
 public record Planned(Triage triage) {

@@ -11,7 +11,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Outcome;
@@ -24,8 +23,9 @@ import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.check.Checked;
 import kraftaudit.audit.compliance.ComplianceCheck;
+import kraftaudit.audit.screen.AuditedFixtures;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,14 +69,14 @@ class RulesAndControlsTest {
     }
 
     static List<String> captures() {
-        return Sweep.of(Captures.names());
+        return Captures.names();
     }
 
     @ParameterizedTest
     @MethodSource("captures")
     void theCheckAgreesWithTheFullAudit(String name) throws Exception {
         try (KraftAudit capture = KraftAudit.read(Captures.folder(name))) {
-            AuditReport report = capture.audit();
+            AuditReport report = AuditedFixtures.of(Captures.folder(name)).orElseThrow().report();
             failingRules(report, name);
             assertEquals(checked(report).stream().map(one -> one.compliance().verdict()).toList(),
                 capture.check().stream().map(Compliance::verdict).toList());

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.files.ArchiveRefused;
 
-/** Checks the screens of one capture: whole, without one node and without one kind of file, with and without options. */
+/** Checks the screens of one capture: with each option, without one node and without one kind of file. */
 public final class CaptureVariants {
-    private static final List<List<String>> OPTIONS = List.of(List.of(), List.of("--stopped"), List.of("--running"));
+    private static final List<List<String>> OPTIONS = List.of(List.of("--stopped"), List.of("--running"));
     private static final List<Removal> KINDS = List.of(
         new Removal("text-logs", "(.*/)?(logs/.*|[a-z][^/]*\\.log[^/]*)"),
         new Removal("settings", "(.*/)?(?!meta\\.)[^/]*\\.(properties|ya?ml|env)"),
@@ -43,6 +43,7 @@ public final class CaptureVariants {
             Screen.of(List.of(capture), options).ifPresent(wholes::add);
         }
         wholes.forEach(whole -> ScreenRules.check(whole).forEach(one -> found.add("whole " + whole.options() + " " + one)));
+        AuditedFixtures.of(capture).ifPresent(plain -> wholes.add(0, plain));
         List<String> files = files(capture);
         Random random = new Random(seed * 31 + files.hashCode());
         List<Removal> kinds = KINDS.stream().filter(kind -> files.stream().anyMatch(file -> file.matches(kind.pattern())))

@@ -33,10 +33,16 @@ import kraftaudit.replay.ReplayOptions;
 public record Screen(List<Path> copies, List<String> options, CaptureInput input, AuditReport report, Answers answers) {
     /** Empty if the copies contain no log directory. */
     public static Optional<Screen> of(List<Path> copies, List<String> options) throws ArchiveRefused {
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            return of(copies, options, archives);
+        }
+    }
+
+    static Optional<Screen> of(List<Path> copies, List<String> options, Archives archives) throws ArchiveRefused {
         Pipe.Settings usual = Pipe.Settings.defaults();
         ReplayOptions said = new ReplayOptions(options.contains("--stopped"), Optional.empty(), List.of(),
             ids(options, "--stopped="), options.contains("--running"), ids(options, "--running="));
-        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+        try {
             CaptureInput input = Pipe.load(CaptureFinder.findGiven(archives.given(copies)),
                 new Pipe.Settings(usual.profile(), usual.schemas(), said, 1), Pipe.Progress.NONE);
             AuditReport report = Rules.check(input);

@@ -11,26 +11,26 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Slow;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No first screen contradicts its own facts. {@code -Dseed=N} chooses other nodes and files to leave out. */
 class ScreenRulesTest {
     private static final Path ROOT = Samples.all().getParent();
-
-    @TempDir
-    private Path folder;
 
     static Stream<String> captures() throws IOException {
         try (Stream<Path> tests = Files.walk(ROOT.resolve("audit/src/test")); Stream<Path> samples = Files.walk(Samples.all(),
@@ -41,13 +41,31 @@ class ScreenRulesTest {
         }
     }
 
-    @Slow
     @ParameterizedTest
     @MethodSource("captures")
-    void everyVariantOfACaptureObeysTheRules(String archive) throws Exception {
-        Captures.unpack(ROOT.resolve(archive), folder.resolve("whole"));
+    void everyCaptureObeysTheRules(String archive) throws Exception {
+        assertEquals(List.of(), AuditedFixtures.of(Captures.unpacked(ROOT.resolve(archive))).stream()
+            .flatMap(screen -> ScreenRules.check(screen).stream()).toList());
+    }
 
-        assertEquals(List.of(), CaptureVariants.violations(folder.resolve("whole"), Long.getLong("seed", 1), folder));
+    static Stream<String> variedCaptures() throws IOException {
+        return captures().filter(archive -> Sweep.takes(Path.of(archive).getFileName()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("variedCaptures")
+    void everyVariantOfACaptureObeysTheRules(String archive, @TempDir(factory = BesideCaptures.class) Path work)
+            throws Exception {
+        Path capture = Captures.unpacked(ROOT.resolve(archive));
+        assertEquals(List.of(), CaptureVariants.violations(capture, Long.getLong("seed", 1), work));
+    }
+
+    /** The variants are hard links, so they have to be on the same file system. */
+    static final class BesideCaptures implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context) throws IOException {
+            return Files.createTempDirectory(ROOT.resolve("audit/target"), "variants");
+        }
     }
 
     @Test
@@ -80,7 +98,7 @@ class ScreenRulesTest {
     }
 
     private static Screen screen(String sample) throws ArchiveRefused {
-        return Screen.of(List.of(Samples.folder(sample)), List.of()).orElseThrow();
+        return AuditedFixtures.of(Samples.folder(sample)).orElseThrow();
     }
 
     private static Set<Integer> broken(Screen screen) {

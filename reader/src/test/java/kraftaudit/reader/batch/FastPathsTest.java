@@ -16,7 +16,6 @@ import kraftaudit.written.BigLogs.Shape;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.Sweep;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +45,6 @@ class FastPathsTest {
         assertSame(Scans.bytes(BigLogs.write(folder, shape, 9, 2_000_000, 1 << 30).get(0)), shape.name());
     }
 
-    @Swept
     @ParameterizedTest
     @EnumSource
     void logsWithOneByteChangedUnderASoundChecksum(Shape shape, @TempDir Path folder) throws IOException {

@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.DecoderOracleTest.TypeVersion;
-import kraftaudit.written.Swept;
+import kraftaudit.written.Sweep;
 import org.apache.kafka.common.metadata.MetadataJsonConverters;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,6 @@ class DecodedRecordTest {
         return DecoderOracleTest.dataRecords();
     }
 
-    @Swept
     @ParameterizedTest
     @MethodSource("dataRecords")
     void holdWhatKafkaPrints(TypeVersion is) throws IOException {
@@ -47,14 +46,13 @@ class DecodedRecordTest {
         }
     }
 
-    @Swept
     @ParameterizedTest
     @MethodSource("dataRecords")
     void holdOfDamagedRecordsWhatIsPrinted(TypeVersion is) throws IOException {
         Random random = new Random(is.toString().hashCode() + 1);
         RandomRecords records = new RandomRecords(random);
         int read = 0;
-        for (int i = 0; i < 500; i++) {
+        for (int i = 0; i < Sweep.of(500); i++) {
             byte[] damaged = DecoderOracleTest.damage(DecoderOracleTest.value(DecoderOracleTest.message(records, is),
                 is.version()), random);
             JsonBytes printed = new JsonBytes();
@@ -68,7 +66,7 @@ class DecodedRecordTest {
                 assertHolds(DecoderOracleTest.tree(printed.toString()), values, DecodedRecord.ROOT);
             }
         }
-        assertTrue(read > 5, "no test at all: " + read);
+        assertTrue(read > Sweep.of(5), "no test at all: " + read);
     }
 
     private Optional<String> refused(byte[] value, FieldVisitor sink) {

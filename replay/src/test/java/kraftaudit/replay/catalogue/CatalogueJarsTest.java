@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledIfSystemProperty(named = "kafka.jars", matches = ".+")
 class CatalogueJarsTest {
     static List<String> releases() {
-        return Sweep.of(List.of("4.4", "3.9", "3.6"));
+        return List.of("4.4", "3.9", "3.6");
     }
 
     @ParameterizedTest

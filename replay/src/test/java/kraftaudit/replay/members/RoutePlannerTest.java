@@ -25,7 +25,7 @@ import kraftaudit.replay.members.Quorum.Ability;
 import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.members.Route.Obstacle;
 import kraftaudit.replay.members.States.Sort;
-import kraftaudit.written.Slow;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and through all targets for up to three controllers. Without it, a seeded part stands for the states with more than two.
  */
 class RoutePlannerTest {
-    private static final boolean WHOLE = "whole".equals(System.getProperty("sweep"));
+    private static final boolean WHOLE = Sweep.isCampaign();
     private static final List<Sort> SOUND = List.of(Sort.FOLLOWING, Sort.FOLLOWING, Sort.FOLLOWING);
 
     private final Random random = new Random(853);
@@ -87,13 +87,12 @@ class RoutePlannerTest {
         assertSafeAndRarelyBlocked();
     }
 
-    @Slow
     @Test
     void seededStatesWithEveryTraitRoleAndPhase() {
         Set<Object> unseen = new HashSet<>();
         Stream.of(Trait.values(), Role.values(), Phase.values(), Process.values(), Disk.values(), Log.values(), Kind.values())
             .forEach(all -> unseen.addAll(List.of(all)));
-        for (int i = 0; i < (WHOLE ? 60_000 : 3_000); i++) {
+        for (int i = 0; i < (WHOLE ? 60_000 : Sweep.of(3_000)); i++) {
             Quorum quorum = anyState();
             int sets = 1 << quorum.ids(Member::isController).size();
             Target chosen = States.target(quorum, random.nextInt(1, sets),

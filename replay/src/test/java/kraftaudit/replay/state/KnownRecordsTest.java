@@ -21,7 +21,6 @@ import kraftaudit.written.Batches;
 import kraftaudit.written.BigLogs;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
-import kraftaudit.written.Swept;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
@@ -40,7 +39,6 @@ class KnownRecordsTest {
         assertSame(folder);
     }
 
-    @Swept
     @ParameterizedTest
     @EnumSource(names = {"TOPICS", "TOPIC_STORM", "MIXED", "RESTARTS"})
     void sameStateAndChangesOfLargeClusters(BigLogs.Shape shape, @TempDir Path folder) throws IOException {

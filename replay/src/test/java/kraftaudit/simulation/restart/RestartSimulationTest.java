@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import kraftaudit.written.Sweep;
-import kraftaudit.written.Swept;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +33,6 @@ class RestartSimulationTest {
         assertTrue(new Trial(seed, canary).run().fault().isPresent());
     }
 
-    @Swept
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NONE", "UNCOMMITTED_CHANGES_ARE_TRUSTED",
         "LEADER_EPOCHS_ARE_NOT_COMPARED", "UNSEEN_SHUTDOWN_IS_TRUSTED"})
@@ -43,7 +41,6 @@ class RestartSimulationTest {
     }
 
     /** The other traps cost availability and no message, so they are the planner's to avoid. */
-    @Swept
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NONE", "ISR_HAS_A_BROKER_THAT_NEVER_RETURNS",
         "CHECKPOINT_BEYOND_THE_LOG_IS_IGNORED", "LEADER_EPOCHS_ARE_NOT_COMPARED"})

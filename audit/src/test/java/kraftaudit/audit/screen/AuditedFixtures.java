@@ -1,0 +1,33 @@
+package kraftaudit.audit.screen;
+
+import java.lang.ref.SoftReference;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kraftaudit.audit.files.ArchiveLimits;
+import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.audit.files.Archives;
+
+/** The audit of each fixture without options. A test process works it out once, unless it runs short of memory. */
+public final class AuditedFixtures {
+    private static final Map<Path, SoftReference<Optional<Screen>>> AUDITS = new HashMap<>();
+
+    private AuditedFixtures() {
+    }
+
+    /**
+     * Empty if the fixture has no log directory. Archives in it stay unpacked until the process ends, because views read again.
+     *
+     * @param fixture a folder that no test changes
+     */
+    public static synchronized Optional<Screen> of(Path fixture) throws ArchiveRefused {
+        Optional<Screen> audit = AUDITS.containsKey(fixture) ? AUDITS.get(fixture).get() : null;
+        if (audit == null) {
+            audit = Screen.of(List.of(fixture), List.of(), new Archives(ArchiveLimits.DEFAULT));
+            AUDITS.put(fixture, new SoftReference<>(audit));
+        }
+        return audit;
+    }
+}
