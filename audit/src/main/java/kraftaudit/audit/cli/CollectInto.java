@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kraftaudit.audit.report.Escape;
@@ -42,15 +44,10 @@ final class CollectInto {
             throw new WrongUsage(file.get() + " is a file; with --into, give only log directories");
         }
         try (Collector collector = new Collector(into, paths, logs)) {
-            int code = report(collector.collect(Instant.now()));
-            while (follow) {
-                Thread.sleep(INTERVAL.toMillis());
-                long begun = System.nanoTime();
-                if (report(collector.collect(Instant.now())) == ExitCode.INPUT) {
-                    // On a full disk, each round can copy a whole segment in vain.
-                    TimeUnit.NANOSECONDS.sleep(Math.min(LONGEST_PAUSE.toNanos(), 10 * (System.nanoTime() - begun)));
-                }
+            if (follow) {
+                return follow(collector);
             }
+            int code = report(collector.collect(Instant.now()));
             if (code != ExitCode.INPUT) {
                 out.print(Escape.text(into + " is up to date.") + "\n");
             }
@@ -59,6 +56,28 @@ final class CollectInto {
             throw new WrongUsage(refused.getMessage());
         } catch (IOException failure) {
             return report(List.of(Notice.failure(into, failure)));
+        }
+    }
+
+    /** Runs until the process is told to stop. It then makes a last round, because a pod's text logs can go with the pod. */
+    private int follow(Collector collector) throws InterruptedException {
+        CountDownLatch stop = new CountDownLatch(1);
+        CompletableFuture<Void> finished = new CompletableFuture<>();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            stop.countDown();
+            finished.completeOnTimeout(null, LONGEST_PAUSE.toSeconds(), TimeUnit.SECONDS).join();
+        }));
+        try {
+            long pause = 0;
+            while (!stop.await(pause, TimeUnit.NANOSECONDS)) {
+                long begun = System.nanoTime();
+                boolean failed = report(collector.collect(Instant.now())) == ExitCode.INPUT;
+                // On a full disk, each round can copy a whole segment in vain.
+                pause = INTERVAL.toNanos() + (failed ? Math.min(LONGEST_PAUSE.toNanos(), 10 * (System.nanoTime() - begun)) : 0);
+            }
+            return report(collector.collectLast(Instant.now()));
+        } finally {
+            finished.complete(null);
         }
     }
 

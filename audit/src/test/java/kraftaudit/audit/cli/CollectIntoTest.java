@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,27 @@ class CollectIntoTest {
         assertArrayEquals(START.bytes(), firstSegment());
         collect(1, longer, 1);
         assertArrayEquals(longer.bytes(), firstSegment());
+    }
+
+    @Test
+    void aCollectorThatIsStoppedTakesTheLastLines(@TempDir Path logs) throws Exception {
+        START.node(CLUSTER, 1, 1).write(data(1));
+        Path log = Files.writeString(logs.resolve("server.log"), "[2026-12-01 10:00:00,000] INFO first\n");
+        Path evidence = Path.of(into() + "-followed");
+        Process collector = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "collect", "--follow",
+            "--into", evidence.toString(), "--logs", logs.toString(), data(1).toString()).start();
+        try {
+            assertTrue(collector.errorReader().lines().anyMatch(line -> line.contains("collecting into")));
+            Files.writeString(log, "[2026-12-01 10:00:01,000] INFO last\n", StandardOpenOption.APPEND);
+        } finally {
+            collector.destroy();
+        }
+        collector.waitFor();
+        try (Stream<Path> files = Files.walk(evidence)) {
+            Path copy = files.filter(file -> file.getFileName().toString().startsWith("server.log")).findFirst().orElseThrow();
+            assertEquals(Files.readString(log), Files.readString(copy));
+        }
     }
 
     @Test

@@ -112,6 +112,12 @@ public final class Collector implements AutoCloseable {
         return List.copyOf(notices);
     }
 
+    /** A round that includes the text logs, however recently they were read. */
+    public List<Notice> collectLast(Instant now) {
+        textLogsRead = Instant.EPOCH;
+        return collect(now);
+    }
+
     private static void find(Path folder, int depth, Set<Path> found) throws IOException {
         if (Files.isDirectory(folder.resolve(FileNames.METADATA_FOLDER))) {
             found.add(folder);
