@@ -10,6 +10,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.nodes.Interval;
 
@@ -91,11 +92,22 @@ public final class Extents {
         long offset = change.offset().orElse(-1);
         boolean isOnMain = holds(offset) && held.epochAt(offset).equals(change.epoch());
         if (change.timestamp().isPresent() && !isOnMain) {
-            return Optional.of(at(change.timestamp().getAsLong()));
+            long written = change.timestamp().getAsLong();
+            return Optional.of(at(written).through(at(Math.max(written, lostAt(change)))));
         }
         if (change.timestamp().isEmpty() && change.line().isPresent()) {
             return Optional.empty();
         }
         return Optional.of(new Extent(offset + 1, offset + 1, Interval.at(change.timestamp().orElse(-1))));
+    }
+
+    /** A lost change was open until the next leader took over without it. Returns -1 if the log does not show such a time. */
+    private long lostAt(Reconfiguration change) throws IOException {
+        if (change.outcome() != Reconfiguration.Outcome.LOST || change.epoch().isEmpty()) {
+            return -1;
+        }
+        Optional<EpochRange> next = held.ranges().stream().filter(range -> range.epoch() > change.epoch().getAsInt()).findFirst()
+            .filter(range -> range.baseOffset() <= change.offset().orElse(-1));
+        return next.isPresent() ? timeOf(next.get().baseOffset()) : -1;
     }
 }

@@ -65,7 +65,7 @@ class CheckCommandTest {
         voters-known        | INCOMPLETE     | list-hides-gap.xz                | ''
         voters-known        | INCOMPLETE     | lost-voter-change/node1          | ''
         changes-completed   | PASS           | lost-stays-undecided.xz          | ''
-        changes-completed   | PASS           | lost-voter-change                | --since 2026-11-29T20:07:30Z
+        changes-completed   | PASS           | lost-voter-change | --since 2026-11-29T20:07:45Z
         changes-completed   | FAIL           | lost-voter-change                | ''
         changes-completed   | PASS           | lost-voter-change                | --until 50
         changes-completed   | FAIL           | lost-voter-change                | --until 54
