@@ -3,6 +3,7 @@ package kraftaudit.audit.answers;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import kraftaudit.audit.English;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
@@ -56,7 +57,8 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             .filter(then -> then.source() == VoterSource.STATIC && recovery.provenEnd() > 0).or(recovery::lastProven);
         String settings = main.staticVoters().claim().filter(claim -> span.filter(then -> then.source() == VoterSource.STATIC
                 && !then.voters().map(set -> List.copyOf(set.ids())).equals(Optional.of(claim.ids()))).isPresent())
-            .map(claim -> "; controller.quorum.voters is now " + English.list(claim.ids())).orElse("");
+            .map(claim -> (Set.copyOf(history.options().staticVoters()).equals(Set.copyOf(claim.ids()))
+                ? "; --static-voters states " : "; controller.quorum.voters is now ") + English.list(claim.ids())).orElse("");
         Optional<VoterSet> voters = span.flatMap(VoterSpan::voters);
         if (voters.isEmpty()) {
             String appended = last.flatMap(VoterSpan::voters)

@@ -67,7 +67,10 @@ final class OpenChanges {
         }
         if (QuorumSigns.isStatic(open.cluster)) {
             open.unreadableLists().ifPresent(all::add);
-            open.otherLists().ifPresent(all::add);
+            // The nodes would be compared with a wrong list. That statement prevents a PASS by itself.
+            if (!new VotersKnown(whole).isStatementContradicted()) {
+                open.otherLists().ifPresent(all::add);
+            }
         }
         return all;
     }

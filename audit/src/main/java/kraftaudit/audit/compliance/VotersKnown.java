@@ -56,7 +56,7 @@ final class VotersKnown implements PeriodControl {
     }
 
     /** The statement is about the static epochs without an election record. If there are none, it has to fit an election. */
-    private boolean isStatementContradicted() {
+    boolean isStatementContradicted() {
         List<VoterAnswer> all = whole.rows().stream().filter(row -> row.facts().isPresent())
             .filter(row -> cluster.main().orElseThrow().held().epochAt(row.last().orElseThrow() - 1).isPresent())
             .map(row -> row.facts().get().voters()).filter(answer -> answer.span().source() == VoterSource.STATIC).toList();
