@@ -176,6 +176,11 @@ public final class Analysis {
         return profile;
     }
 
+    /** The record layouts with which the files were read. */
+    public Schemas schemas() {
+        return schemas;
+    }
+
     /** The other clusters of the capture. */
     public List<Analysis> neighbours() {
         return all.stream().filter(other -> other.cluster != cluster).toList();

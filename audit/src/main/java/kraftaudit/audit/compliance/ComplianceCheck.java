@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.Audit;
 import kraftaudit.audit.AuditReport;
@@ -86,8 +87,20 @@ public final class ComplianceCheck {
 
     /** @param whole the table of one of the report's clusters, for all of its log */
     public static ClusterVerdict of(AuditReport report, QuorumTable whole, ComplianceRequest request) throws IOException {
+        Optional<CaptureInput> oneLog = LogOfPeriod.of(report, whole.cluster(), request);
+        if (oneLog.isEmpty()) {
+            return of(report, whole, request, List.of());
+        }
+        AuditReport own = applyRules(oneLog.get());
+        return of(own, QuorumTable.of(own.clusters().get(0)), request,
+            new OtherHistories(whole.cluster().analysis()).secondLog().toList());
+    }
+
+    /** @param outside what is known to lie outside the period */
+    private static ClusterVerdict of(AuditReport report, QuorumTable whole, ComplianceRequest request, List<Ruling> outside)
+            throws IOException {
         ComplianceCheck check = new ComplianceCheck(report, whole, request);
-        Rulings rulings = check.decide(request);
+        Rulings rulings = check.decide(request).withOutside(outside);
         boolean mayPassInPart = rulings.verdict() == Result.INCOMPLETE && report.clusters().size() == 1;
         List<NextStep> periods = mayPassInPart ? new PassingPeriods(check, check.log, request).within(rulings) : List.of();
         return new VerdictWords(rulings, check.controls).verdict(whole, request, check.changes.caveat(rulings.period()), periods);

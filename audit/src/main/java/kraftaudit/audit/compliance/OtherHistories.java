@@ -3,6 +3,7 @@ package kraftaudit.audit.compliance;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.Registrations;
@@ -19,7 +20,6 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.traces.RaftMessage;
@@ -31,18 +31,20 @@ final class OtherHistories {
 
     private final Analysis analysis;
     private final CaptureHistory cluster;
+    private final SuccessiveLogs logs;
 
     OtherHistories(Analysis analysis) {
         this.analysis = analysis;
         cluster = analysis.cluster();
+        logs = new SuccessiveLogs(cluster);
     }
 
     List<Ruling> all() {
         if (cluster.main().isEmpty()) {
             return List.of();
         }
-        return Stream.of(Split.all(cluster).stream().map(this::split), rivals(), wipes(), duplicates())
-            .flatMap(Function.identity()).toList();
+        Stream<Ruling> splits = Split.all(cluster).stream().filter(split -> !isWipe(split)).map(this::split);
+        return Stream.of(splits, secondLog(), rivals(), wipes(), duplicates()).flatMap(Function.identity()).toList();
     }
 
     /** A branch has ended once each of its nodes was copied again with the main history. */
@@ -57,15 +59,37 @@ final class OtherHistories {
     }
 
     private Ruling split(Split split) {
-        LogClock main = new LogClock(cluster, split.main().branch());
-        LogClock other = new LogClock(cluster, split.other().branch());
-        long laterStart = Math.max(main.start().orElse(-1), other.start().orElse(-1));
-        if (split.offset() == 0 && Math.min(main.end().orElse(laterStart), other.end().orElse(laterStart)) < laterStart) {
-            return Judgement.fail(WIPED, NextStep.of("The copies have both logs. Check those from before and after "
-                + When.text(laterStart) + " separately.")).shownBy(split.sides()).during(Extent.ALWAYS);
-        }
         return Judgement.fail(split.sentence() + " Both sides committed different records from offset "
             + Names.number(split.offset()) + " on.", AUDIT).during(extentOf(split.other().branch(), cluster));
+    }
+
+    private boolean isWipe(Split split) {
+        Set<String> other = Set.copyOf(split.other().branch().copies());
+        Set<String> main = Set.copyOf(split.main().branch().copies());
+        return logs.all().size() > 1 && logs.all().stream().noneMatch(log -> log.hasAnyOf(main) && log.hasAnyOf(other));
+    }
+
+    /** Conflicting records or a repeated election rule out a wrong clock. */
+    Stream<Ruling> secondLog() {
+        return logs.restart().stream().map(restart -> {
+            String again = "The metadata log begins again at a lower offset" + When.text(" at ", restart.later().first());
+            boolean isCertain = Split.all(cluster).stream().anyMatch(this::isWipe) || repeatedElections().findAny().isPresent();
+            Judgement judgement = isCertain ? Judgement.fail(again + ", so it was wiped.", separately())
+                : Judgement.incomplete(again + ". It was wiped, unless a clock was set back.", separately());
+            return judgement.shownBy(restart.later().copy().id().name() + " has later records than "
+                + restart.earlier().copy().id().name() + ", at lower offsets").during(Extent.ALWAYS);
+        });
+    }
+
+    private NextStep separately() {
+        List<SuccessiveLogs.Log> all = logs.all();
+        if (all.size() < 2 || !LogOfPeriod.hasEnded(all.get(all.size() - 2), all.get(all.size() - 1))) {
+            return NextStep.of("Copy every node again, with its server.log, to see which log it uses now. Leave out the copies "
+                + "of nodes that no longer exist.");
+        }
+        return NextStep.of("Find out why the log began again. Check the first log with --until "
+            + Instant.ofEpochMilli(Extents.startOfSecond(all.get(0).last())) + ", and the newest with --since "
+            + Instant.ofEpochMilli(Extents.startOfSecond(all.get(all.size() - 1).first())) + ".");
     }
 
     private Stream<Ruling> rivals() {
@@ -89,18 +113,28 @@ final class OtherHistories {
         }
         Judgement wiped = Judgement.fail(WIPED, AUDIT);
         long birth = Extents.startOfSecond(new LogClock(cluster, cluster.main().orElseThrow()).start().orElse(0));
-        Judgement logged = Judgement.fail(WIPED, NextStep.of("Find out why the controllers were formatted again. The new log "
-            + "can be checked by itself with --since " + Instant.ofEpochMilli(birth) + "."));
+        Judgement logged = Judgement.fail(WIPED, NextStep.of("Find out why the controllers were formatted again. To check the "
+            + "new log by itself, begin with --since " + Instant.ofEpochMilli(birth) + "."));
         Stream<Ruling> byPartitions = WipedMetadata.brokersShowing(analysis).stream().map(broker -> wiped
             .shownBy("broker " + broker + " has partitions of topics that this log never had").during(Extent.ALWAYS));
-        Stream<Ruling> byTextLogs = analysis.textLogs().nodes().stream().flatMap(log -> repeatedEpoch(log).stream())
-            .map(line -> logged.shownBy(line + " shows the election for an epoch that this node had already passed")
-                .during(Extent.of(Long.MIN_VALUE, -1)));
+        long end = new LogClock(cluster, cluster.main().orElseThrow()).end().orElse(Long.MAX_VALUE);
+        Stream<Ruling> byTextLogs = repeatedElections().filter(line -> logs.all().size() < 2).map(line -> {
+            String evidence = line.line() + " shows the election for an epoch that this node had already passed";
+            if (line.time().utc().orElse(end) > end) {
+                return Judgement.fail("A text log shows that the metadata log was wiped after these records.",
+                    NextStep.of("Copy the controllers again.")).shownBy(evidence).during(Extent.from(Long.MAX_VALUE));
+            }
+            return logged.shownBy(evidence).during(Extent.of(Long.MIN_VALUE, -1));
+        });
         return Stream.concat(byPartitions, byTextLogs);
     }
 
+    private Stream<NodeLog.RaftLine> repeatedElections() {
+        return analysis.textLogs().nodes().stream().flatMap(log -> repeatedEpoch(log).stream());
+    }
+
     /** A node that keeps its files can only be elected in a higher epoch than all those before its last start. */
-    private static Optional<LogLine> repeatedEpoch(NodeLog log) {
+    private static Optional<NodeLog.RaftLine> repeatedEpoch(NodeLog log) {
         int committed = -1;
         int beforeStart = -1;
         for (NodeLog.RaftLine line : log.raftLines().stream().filter(one -> !one.mayBeForged()).toList()) {
@@ -109,7 +143,7 @@ final class OtherHistories {
             } else if (line.message() instanceof RaftMessage.Committed commit) {
                 committed = Math.max(committed, commit.epoch());
             } else if (line.message() instanceof RaftMessage.Entered now && now.leads() && now.epoch() <= beforeStart) {
-                return Optional.of(line.line());
+                return Optional.of(line);
             }
         }
         return Optional.empty();

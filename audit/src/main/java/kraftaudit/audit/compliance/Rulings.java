@@ -3,6 +3,7 @@ package kraftaudit.audit.compliance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.meaning.Control;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -32,5 +33,9 @@ record Rulings(QuorumTable period, Map<Control, List<Ruling>> byControl, List<Ru
 
     List<Ruling> preventingPass() {
         return byControl.values().stream().flatMap(List::stream).filter(ruling -> ruling.judgement().preventsPass()).toList();
+    }
+
+    Rulings withOutside(List<Ruling> more) {
+        return new Rulings(period, byControl, Stream.concat(more.stream(), outside.stream()).toList());
     }
 }

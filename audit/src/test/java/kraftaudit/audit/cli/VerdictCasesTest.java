@@ -1,6 +1,7 @@
 package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
@@ -66,6 +67,10 @@ class VerdictCasesTest {
         cut-text-logs-pass          | --strict                      | changes-completed | INCOMPLETE | Add the server.log
         old-fault-fails-later-period | ''                           | voters-known      | FAIL       | 2026-12-30 08:22:36Z
         lost-change-given-up        | ''                            | changes-completed | FAIL       | --accept add-4-at-
+        lost-change-given-up  | --since 00:10:16 --until 00:10:18   | changes-completed | FAIL       | --accept add-4-at-
+        aged-log-wiped              | ''                            | one-history       | INCOMPLETE | It was wiped
+        aged-log-wiped              | --since 273                   | one-history       | INCOMPLETE | It was wiped
+        aged-log-wiped              | --since 2027-01-01T07:30Z     | one-history       | INCOMPLETE | It was wiped
         cluster-id-not-persisted    | ''                          | cluster-id-recorded | INCOMPLETE | meta.properties of node1
         """)
     void nothingPassesWithoutEvidence(String name, String options, String control, String result, String words) throws Exception {
@@ -92,6 +97,8 @@ class VerdictCasesTest {
         retry-after-period           | --since 00:10:30 --until 00:11:20 | at 2027-01-01 00:11:32Z, outside the period
         cut-text-logs-pass           | ''                             | whole period. No server.log covers 1 election
         voter-changes                | --strict                       | was repeated successfully
+        aged-log-wiped               | --since 2027-01-01T07:31:03Z   | Outside the period: The metadata log begins again
+        aged-log-wiped               | --until 2027-01-01T07:30:46Z   | Outside the period: The metadata log begins again
         mv-4.5-without-cluster-id    | --profile none                 | relies on 1 statement by the operator
         """)
     void aHealthyPeriodPasses(String name, String options, String words) {
@@ -211,5 +218,19 @@ class VerdictCasesTest {
         assertEquals("PASS", result("files-intact", "", folder));
         Files.write(folder.resolve("node2/" + LOG + "leader-epoch-checkpoint"), new byte[0]);
         assertEquals("INCOMPLETE", result("files-intact", "", folder));
+    }
+
+    @Test
+    void oneNodeWithANewLogPreventsAPass() throws Exception {
+        for (String node : List.of("day2/node1", "day1/node2", "day1/node3")) {
+            Samples.copy(capture("aged-log-wiped").resolve(node), folder.resolve(node));
+        }
+        assertEquals("INCOMPLETE", result("one-history", "", folder));
+        assertEquals("INCOMPLETE", result("one-history", "--since 2027-01-01T07:31:03Z", folder));
+    }
+
+    @Test
+    void aWrongStatementIsNotAnOpenChange() {
+        assertFalse(run("check --static-voters 7,8,9", capture("aged-static")).flat().contains("is not finished"));
     }
 }
