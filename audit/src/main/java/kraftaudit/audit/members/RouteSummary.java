@@ -42,6 +42,17 @@ record RouteSummary(Members members, Route route) {
         return restarted().stream().filter(member -> member.role() != Role.CONTROLLER).map(Member::id).toList();
     }
 
+    /** The running controllers that were no voters, and that the route leaves stopped. */
+    private List<Integer> stoppedObservers() {
+        if (route.moves().isEmpty() || route.recovers()) {
+            return List.of();
+        }
+        Quorum start = route.moves().get(0).before();
+        Quorum end = route.moves().get(route.moves().size() - 1).after();
+        return start.ids(member -> member.isController() && member.isRunning() && !start.isVoter(member)
+            && !route.target().voters().contains(member.id()) && end.find(member.id()).filter(Member::isAway).isPresent());
+    }
+
     boolean restartsAny() {
         return !restarted().isEmpty();
     }
@@ -76,6 +87,10 @@ record RouteSummary(Members members, Route route) {
         if (route.moves(Kind.RESTART, Kind.ROLL, Kind.CONFIGURE).stream().anyMatch(RouteSummary::hasBrokerWithOldList)) {
             sentences.add("If a new or moved voter wins an election too early, the brokers that still have the old list are "
                 + "fenced until their restart.");
+        }
+        if (!stoppedObservers().isEmpty()) {
+            sentences.add("Only the new voters remain as controllers, so the plan also stops "
+                + Names.nodes("controller", stoppedObservers()) + ".");
         }
         long unreplicated = restartedPartitions(1);
         if (unreplicated > 0) {
@@ -142,8 +157,8 @@ record RouteSummary(Members members, Route route) {
         List<Integer> earlier = Ids.those(members.listings().controllers(), id -> !leaving.isEmpty()
             && members.listings().hasVoted(id, Optional.empty()) && !end.voters().contains(id)
             && end.find(id).filter(node -> node.isController() && node.isRunning()).isEmpty());
-        List<Integer> left = Ids.those(Ids.union(leaving, earlier), id -> end.find(id).map(node -> node.has(Trait.REGISTERED))
-            .orElse(members.listings().registration(id).isPresent()));
+        List<Integer> left = Ids.those(Ids.union(Ids.union(leaving, earlier), stoppedObservers()), id -> end.find(id)
+            .map(node -> node.has(Trait.REGISTERED)).orElse(members.listings().registration(id).isPresent()));
         return left.isEmpty() ? Optional.empty() : Optional.of(stillRegistered(end, left));
     }
 
