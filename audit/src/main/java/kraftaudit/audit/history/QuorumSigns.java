@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
@@ -127,7 +128,8 @@ public final class QuorumSigns {
         Set<Integer> found = new TreeSet<>();
         Optional<VoterSet> last = analysis.cluster().main().flatMap(Branch::lastVoters);
         for (kraftaudit.reader.event.Voter voter : last.map(VoterSet::voters).orElse(List.of())) {
-            List<Optional<DirectoryId>> disks = analysis.cluster().series().current().stream().map(CopyHistory::id)
+            List<Optional<DirectoryId>> disks = analysis.cluster().series().current().stream()
+                .filter(copy -> !isOfFormerDisk(analysis.cluster(), copy)).map(CopyHistory::id)
                 .filter(id -> id.nodeId().equals(OptionalInt.of(voter.id()))).map(id -> id.directoryId()).toList();
             boolean mayBeSame = disks.contains(Optional.of(voter.directoryId())) || disks.contains(Optional.<DirectoryId>empty());
             if (!voter.directoryId().isZero() && !disks.isEmpty() && !mayBeSame) {
@@ -135,6 +137,18 @@ public final class QuorumSigns {
             }
         }
         return found;
+    }
+
+    /** Whether a copy is of a disk that once voted, and ends before another disk took its place. It shows nothing of today. */
+    public static boolean isOfFormerDisk(CaptureHistory cluster, CopyHistory copy) {
+        if (cluster.main().isEmpty() || copy.id().directoryId().isEmpty() || copy.held().isEmpty()) {
+            return false;
+        }
+        Function<VoterSet, Optional<Boolean>> hasThisDisk = set -> set.voters().stream()
+            .filter(voter -> copy.id().nodeId().equals(OptionalInt.of(voter.id()))).findFirst()
+            .map(voter -> voter.directoryId().equals(copy.id().directoryId().get()));
+        boolean votedThen = copy.state().voters().at(copy.held().endOffset()).value().flatMap(hasThisDisk).orElse(false);
+        return votedThen && !cluster.main().get().lastVoters().flatMap(hasThisDisk).orElse(true);
     }
 
     private static Optional<QuorumState> state(CopyHistory copy) {

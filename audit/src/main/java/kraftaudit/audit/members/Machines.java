@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.ServerSettings;
@@ -106,6 +107,7 @@ final class Machines {
             claimants.stream().max(Comparator.comparing((Machine machine) -> isLive(machine) && isCurrent(machine)
                 && !listings.hasOtherDisk(id, machine)).thenComparing(machine -> machine.copy() == newest.copy()))
                 .filter(machine -> !lacksMetadataDirectory(id, machine) && !machine.isUnread())
+                .filter(machine -> machine.log().filter(log -> QuorumSigns.isOfFormerDisk(analysis.cluster(), log)).isEmpty())
                 .ifPresent(machine -> byId.put(id, machine));
         }
     }

@@ -63,7 +63,7 @@ public record ClusterEnd(List<NodeEnd> nodes, Optional<Term> term, boolean mayHa
         Function<Boolean, ClusterEnd> given = lacksLeader -> {
             NodeEnds ends = new NodeEnds(nodes.quorum(), leader, analysis.last().offset() < 0 ? -1 : analysis.last().timestamp(),
                 analysis.textLogs(), lacksLeader, QuorumSigns.withOtherDisk(analysis), otherSide(analysis.cluster()),
-                QuorumSigns.beyondOwnLog(analysis), cutShort(analysis.cluster()));
+                QuorumSigns.beyondOwnLog(analysis), cutShort(analysis.cluster()), analysis.absences().terms());
             return new ClusterEnd(nodes.all().stream().map(id -> ends.of(histories.node(id), histories.chronicle(),
                 analysis.replicas().states().signs(id), phases.getOrDefault(id, Broker.Phase.UNREGISTERED),
                 since.getOrDefault(id, -1L))).toList(), term, !lacksLeader);

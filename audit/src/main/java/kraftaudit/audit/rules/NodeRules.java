@@ -24,6 +24,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Describe;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.nodes.Nodes;
@@ -139,6 +140,8 @@ final class NodeRules {
             } else if (copies.stream().anyMatch(c -> c.id().directoryId().isEmpty())) {
                 verdict.undecided("whether the copy of node " + id + " is of voter " + id
                     + ", as its meta.properties names no directory id");
+            } else if (copies.stream().allMatch(c -> QuorumSigns.isOfFormerDisk(input.cluster(), c))) {
+                verdict.undecided("whether voter " + id + " still has its disk, as the copy is from before that was replaced");
             } else {
                 verdict.examined();
                 CopyHistory copy = copies.get(0);

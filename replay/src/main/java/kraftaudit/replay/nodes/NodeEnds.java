@@ -1,6 +1,7 @@
 package kraftaudit.replay.nodes;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.replay.cluster.Broker;
@@ -26,7 +27,8 @@ import kraftaudit.replay.nodes.NodeSigns.Sign;
  * @param cutShort  the nodes whose last segment is missing from the copy, which so shows nothing about their fetches
  */
 public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTime, TextLogs logs, boolean isLeaderless,
-                       Set<Integer> otherDisk, Set<Integer> otherSide, Set<Integer> leftEpoch, Set<Integer> cutShort) {
+                       Set<Integer> otherDisk, Set<Integer> otherSide, Set<Integer> leftEpoch, Set<Integer> cutShort,
+                       List<Term> terms) {
     /** A node fetches twice a second, and a starting broker logs every two seconds. */
     private static final long STALE_MS = 30_000;
     private static final long FOLLOWS_MS = 5_000;
@@ -226,8 +228,14 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
         if (leftEpoch.contains(copy.id())) {
             ranUntil = newest.stream().flatMapToLong(process -> process.last().utc().stream()).reduce(ranUntil, Math::max);
         }
-        long waitsSince = Math.max(copy.lastRecord(), copy.lastStart());
+        long waitsSince = Math.max(nextWrite(copy.lastRecord()), copy.lastStart());
         return !cutShort.contains(copy.id()) && waitsSince > 0 && Math.min(ranUntil, endTime) - waitsSince > patience;
+    }
+
+    /** While the quorum has no leader, there is nothing to fetch. */
+    private long nextWrite(long time) {
+        return terms.stream().filter(term -> term.last() <= time).flatMapToLong(term -> term.successor().stream())
+            .reduce(time, Math::max);
     }
 
     /**

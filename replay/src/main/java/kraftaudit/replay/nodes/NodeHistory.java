@@ -3,6 +3,7 @@ package kraftaudit.replay.nodes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -32,16 +33,27 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
             .sorted(Comparator.comparingLong(absence -> absence.notice().at().offset())).toList();
         Liveness liveness = states.liveness(id);
         Optional<NodeSigns> signs = states.signs(id);
+        long back = lastReturn(id, own, absences);
         Optional<Unanswered> unanswered = Unanswered.of(id, logs)
-            .filter(silence -> signs.filter(copy -> wasAliveAfter(copy, silence.missed())).isEmpty());
+            .filter(silence -> signs.filter(copy -> wasAliveAfter(copy, silence.missed())).isEmpty())
+            .filter(silence -> back - silence.missed() <= Unanswered.RETRY_MS);
         boolean down = liveness.mayBeDown() || unanswered.isPresent();
         CauseKind disk = signs.filter(any -> down).map(copy -> disk(copy, liveness, logs)).orElse(CauseKind.NOT_SHOWN);
         Optional<Absence> last = own.stream().filter(absence -> absence.lasts() && absence.cause().isShown()).findFirst()
             .or(() -> absences.atEnd(id).filter(absence -> liveness != Liveness.STOPPED_CLEANLY || absence.ending().isPresent())
+                .filter(absence -> !absence.isSilent() || back - absence.from() <= Unanswered.RETRY_MS)
                 .filter(absence -> own.stream().noneMatch(recorded -> cameBackFrom(absence, recorded))));
         Optional<KafkaProcess> process = logs.ofNode(id).stream().flatMap(log -> log.current().stream())
             .filter(current -> current.startSeen() && current.ending().isEmpty()).findFirst();
         return new NodeHistory(id, own, last, liveness, unanswered, process, disk);
+    }
+
+    /** When a controller last registered again or was elected. Its own files can have been copied before that. */
+    private static long lastReturn(int id, List<Absence> own, Absences absences) {
+        LongStream registered = own.stream().map(Absence::notice).filter(notice -> notice.type() == Notice.Type.NEW_CONTROLLER)
+            .flatMapToLong(notice -> notice.back().stream());
+        LongStream elected = absences.terms().stream().filter(term -> term.leader() == id).mapToLong(Term::elected);
+        return LongStream.concat(registered, elected).max().orElse(-1);
     }
 
     /** A process can serve before its text log says that it has finished starting. */
