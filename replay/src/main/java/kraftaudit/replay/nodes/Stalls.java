@@ -218,7 +218,17 @@ final class Stalls {
     }
 
     private static Optional<Absence> lateResignation(Absence open, NodeLog log) {
-        return open.lostTerm().flatMap(term -> lateResignation(term, log)).map(event -> open.reportedAs(CauseKind.FROZEN, event));
+        return open.lostTerm().flatMap(term -> lateResignation(term, log).filter(event -> !frozeLater(term, event, log)))
+            .map(event -> open.reportedAs(CauseKind.FROZEN, event));
+    }
+
+    /** A leader that went on running after its last kept record had lost its followers first. Its freeze is a separate fault. */
+    private static boolean frozeLater(Term term, LogEvent resignation, NodeLog log) {
+        long woke = resignation.first().millis();
+        return log.events().stream().flatMap(event -> Standstill.of(event).stream())
+            .anyMatch(still -> still.explains(woke) && still.from() - term.last() >= BEHIND_MS)
+            && log.failedCalls().stream().map(calls -> calls.first().millis())
+                .anyMatch(logged -> logged - term.last() > WAKING_MS && woke - logged > WAKING_MS);
     }
 
     /**
