@@ -31,8 +31,8 @@ public enum Dropout {
     /** A shutdown ends the fetches before it writes its last line. */
     private static final long STOPPING_MS = 2_500;
 
-    public static Dropout of(Analysis analysis, LostTail tail, int voter) {
-        long written = Math.max(tail.lastKept(), tail.firstLost());
+    public static Dropout of(Analysis analysis, MissedFetches missed, int voter) {
+        long written = missed.firstMissed();
         List<NodeLog> logs = analysis.textLogs().ofNode(voter).stream().filter(log -> log.last().utc().isPresent()).toList();
         Optional<KafkaProcess> process = logs.stream().flatMap(log -> log.processes().stream())
             .filter(one -> one.first().millis() <= written).max(Comparator.comparing(KafkaProcess::first));
@@ -41,29 +41,30 @@ public enum Dropout {
         }
         List<Absence> faults = Histories.of(analysis).chronicle().faults().stream().filter(one -> one.node() == voter).toList();
         if (process.get().ending().isPresent() && process.get().last().millis() <= written + STOPPING_MS) {
-            return ofEnded(process.get().ending().get(), faults, tail);
+            return ofEnded(process.get().ending().get(), faults, missed);
         }
         if (faults.stream().anyMatch(fault -> fault.cause() == CauseKind.FROZEN && fault.covers(written))) {
             return FROZEN;
         }
-        if (logs.stream().flatMap(log -> log.failedCalls().stream()).anyMatch(calls -> keptCalling(calls, tail))) {
+        if (logs.stream().flatMap(log -> log.failedCalls().stream()).anyMatch(calls -> keptCalling(calls, missed))) {
             return NO_CONTACT;
         }
-        return process.get().last().millis() >= tail.elected() ? SILENT : NOT_SHOWN;
+        return process.get().last().millis() >= missed.elected() ? SILENT : NOT_SHOWN;
     }
 
-    private static Dropout ofEnded(Ending ending, List<Absence> faults, LostTail tail) {
+    private static Dropout ofEnded(Ending ending, List<Absence> faults, MissedFetches missed) {
         if (ending.kind() != Ending.Kind.VANISHED) {
             return DOWN;
         }
-        return faults.stream().anyMatch(fault -> fault.includes(ending) && fault.from() <= tail.elected()) ? KILLED : NOT_SHOWN;
+        return faults.stream().anyMatch(fault -> fault.includes(ending) && fault.from() <= missed.elected())
+            ? KILLED : NOT_SHOWN;
     }
 
     /** The calls have to fail from the beginning: later ones can be those of a process that woke up when the leader was gone. */
-    private static boolean keptCalling(FailedCalls calls, LostTail tail) {
+    private static boolean keptCalling(FailedCalls calls, MissedFetches missed) {
         return calls.purpose() == FailedCalls.Purpose.QUORUM && calls.timedOut()
-            && tail.leader().equals(OptionalInt.of(calls.peer()))
-            && calls.first().millis() <= tail.lastKept() + Histories.OUTLIVED_MS
-            && calls.last().millis() - Math.max(calls.first().millis(), tail.lastKept()) >= REPEATED_MS;
+            && missed.leader().equals(OptionalInt.of(calls.peer()))
+            && calls.first().millis() <= missed.lastHeard() + Histories.OUTLIVED_MS
+            && calls.last().millis() - Math.max(calls.first().millis(), missed.lastHeard()) >= REPEATED_MS;
     }
 }

@@ -2,7 +2,6 @@ package kraftaudit.audit.controllers;
 
 import java.util.List;
 import java.util.OptionalInt;
-import kraftaudit.replay.members.Ids;
 
 /**
  * The last records of a leader, which the next leader did not have. Times are in milliseconds since 1970.
@@ -16,14 +15,19 @@ import kraftaudit.replay.members.Ids;
  * @param isLong    whether the leader went on writing for longer than a healthy follower lags
  */
 public record LostTail(int epoch, OptionalInt leader, long offset, long lastKept, long firstLost, long elected,
-                       List<Integer> missedBy, List<Integer> fetchedBy, boolean isLong) {
+                       List<Integer> missedBy, List<Integer> fetchedBy, boolean isLong) implements MissedFetches {
     public LostTail {
         missedBy = List.copyOf(missedBy);
         fetchedBy = List.copyOf(fetchedBy);
     }
 
-    /** The leader, and the voters that it lacked. */
-    public List<Integer> bothSides() {
-        return Ids.union(leader.stream().boxed().toList(), missedBy);
+    @Override
+    public long lastHeard() {
+        return lastKept;
+    }
+
+    @Override
+    public long firstMissed() {
+        return Math.max(lastKept, firstLost);
     }
 }

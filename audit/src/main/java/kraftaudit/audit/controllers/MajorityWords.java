@@ -17,6 +17,7 @@ import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.nodes.CauseKind;
 
 /** Says why a voter change was lost, or why a leader lost its majority. */
@@ -47,45 +48,62 @@ public record MajorityWords(Analysis analysis) {
             return needed + ", and none is shown to have had it";
         }
         boolean allAreShown = lost.reached().size() + lost.missedBy().size() == voters;
-        return allAreShown ? needed + ", but only " + name(lost.reached()) + " had it"
+        String only = lost.reached().containsAll(lost.holders()) ? ", but only " : ", but of those only ";
+        return allAreShown ? needed + only + name(lost.reached()) + " had it"
             : needed + ", and " + name(lost.reached()) + Names.verb(lost.reached().size(), "is", "are") + " shown to have had it";
     }
 
-    /** Two sentences: what some voters missed, and why. */
-    public List<String> why(LostTail tail, List<Integer> voters) {
+    /** Why a leader lost its majority, in two sentences: who stopped fetching, and why. */
+    public List<String> why(MissedFetches missed) {
+        if (missed instanceof Resignation resigned) {
+            return List.of("Leader " + resigned.leader().orElseThrow() + " needed " + Quorum.majorityOf(resigned.voters())
+                + " of the " + resigned.voters().size() + " voters, and resigned because it got no fetch from "
+                + name(missed.missedBy()) + " (" + resigned.line() + ").", causes(missed, missed.missedBy()));
+        }
+        return why((LostTail) missed, missed.missedBy());
+    }
+
+    private List<String> why(LostTail tail, List<Integer> voters) {
         String leader = tail.leader().isPresent() ? "leader " + tail.leader().getAsInt() : "the leader";
         String others = tail.fetchedBy().isEmpty() ? "" : ", although " + name(tail.fetchedBy()) + " did";
-        List<String> causes = new ArrayList<>();
-        dropouts(tail, voters).forEach((dropout, ids) -> causes.add(clause(dropout, ids, tail)));
         return List.of(IncidentWords.sentence(name(voters) + " did not fetch the records of " + leader + " from offset "
-            + tail.offset() + " on" + others), IncidentWords.sentence(String.join("; ", causes)));
+            + tail.offset() + " on" + others), causes(tail, voters));
+    }
+
+    private String causes(MissedFetches missed, List<Integer> voters) {
+        List<String> causes = new ArrayList<>();
+        dropouts(missed, voters).forEach((dropout, ids) -> causes.add(clause(dropout, ids, missed)));
+        return IncidentWords.sentence(String.join("; ", causes));
     }
 
     /** Unless the voters' own logs show what happened to them, the fault can be on either side. */
-    public List<Action> steps(LostTail tail) {
-        Map<Dropout, List<Integer>> dropouts = dropouts(tail, tail.missedBy());
+    public List<Action> steps(MissedFetches missed) {
+        Map<Dropout, List<Integer>> dropouts = dropouts(missed, missed.missedBy());
         List<Action> steps = new ArrayList<>();
         if (dropouts.containsKey(Dropout.KILLED)) {
             steps.add(Action.of(Action.Type.FOLLOW_UP, dropouts.get(Dropout.KILLED), AbsenceWords.advice(CauseKind.KILLED)));
         }
+        if (dropouts.containsKey(Dropout.FROZEN)) {
+            steps.add(Action.of(Action.Type.FOLLOW_UP, dropouts.get(Dropout.FROZEN), AbsenceWords.advice(CauseKind.FROZEN)));
+        }
         // The diagnosis of a quorum that keeps losing its leaders has its own steps.
-        boolean goesOn = Nodes.of(analysis).quorum().shortTerms().stream().anyMatch(term -> term.elected() <= tail.elected());
+        boolean goesOn = Nodes.of(analysis).quorum().shortTerms().stream().anyMatch(term -> term.elected() <= missed.elected());
         if (!goesOn && !Set.of(Dropout.DOWN, Dropout.KILLED, Dropout.FROZEN).containsAll(dropouts.keySet())) {
-            steps.add(Action.of(Action.Type.FOLLOW_UP, tail.bothSides(), "Check server.log, the GC log and the system logs "
-                + "around " + TimeWords.second(tail.lastKept()) + ", for a pause or a network fault on either side.")
-                .about(new Purpose.LostMajority(tail.epoch())));
+            steps.add(Action.of(Action.Type.FOLLOW_UP, missed.bothSides(), "Check server.log, the GC log and the system logs "
+                + "around " + TimeWords.second(missed.lastHeard()) + ", for a pause or a network fault on either side.")
+                .about(new Purpose.LostMajority(missed.epoch())));
         }
         return steps;
     }
 
-    private Map<Dropout, List<Integer>> dropouts(LostTail tail, List<Integer> voters) {
-        return voters.stream().collect(Collectors.groupingBy(id -> Dropout.of(analysis, tail, id), TreeMap::new,
+    private Map<Dropout, List<Integer>> dropouts(MissedFetches missed, List<Integer> voters) {
+        return voters.stream().collect(Collectors.groupingBy(id -> Dropout.of(analysis, missed, id), TreeMap::new,
             Collectors.toList()));
     }
 
-    private static String clause(Dropout dropout, List<Integer> ids, LostTail tail) {
+    private static String clause(Dropout dropout, List<Integer> ids, MissedFetches missed) {
         String were = name(ids) + Names.verb(ids.size(), "was", "were");
-        String lag = tail.isLong() ? "" : ", or the leader failed right after writing";
+        String lag = missed.isLong() ? "" : ", or the leader failed right after writing";
         return switch (dropout) {
             case DOWN -> were + " down";
             case KILLED -> were + " killed, at some time before the next election";

@@ -9,6 +9,8 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.members.Ids;
 
 /** The trouble of a cluster whose cause the files do not show, and where to look for it. Such trouble can come back. */
 final class OpenCauses {
@@ -45,6 +47,12 @@ final class OpenCauses {
 
     /** The nodes whose logs may have the cause. */
     static List<Integer> suspects(Group group, Nodes nodes) {
+        boolean onlyLackedLeader = group.incident()
+            .filter(one -> one.type() == Incident.Type.NO_QUORUM_LEADER && one.absences().isEmpty()).isPresent();
+        if (onlyLackedLeader) {
+            // A leader also stops writing when it loses its followers.
+            return Ids.union(group.nodes(), nodes.quorum().voters());
+        }
         return Stream.of(group.blame().nodes(), group.nodes()).filter(ids -> !ids.isEmpty()).findFirst()
             .orElse(nodes.quorum().voters());
     }

@@ -1,6 +1,9 @@
 package kraftaudit.audit.incidents;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,6 +12,8 @@ import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.controllers.MajorityWords;
+import kraftaudit.audit.controllers.MissedFetches;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.Replicas;
@@ -24,9 +29,11 @@ import kraftaudit.replay.state.Change;
  * @param unrecorded the faults that are in no incident
  * @param changes    what people changed in the period
  * @param brokers    the ids of all the cluster's brokers
+ * @param lostMajorities for a period without a leader, sentences on the voters that the leader lacked
  */
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
-    List<Unrecorded> unrecorded, List<Change> changes, Replicas replicas, List<Integer> brokers) {
+    List<Unrecorded> unrecorded, List<Change> changes, Replicas replicas, List<Integer> brokers,
+                              Map<Incident, List<String>> lostMajorities) {
 
     /** All of them, or those of the period to which the analysis was narrowed. */
     public static ChosenIncidents of(Analysis period) {
@@ -34,11 +41,15 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
     }
 
     public static ChosenIncidents of(Analysis period, FaultFilter filter) {
-        return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(),
-            period.incidents().stream().filter(filter::wants).map(Histories.of(period)::completed).toList(),
+        List<Incident> incidents = period.incidents().stream().filter(filter::wants).map(Histories.of(period)::completed)
+            .toList();
+        Map<Incident, List<String>> lostMajorities = new IdentityHashMap<>();
+        incidents.forEach(incident -> MissedFetches.before(incident, period.whole())
+            .ifPresent(missed -> lostMajorities.put(incident, new MajorityWords(period.whole()).why(missed))));
+        return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(), incidents,
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),
             period.journal().changes().stream().filter(filter::wants).toList(), period.replicas(),
-            Nodes.of(period).brokers());
+            Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities));
     }
 
     /** The highest severity that the audit gives these faults. Each of them is at least a note. */

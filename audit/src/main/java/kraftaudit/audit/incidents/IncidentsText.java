@@ -57,6 +57,9 @@ public final class IncidentsText {
         int named = details ? NAMED_IN_DETAIL : NAMED;
         IncidentFactSheet.of(incident, chosen.replicas(), named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
         StatedCause.facts(incident, named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
+        if (chosen.lostMajorities().containsKey(incident)) {
+            fact(page, "Why", String.join(" ", chosen.lostMajorities().get(incident)));
+        }
         List<CourseWords.Step> steps = details ? CourseWords.of(incident) : List.of();
         for (int i = 0; i < steps.size(); i++) {
             fact(page, i == 0 ? "Timeline" : "", TimeWords.second(steps.get(i).at().timestamp(), incident.from().timestamp())

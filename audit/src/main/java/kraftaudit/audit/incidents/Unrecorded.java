@@ -13,6 +13,7 @@ import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.StatedCause;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Troubles;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
@@ -74,8 +75,12 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
     static List<Unrecorded> withQuorum(Analysis analysis) {
         List<Unrecorded> faults = new ArrayList<>(of(analysis));
         Interval afterLog = Interval.since(analysis.last().timestamp());
+        List<Integer> asking = Members.of(analysis).askingInVain();
         if (QuorumEnd.of(analysis).isLeaderless() && afterLog.overlaps(analysis.times())) {
             faults.add(new Unrecorded(Blame.NONE, List.of(), afterLog, true, "the quorum has no leader at the end"));
+        } else if (!asking.isEmpty() && afterLog.overlaps(analysis.times())) {
+            faults.add(new Unrecorded(Blame.NONE, List.of(), afterLog, true,
+                Nodes.of(analysis).name(asking) + " cannot find or elect a leader at the end"));
         }
         return faults.stream().distinct().toList();
     }

@@ -16,6 +16,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.members.Member;
 import kraftaudit.replay.members.Member.Role;
 import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Quorum;
@@ -27,6 +28,7 @@ public final class Members {
     private final Rivals rivals;
     private final Listings listings;
     private final Machines machines;
+    private final LastLines lines;
     private final Addresses addresses;
     private final Optional<Quorum> quorum;
     private final List<Concern> concerns;
@@ -37,7 +39,7 @@ public final class Members {
         rivals = Rivals.of(analysis);
         listings = new Listings(analysis);
         machines = new Machines(isForeign() ? new Rivals(analysis, List.of()) : rivals, listings);
-        LastLines lines = new LastLines(analysis);
+        lines = new LastLines(analysis);
         addresses = new Addresses(listings, machines, lines);
         quorum = new MemberFacts(analysis, listings, machines, lines, addresses).quorum();
         // In the first moments of a cluster, an empty log has forgotten nothing.
@@ -157,5 +159,11 @@ public final class Members {
 
     Addresses addresses() {
         return addresses;
+    }
+
+    /** The voters that have asked for votes since the last record, while so many others are away that nobody can win. */
+    public List<Integer> askingInVain() {
+        return quorum.filter(one -> one.phase() == Quorum.Phase.LEADERLESS && !one.voters(Member::isAway).isEmpty())
+            .map(one -> one.voters(voter -> voter.isRunning() && lines.seeksLeader(voter.id()))).orElse(List.of());
     }
 }

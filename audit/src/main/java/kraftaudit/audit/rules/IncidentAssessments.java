@@ -17,9 +17,8 @@ import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.controllers.LostRecords;
-import kraftaudit.audit.controllers.LostTail;
 import kraftaudit.audit.controllers.MajorityWords;
+import kraftaudit.audit.controllers.MissedFetches;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
@@ -90,26 +89,16 @@ final class IncidentAssessments {
         if (!behind.isEmpty()) {
             return causedBy(behind, whole);
         }
-        Optional<LostTail> tail = lostMajority();
-        if (tail.isPresent()) {
+        Optional<MissedFetches> missed = MissedFetches.before(incident, analysis);
+        if (missed.isPresent()) {
             MajorityWords words = new MajorityWords(analysis);
-            return whole.inShort(List.of()).noting(words.why(tail.get(), tail.get().missedBy())).about(tail.get().bothSides())
-                .needs(words.steps(tail.get()));
+            return whole.inShort(List.of()).noting(words.why(missed.get())).about(missed.get().bothSides())
+                .needs(words.steps(missed.get()));
         }
         if (onlyRepeatsAnError() || onlyStoppedQuorum()) {
             return whole.as(Assessment.Role.DETAIL);
         }
         return onlyWaitsForStarts() ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
-    }
-
-    /** What the leader wrote in vain, if the incident is only the time without a leader that followed. */
-    private Optional<LostTail> lostMajority() {
-        List<Episode> silences = incident.of(Episode.Type.NO_QUORUM_LEADER);
-        if (silences.size() != 1 || incident.episodes().size() != 1 || Histories.of(analysis).blame(incident).kind().isShown()) {
-            return Optional.empty();
-        }
-        return LostRecords.of(analysis).tailOf(silences.get(0).from().epoch())
-            .filter(tail -> tail.isLong() && !tail.missedBy().isEmpty());
     }
 
     /** A time without a leader names the faults behind it. It stands under them if they are part of a series. */

@@ -59,6 +59,8 @@ final class LeaderAtEnd {
         QuorumEnd end = QuorumEnd.of(analysis);
         if (end == QuorumEnd.IDLE_LEADERS) {
             reportIdle(analysis, verdict);
+        } else if (end == QuorumEnd.NO_TROUBLE) {
+            SilentMajority.check(analysis, verdict);
         }
         Optional<Assessment> trouble = switch (end) {
             case ELECTIONS_FAIL -> Optional.of(failing(input, nodes));

@@ -373,6 +373,10 @@ public final class ScreenRules {
         List<Diagnosis> present = screen.diagnoses().stream().filter(one -> one.urgency() != Urgency.OVER).toList();
         boolean namesQuorum = present.stream().map(Diagnosis::summary).anyMatch(ELECTIONS.asPredicate())
             || present.stream().limit(1).anyMatch(first -> first.urgency() == Urgency.ACT_NOW || says(first, "elect"));
+        boolean lacksLeader = !Members.of(cluster.analysis()).askingInVain().isEmpty();
+        forbid(14, lacksLeader && present.stream().map(Diagnosis::urgency)
+            .noneMatch(List.of(Urgency.ACT_NOW, Urgency.DOWN, Urgency.AT_RISK)::contains),
+            "the lack of a leader is missing: " + screen.answers().lead());
         for (Incident incident : cluster.analysis().unplanned()) {
             forbid(14, incident.lasts() && present.isEmpty(), "an ongoing incident is missing: " + screen.answers().lead());
             boolean elects = incident.of(Episode.Type.ELECTION_STORM).stream().anyMatch(Episode::lasts);

@@ -44,17 +44,21 @@ final class RaftMessages {
     private static final Pattern ABORTED = Pattern.compile("Aborting add voter operation for " + KEY + ".*? since (\\w+)");
     private static final Pattern WENT_BACK =
         Pattern.compile("Detected non-monotonic update of fetch offset from nodeId (?:ReplicaKey\\(id=)?" + INT);
-    private static final Map<Pattern, Function<Matcher, RaftMessage>> PARSERS = Map.of(
-        Pattern.compile("Reading KRaft snapshot and log as part"), line -> RaftMessage.Break.START,
-        VOTERS, RaftMessages::voters,
-        DYNAMIC, line -> new RaftMessage.Dynamic(Long.parseLong(line.group(1))),
-        CHECKPOINT, line -> new RaftMessage.LoadsCheckpoint(Long.parseLong(line.group(1))),
-        TRUNCATED, line -> new RaftMessage.Truncated(Long.parseLong(line.group(1))),
-        HIGH_WATERMARK, RaftMessages::committed,
-        NEW_CHECKPOINT, RaftMessages::committed,
-        ENTERED, line -> new RaftMessage.Entered(Integer.parseInt(line.group(2)), line.group(1).equals("Leader")),
-        ABORTED, RaftMessages::aborted,
-        WENT_BACK, line -> new RaftMessage.WentBack(Integer.parseInt(line.group(1))));
+    private static final Pattern LACKS_MAJORITY = Pattern.compile("Did not receive fetch request from the majority of the voters "
+        + "within " + INT + "ms\\. Current fetched voters are \\[([0-9, ]*)\\]");
+
+    private static final Map<Pattern, Function<Matcher, RaftMessage>> PARSERS = Map.ofEntries(
+        Map.entry(Pattern.compile("Reading KRaft snapshot and log as part"), line -> RaftMessage.Break.START),
+        Map.entry(VOTERS, RaftMessages::voters),
+        Map.entry(DYNAMIC, line -> new RaftMessage.Dynamic(Long.parseLong(line.group(1)))),
+        Map.entry(CHECKPOINT, line -> new RaftMessage.LoadsCheckpoint(Long.parseLong(line.group(1)))),
+        Map.entry(TRUNCATED, line -> new RaftMessage.Truncated(Long.parseLong(line.group(1)))),
+        Map.entry(HIGH_WATERMARK, RaftMessages::committed),
+        Map.entry(NEW_CHECKPOINT, RaftMessages::committed),
+        Map.entry(ENTERED, line -> new RaftMessage.Entered(Integer.parseInt(line.group(2)), line.group(1).equals("Leader"))),
+        Map.entry(ABORTED, RaftMessages::aborted),
+        Map.entry(LACKS_MAJORITY, line -> new RaftMessage.LacksMajority(Long.parseLong(line.group(1)), ids(line.group(2)))),
+        Map.entry(WENT_BACK, line -> new RaftMessage.WentBack(Integer.parseInt(line.group(1)))));
 
     private RaftMessages() {
     }
@@ -89,11 +93,14 @@ final class RaftMessages {
         }
         try {
             return Stream.of(RESIGNED, LEADER_STATE).map(form -> form.matcher(entry)).filter(Matcher::find).findFirst()
-                .map(line -> new RaftMessage.Led(Integer.parseInt(line.group(1)),
-                    LISTED_ID.matcher(line.group(2)).results().map(id -> Integer.valueOf(id.group(1))).sorted().toList()));
+                .map(line -> new RaftMessage.Led(Integer.parseInt(line.group(1)), ids(line.group(2))));
         } catch (NumberFormatException tooLarge) {
             return Optional.of(RaftMessage.Break.UNREADABLE);
         }
+    }
+
+    private static List<Integer> ids(String list) {
+        return LISTED_ID.matcher(list).results().map(id -> Integer.valueOf(id.group(1))).sorted().toList();
     }
 
     private static RaftMessage voters(Matcher line) {

@@ -34,6 +34,10 @@ public sealed interface RaftMessage {
     record Led(int epoch, List<Integer> voters) implements RaftMessage {
     }
 
+    /** As the leader, it resigns, because only these voters have fetched for this many milliseconds. */
+    record LacksMajority(long millis, List<Integer> fetched) implements RaftMessage {
+    }
+
     /** As the leader, it has given up adding a voter before it wrote anything. */
     record Aborted(int voter, DirectoryId directoryId, Reason reason) implements RaftMessage {
         public enum Reason { NO_ANSWER, BEHIND, UNSUPPORTED }
