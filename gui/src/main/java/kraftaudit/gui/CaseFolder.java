@@ -33,7 +33,7 @@ record CaseFolder(Path folder, List<Path> paths, WindowServices services) {
             CaptureInput capture = Pipe.load(CaptureFinder.findGiven(archives.given(paths)), services.settings(),
                 Pipe.Progress.NONE, true);
             AuditReport report = Rules.check(capture);
-            CompliancePackage.write(writing, "", capture, report, false, Set.of(), ExitCode.of(report), facts);
+            CompliancePackage.writeWhole(writing, capture, report, services.verdict(), ExitCode.of(report), facts);
             writing.commit();
         }
     }

@@ -3,6 +3,7 @@ package kraftaudit.gui;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import javafx.concurrent.Task;
@@ -10,6 +11,8 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.cli.WrongUsage;
+import kraftaudit.audit.compliance.LostChanges;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
@@ -68,7 +71,12 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
             updateMessage("Arranging the timeline");
             Answers answers = Answers.of(report);
             Loaded loaded = new Loaded(capture, report, answers, report.clusters().stream()
-                .map(cluster -> new Explorer(capture, report, cluster, answers.triage())).toList(), archives);
+                .map(cluster -> new Explorer(capture, report, cluster, answers.triage(), services.verdict())).toList(), archives);
+            Optional<String> unknown = LostChanges.unknownId(services.verdict(), loaded.clusters().stream()
+                .flatMap(cluster -> cluster.table().stream()).flatMap(LostChanges::of).map(LostChanges::id));
+            if (unknown.isPresent()) {
+                throw new WrongUsage("--accept: " + unknown.get());
+            }
             whole = true;
             return loaded;
         } finally {
@@ -86,6 +94,9 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
     /** Why loading failed. */
     Problem problem() {
         Throwable thrown = getException();
+        if (thrown instanceof WrongUsage usage) {
+            return new Problem("An option does not fit these copies", usage.getMessage(), "");
+        }
         return thrown instanceof NothingFound nothing ? Problem.nothingFound(paths, nothing.lines())
             : thrown instanceof ArchiveRefused refused ? Problem.refused(refused.getMessage())
             : thrown instanceof OutOfMemoryError ? Problem.tooLarge() : Problem.fault(thrown);

@@ -38,6 +38,7 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Output;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Axis;
@@ -79,7 +80,8 @@ final class MainWindow extends StackPane {
                Path memory) {
         this.memory = memory;
         services = new WindowServices(settings, options, limits, audit, new KeptNotes(memory.resolveSibling("notes")), sheets,
-            status::setText, (name, content) -> save(name, file -> write(file, content)), background, queries);
+            status::setText, (name, content) -> save(name, file -> write(file, content)), background, queries,
+            ComplianceRequest.DEFAULT);
         remembered = Remembered.read(memory);
         palette = remembered.dark() ? Palette.DARK : Palette.LIGHT;
         tools = new ToolBarPane(this, queries);
@@ -140,7 +142,11 @@ final class MainWindow extends StackPane {
 
     /** Opens a capture in a tab of its own. */
     CaptureTab open(List<Path> paths, Optional<Locator> at, Optional<Session> session) {
-        CaptureTab tab = new CaptureTab(paths, services, action -> action.run(this));
+        return open(paths, at, session, ComplianceRequest.DEFAULT);
+    }
+
+    CaptureTab open(List<Path> paths, Optional<Locator> at, Optional<Session> session, ComplianceRequest verdict) {
+        CaptureTab tab = new CaptureTab(paths, services.asking(verdict), action -> action.run(this));
         tab.theme(palette);
         tab.textScale(remembered.textScale());
         tab.view().addListener((of, old, now) -> tools.follow(view()));

@@ -110,7 +110,7 @@ public final class TimelineWindow implements Window {
         if (request.session().isPresent() && request.paths().isEmpty()) {
             window.openSession(request.session().get());
         } else if (!request.paths().isEmpty()) {
-            window.open(request.paths(), request.at(), window.session(request.session()));
+            window.open(request.paths(), request.at(), window.session(request.session()), request.verdict());
         }
     }
 }

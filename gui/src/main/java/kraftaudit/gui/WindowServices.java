@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.gui.model.KeptNotes;
 import kraftaudit.replay.ReplayOptions;
@@ -26,7 +27,7 @@ import kraftaudit.replay.ReplayOptions;
  */
 record WindowServices(Pipe.Settings settings, List<String> options, ArchiveLimits limits,
                       Function<CaptureInput, AuditReport> audit, KeptNotes notes, Sheets sheets, Consumer<String> status,
-                      Saver saver, Executor background, Executor queries) {
+                      Saver saver, Executor background, Executor queries, ComplianceRequest verdict) {
     static final String STOPPED = "--stopped";
     static final String RUNNING = "--running";
 
@@ -39,7 +40,12 @@ record WindowServices(Pipe.Settings settings, List<String> options, ArchiveLimit
         List<String> words = new ArrayList<>(options);
         words.removeIf(word -> word.startsWith(STOPPED) || word.startsWith(RUNNING));
         words.addAll(flags);
-        return new WindowServices(next, words, limits, audit, notes, sheets, status, saver, background, queries);
+        return new WindowServices(next, words, limits, audit, notes, sheets, status, saver, background, queries, verdict);
+    }
+
+    /** For a tab whose verdict has options. */
+    WindowServices asking(ComplianceRequest request) {
+        return new WindowServices(settings, options, limits, audit, notes, sheets, status, saver, background, queries, request);
     }
 
     /** Asks for a file, and writes it outside of the window's thread. */

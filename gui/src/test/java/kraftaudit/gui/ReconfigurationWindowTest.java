@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import javafx.scene.control.Button;
@@ -14,11 +15,13 @@ import javafx.scene.control.TableView;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Palette;
+import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,5 +115,24 @@ class ReconfigurationWindowTest {
             .flatMap(line -> line.row().stream()).flatMap(row -> row.voter().stream().boxed()).toList()));
         assertTrue(opened.window().tools().getHeight() < 2 * ((Region) opened.node("search")).getHeight());
         assertTrue(((Pane) opened.node("legend")).getChildren().size() <= 11);
+    }
+
+    @Test
+    void anAcceptedChangeIsShownWithItsReason() {
+        openAccepting("add-4-at-54");
+        opened.shows("check", "Compliance: PASS");
+        opened.run(((Button) opened.node("check"))::fire);
+        opened.shows("controls", "was given up: \"ticket 812\"");
+    }
+
+    @Test
+    void anUnknownIdIsAnError() {
+        openAccepting("add-5-at-54");
+        opened.shows("problem", "these copies show add-4-at-54");
+    }
+
+    private void openAccepting(String id) {
+        opened.run(() -> opened.window().open(List.of(Samples.folder("lost-voter-change")), Optional.empty(), Optional.empty(),
+            ComplianceRequest.DEFAULT.withAccepted(Map.of(id, "ticket 812"))));
     }
 }

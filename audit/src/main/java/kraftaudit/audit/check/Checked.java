@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Unread;
 import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.compliance.Decision;
+import kraftaudit.audit.compliance.LostChanges;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumWords;
@@ -62,9 +62,6 @@ public record Checked(Optional<String> capture, Decision decision, List<List<Str
 
     /** An error message if the request accepts a change that none of the clusters has lost. */
     public static Optional<String> unknownId(ComplianceRequest request, List<Checked> clusters) {
-        List<String> known = clusters.stream().flatMap(cluster -> cluster.lostIds.stream()).distinct().toList();
-        return request.accepted().keySet().stream().filter(id -> !known.contains(id)).sorted().findFirst()
-            .map(id -> "no lost change has the id '" + id + "'; these copies show "
-                + (known.isEmpty() ? "none" : English.and(known)));
+        return LostChanges.unknownId(request, clusters.stream().flatMap(cluster -> cluster.lostIds.stream()));
     }
 }

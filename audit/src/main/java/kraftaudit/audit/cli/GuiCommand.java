@@ -26,6 +26,9 @@ final class GuiCommand implements Callable<Integer> {
 
     @Mixin
     private InputOptions input;
+
+    @Mixin
+    private VerdictOptions verdict;
     @Option(names = "--at", paramLabel = "LOCATOR", description = "the same as a LOCATOR after the PATHs")
     private Optional<String> at = Optional.empty();
     @Option(names = "--session", paramLabel = "FILE", description = "open a session that the window saved")
@@ -46,8 +49,11 @@ final class GuiCommand implements Callable<Integer> {
         if (place.isPresent() && given.locator().isPresent()) {
             throw new WrongUsage("expected one locator, got two");
         }
+        if (verdict.isGiven() && given.paths().isEmpty()) {
+            throw new WrongUsage("--accept and --expect-voters need the PATH that they are about");
+        }
         Window.Request request = new Window.Request(given.paths(), input.settings(), input.limits(), place.or(given::locator),
-            session, CaptureCommand.readingOptions(spec));
+            session, CaptureCommand.readingOptions(spec), verdict.request(new PeriodOptions()));
         Window window = ServiceLoader.load(Window.class).findFirst()
             .orElseThrow(() -> new WrongUsage("this installation has no window (module kraftaudit.gui)"));
         Optional<String> obstacle = window.obstacle();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.files.ArchiveLimits;
 
 /** Opens the timeline window. The module with the window provides this service; the command line also works without it. */
@@ -29,12 +30,19 @@ public interface Window {
      * @param at       the place to show first
      * @param session  a session file that the window wrote
      * @param options  the words of the options that gave the settings; commands that the window prints repeat them
+     * @param verdict  what the compliance verdict on these PATHs is asked
      */
     record Request(List<Path> paths, Pipe.Settings settings, ArchiveLimits limits, Optional<Locator> at, Optional<Path> session,
-                   List<String> options) {
+        List<String> options, ComplianceRequest verdict) {
         public Request {
             paths = List.copyOf(paths);
             options = List.copyOf(options);
+        }
+
+        /** With the verdict that {@code check} gives without options. */
+        public Request(List<Path> paths, Pipe.Settings settings, ArchiveLimits limits, Optional<Locator> at,
+            Optional<Path> session, List<String> options) {
+            this(paths, settings, limits, at, session, options, ComplianceRequest.DEFAULT);
         }
 
         /** Without options. */

@@ -1,7 +1,9 @@
 package kraftaudit.audit.compliance;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.audit.English;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -32,5 +34,13 @@ public final class LostChanges {
     public static Optional<String> acceptance(Reconfiguration change, ComplianceRequest request) {
         return Optional.of(change).filter(one -> one.outcome() == Reconfiguration.Outcome.LOST)
             .map(lost -> request.accepted().get(id(lost)));
+    }
+
+    /** A message about the first accepted id that is not among these. */
+    public static Optional<String> unknownId(ComplianceRequest request, Stream<String> ids) {
+        List<String> known = ids.distinct().toList();
+        return request.accepted().keySet().stream().filter(id -> !known.contains(id)).sorted().findFirst()
+            .map(id -> "no lost change has the id '" + id + "'; these copies show "
+                + (known.isEmpty() ? "none" : English.and(known)));
     }
 }

@@ -71,6 +71,10 @@ public final class Explorer {
     private final List<Emergencies.Mark> emergencies;
 
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage) {
+        this(capture, whole, report, triage, ComplianceRequest.DEFAULT);
+    }
+
+    public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage, ComplianceRequest request) {
         this.capture = capture;
         this.report = report;
         brokers = analysis().health().brokers().stream().map(Health.BrokerPhase::broker).collect(Collectors.toSet());
@@ -91,7 +95,7 @@ public final class Explorer {
         references = new LogReferences(report.textLogs(), logs);
         Map<Branch, List<Change>> aside = changesAside();
         table = table(report);
-        compliance = check(whole);
+        compliance = check(whole, request);
         emergencies = Emergencies.of(report, diagnoses);
         Map<String, Item> onNodes = new LinkedHashMap<>();
         emergencies.forEach(mark -> onNodes.put(row(mark.node()), mark.item()));
@@ -110,9 +114,9 @@ public final class Explorer {
         }
     }
 
-    private Decision check(AuditReport whole) {
+    private Decision check(AuditReport whole, ComplianceRequest request) {
         try {
-            return ComplianceCheck.of(whole, table.orElseThrow(IOException::new), ComplianceRequest.DEFAULT).decision();
+            return ComplianceCheck.of(whole, table.orElseThrow(IOException::new), request).decision();
         } catch (IOException gone) {
             return Decision.unreadable("a file could not be read a second time.");
         }

@@ -107,6 +107,13 @@ public final class CompliancePackage {
         return writeWith(verdicts, folder, prefix, period, report, more, exitCode, facts);
     }
 
+    /** Writes the package of the whole log, with a verdict that has options. */
+    public static String writeWhole(OutputFolder folder, CaptureInput capture, AuditReport report, ComplianceRequest request,
+        int exitCode, RunFacts facts) throws OutputRefused, IOException {
+        PeriodTables whole = PeriodTables.of(capture, List.of(), Authorizer.UNKNOWN, false);
+        return writeWith(ComplianceCheck.all(report, request), folder, "", whole, report, Set.of(), exitCode, facts);
+    }
+
     /** Writes the package of a period whose verdicts are decided already. */
     @SuppressWarnings("exports")
     public static String writeWith(List<ClusterVerdict> verdicts, OutputFolder folder, String prefix, PeriodTables period,
