@@ -65,7 +65,8 @@ public final class AwayAtEnd {
         boolean countsAsUp = end.broker() == Broker.Phase.ONLINE
             || end.broker() == Broker.Phase.UNREGISTERED && end.vote() != NodeEnd.Vote.NONE;
         return end.state() == NodeEnd.State.DOWN && countsAsUp && histories.isAnySeenRunning()
-            && incidents(end.id()).isEmpty() && histories.chronicle().lasting(end.id()).isEmpty();
+            && incidents(end.id()).isEmpty() && histories.chronicle().lasting(end.id()).isEmpty()
+            && ClusterEnd.of(analysis).nodes().stream().anyMatch(other -> other.state() != NodeEnd.State.DOWN);
     }
 
     /** The incidents for which a node is still away. */

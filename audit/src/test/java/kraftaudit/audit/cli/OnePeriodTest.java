@@ -98,6 +98,7 @@ class OnePeriodTest {
             ? captures().flatMap(one -> Stream.of("--stopped", "--running").map(state -> Arguments.of(one, state)))
             : Stream.of(Arguments.of(Path.of("src/test/members/static-rolled-in-rounds.tar.xz"), "--stopped=2"),
                 Arguments.of(Path.of("src/test/members/static-shrunk.tar.xz"), "--stopped"),
+                Arguments.of(Path.of("src/test/members/stopped-broker-lists-leaver.tar.xz"), "--running"),
                 Arguments.of(Captures.folder("crash-after-reassignment"), "--running"));
     }
 
