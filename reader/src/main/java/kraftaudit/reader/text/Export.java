@@ -33,11 +33,12 @@ final class Export {
             throw new IOException(Base64Log.ADVICE);
         }
         List<Line> raw = lines(Export::raw, sample);
+        boolean hasEntriesInside = hasEntriesInside(raw);
         // A JSON document can be a single line.
-        boolean mayHaveRecords = raw.size() == 1 || hasEntriesInside(raw) || raw.stream().limit(2).anyMatch(Export::hasTag);
+        boolean mayHaveRecords = raw.size() == 1 || hasEntriesInside || raw.stream().limit(2).anyMatch(Export::hasTag);
         Optional<Unpacking> special = mayHaveRecords ? ofRecords(raw, sample) : Optional.empty();
         if (special.isEmpty()) {
-            special = ofLines(raw, sample);
+            special = ofLines(raw, hasEntriesInside, sample);
         }
         Unpacking unpacking = special.orElse(in -> raw(in).unwrapped(Wrapped::of));
         boolean newestFirst = NewestFirst.isOrderOf(lines(unpacking, sample));
@@ -69,11 +70,12 @@ final class Export {
         return YamlRecords.field(text.toString()).map(name -> in -> new YamlRecords(Lines.reader(in), name));
     }
 
-    private static Optional<Unpacking> ofLines(List<Line> raw, byte[] sample) {
+    private static Optional<Unpacking> ofLines(List<Line> raw, boolean rawHasEntriesInside, byte[] sample) {
         Optional<LineWidth> width = LineWidth.of(raw);
         Unpacking whole = in -> width.isPresent() ? width.get().rejoined(raw(in)) : raw(in);
         List<Line> lines = width.isPresent() ? lines(whole, sample) : raw;
-        Optional<Prefix> prefix = hasEntriesInside(lines) ? Prefix.learn(lines) : Optional.empty();
+        boolean mayHavePrefix = width.isPresent() ? hasEntriesInside(lines) : rawHasEntriesInside;
+        Optional<Prefix> prefix = mayHavePrefix ? Prefix.learn(lines) : Optional.empty();
         if (prefix.isPresent()) {
             return Optional.of(in -> whole.open(in).unwrapped(prefix.get()::remove));
         }

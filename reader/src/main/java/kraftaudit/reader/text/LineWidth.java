@@ -18,6 +18,9 @@ record LineWidth(int columns, int tab, String glue) {
 
     /** Empty unless several lines go on in the next one. */
     static Optional<LineWidth> of(List<Line> sample) {
+        if (sample.stream().anyMatch(line -> line.text().length() > WIDEST)) {
+            return Optional.empty();
+        }
         LineWidth onScreen = widest(sample, TAB);
         LineWidth inCharacters = widest(sample, 1);
         LineWidth width = inCharacters.fullLines(sample) > onScreen.fullLines(sample) ? inCharacters : onScreen;
