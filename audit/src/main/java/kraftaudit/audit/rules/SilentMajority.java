@@ -20,6 +20,8 @@ import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Member;
 import kraftaudit.replay.members.Quorum;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
 
 /** Part of E13: voters ask for votes in vain. With pre-vote they raise no epoch, so only their text logs show it. */
 final class SilentMajority {
@@ -34,29 +36,50 @@ final class SilentMajority {
             return;
         }
         Quorum quorum = members.quorum().orElseThrow();
-        List<Integer> missing = quorum.voters(Member::isAway);
-        Nodes nodes = Nodes.of(analysis);
-        List<Integer> down = quorum.voters(voter -> voter.process() == Member.Process.DOWN);
-        List<Integer> silent = Ids.minus(missing, down);
-        // Voters that are only out of reach can have a leader among themselves.
-        boolean isCertain = !nodes.quorum().worksWithout(Ids.union(asking, down));
-        String found = (isCertain ? "the quorum has no leader: " : nodes.name(asking) + " cannot find or elect a leader: ")
-            + nodes.name(missing) + Names.verb(missing.size(), "does", "do") + " not answer";
-        Assessment assessment = Assessment.of(Urgency.DOWN, RootCause.Shared.NODES_DOWN, IncidentWords.sentence(found))
-            .joining(sameAbsences(analysis, missing)).as(Assessment.Role.CAUSE).about(missing).at(analysis.last().timestamp())
+        // A voter with a known fault keeps its own diagnosis.
+        List<Integer> unexplained = quorum.voters(voter -> voter.isAway()
+            && Histories.of(analysis).chronicle().lasting(voter.id()).isEmpty());
+        List<Integer> suspects = unexplained.isEmpty() ? asking : unexplained;
+        String found = headline(Nodes.of(analysis), quorum, asking);
+        Assessment assessment = Assessment.of(Urgency.DOWN, SilentMajority.class, IncidentWords.sentence(found))
+            .joining(sameAbsences(analysis, unexplained)).as(Assessment.Role.CAUSE).about(suspects)
+            .blaming(new Blame(CauseKind.NOT_SHOWN, suspects)).at(analysis.last().timestamp())
             .because("An election needs " + Quorum.majorityOf(quorum.voters()) + " of the " + quorum.voters().size()
                 + " voters. The last metadata record is from " + TimeWords.second(analysis.last().timestamp()) + ".")
-            .needs(down.isEmpty() ? List.of() : List.of(Action.start(down)));
+            .needs(steps(analysis, asking, unexplained, down(quorum)));
+        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(assessment));
+    }
+
+    private static List<Integer> down(Quorum quorum) {
+        return quorum.voters(voter -> voter.process() == Member.Process.DOWN);
+    }
+
+    private static String headline(Nodes nodes, Quorum quorum, List<Integer> asking) {
+        List<Integer> missing = quorum.voters(Member::isAway);
+        String silent = nodes.name(missing) + Names.verb(missing.size(), "does", "do") + " not answer";
+        // Voters that are only out of reach can have a leader among themselves.
+        if (nodes.quorum().worksWithout(Ids.union(asking, down(quorum)))) {
+            return nodes.name(asking) + " cannot find or elect a leader: " + silent;
+        }
+        String others = nodes.quorum().worksWithout(missing) ? ", and " + nodes.name(asking) + " cannot win an election" : "";
+        return "the quorum has no leader: " + silent + others;
+    }
+
+    private static List<Action> steps(Analysis analysis, List<Integer> asking, List<Integer> missing, List<Integer> down) {
+        List<Action> steps = new ArrayList<>();
+        List<Integer> stopped = Ids.common(missing, down);
+        if (!stopped.isEmpty()) {
+            steps.add(Action.start(stopped));
+        }
+        List<Integer> silent = Ids.minus(missing, down);
         // Rule H12 asks about the others.
         List<Integer> unasked = Ids.those(silent, id -> Histories.of(analysis).node(id).unanswered().isEmpty());
         if (!unasked.isEmpty()) {
-            assessment = assessment.needs(AbsenceSteps.askWhetherRunning(unasked));
+            steps.add(AbsenceSteps.askWhetherRunning(unasked));
         }
-        if (!silent.isEmpty()) {
-            assessment = assessment.needs(Action.of(Action.Type.FOLLOW_UP, Ids.union(asking, silent),
-                "Check server.log, the GC log and the system logs for a pause or a network fault on either side."));
-        }
-        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(assessment));
+        steps.add(Action.of(Action.Type.FOLLOW_UP, Ids.union(asking, silent),
+            "Check server.log, the GC log and the system logs for a pause or a network fault on either side."));
+        return steps;
     }
 
     /** What else reports that these voters are away. */
