@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,16 +36,21 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.written.Captures;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.api.FxToolkit;
 
 /** The window's model has the times, offsets and outcomes that the commands print, on every packed capture. */
-@ExtendWith(ApplicationExtension.class)
 class SameAsCommandsTest {
     /** The last number in the first sentence about the high watermark is its upper bound. */
     private static final Pattern AT_MOST = Pattern.compile("high watermark was (?:at most |between \\S+ and )?([0-9,]*[0-9])");
+
+    /** The model needs the window's thread, but no stage for each case. */
+    @BeforeAll
+    static void startToolkit() throws TimeoutException {
+        FxToolkit.registerPrimaryStage();
+    }
 
     static Stream<String> captures() throws IOException {
         try (Stream<Path> files = Stream.concat(Files.walk(Path.of("../audit/src/test")), Files.walk(Path.of("../samples")))) {

@@ -14,7 +14,6 @@ import java.util.Random;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.DecoderOracleTest.TypeVersion;
-import kraftaudit.written.Sweep;
 import org.apache.kafka.common.metadata.MetadataJsonConverters;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
@@ -52,7 +51,7 @@ class DecodedRecordTest {
         Random random = new Random(is.toString().hashCode() + 1);
         RandomRecords records = new RandomRecords(random);
         int read = 0;
-        for (int i = 0; i < Sweep.of(500); i++) {
+        for (int i = 0; i < 500; i++) {
             byte[] damaged = DecoderOracleTest.damage(DecoderOracleTest.value(DecoderOracleTest.message(records, is),
                 is.version()), random);
             JsonBytes printed = new JsonBytes();
@@ -66,7 +65,7 @@ class DecodedRecordTest {
                 assertHolds(DecoderOracleTest.tree(printed.toString()), values, DecodedRecord.ROOT);
             }
         }
-        assertTrue(read > Sweep.of(5), "no test at all: " + read);
+        assertTrue(read > 5, "no test at all: " + read);
     }
 
     private Optional<String> refused(byte[] value, FieldVisitor sink) {

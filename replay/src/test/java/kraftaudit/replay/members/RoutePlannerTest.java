@@ -92,7 +92,7 @@ class RoutePlannerTest {
         Set<Object> unseen = new HashSet<>();
         Stream.of(Trait.values(), Role.values(), Phase.values(), Process.values(), Disk.values(), Log.values(), Kind.values())
             .forEach(all -> unseen.addAll(List.of(all)));
-        for (int i = 0; i < (WHOLE ? 60_000 : Sweep.of(3_000)); i++) {
+        for (int i = 0; i < (WHOLE ? 60_000 : 3_000); i++) {
             Quorum quorum = anyState();
             int sets = 1 << quorum.ids(Member::isController).size();
             Target chosen = States.target(quorum, random.nextInt(1, sets),
