@@ -20,6 +20,7 @@ import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.VoterSpan;
 
 /** The results for stretches that lack their records or their voters. Several controls need both. */
 final class MissingEvidence {
@@ -50,7 +51,7 @@ final class MissingEvidence {
             return records(stretch, period);
         }
         VoterAnswer answer = stretch.facts().get().voters();
-        String unknown = "The voters are unknown " + during(stretch, period) + ", because ";
+        String unknown = "The voters are unknown " + during(withSameVoters(stretch, period), period) + ", because ";
         if (answer.span().source() != VoterSource.STATIC) {
             return Judgement.incomplete(unknown + answer.span().why() + ".", ADD_OLDER_COPY).during(Extent.of(stretch));
         }
@@ -64,6 +65,17 @@ final class MissingEvidence {
             ? " If that does not help, you can state the voters with --static-voters." : "";
         return Judgement.incomplete(unknown + why + ".",
             NextStep.of("Add the server.log of " + leader + directory + "." + statement)).during(Extent.of(stretch));
+    }
+
+    /** The history also has a new row where only the proof changes. A reason names the whole time for which it holds. */
+    private static QuorumRow withSameVoters(QuorumRow stretch, HistoryCoverage period) {
+        VoterSpan own = stretch.facts().orElseThrow().voters().span();
+        Predicate<QuorumRow> isSame = row -> row.facts().filter(facts -> !facts.namesVoters())
+            .map(facts -> facts.voters().span()).filter(span -> span.from() == own.from()).isPresent();
+        List<QuorumRow> same = period.rows().stream().filter(row -> row == stretch || isSame.test(row)).toList();
+        QuorumRow first = same.get(0);
+        QuorumRow last = same.get(same.size() - 1);
+        return new QuorumRow(first.from(), last.until(), first.first(), last.last(), stretch.place(), stretch.facts(), List.of());
     }
 
     static Ruling records(QuorumRow stretch, HistoryCoverage period) {

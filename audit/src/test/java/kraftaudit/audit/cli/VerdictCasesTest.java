@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
@@ -232,5 +233,12 @@ class VerdictCasesTest {
     @Test
     void aWrongStatementIsNotAnOpenChange() {
         assertFalse(run("check --static-voters 7,8,9", capture("aged-static")).flat().contains("is not finished"));
+    }
+
+    @Test
+    void oneTimeOfUnknownVotersIsOneReason() {
+        String screen = run("check", capture("static-followers-pass")).flat();
+        assertEquals(1, Pattern.compile("unknown from \\S+ \\S+Z to \\S+Z").matcher(screen).results().map(found -> found.group())
+            .distinct().count(), screen);
     }
 }
