@@ -33,8 +33,6 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
-import kraftaudit.replay.copy.EpochRange;
-import kraftaudit.replay.copy.HeldOffsets;
 
 /**
  * The history of one cluster's quorum. The text, the tables, the window, the picture and the compliance check all print this.
@@ -145,17 +143,13 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             return Optional.empty();
         }
         Branch main = cluster.cluster().main().orElseThrow();
-        HeldOffsets held = main.held();
         long missing = gap.first().orElseThrow() - 1;
-        if (missing < held.startOffset() || missing >= held.endOffset()) {
-            return Optional.empty();
-        }
-        EpochRange after = held.atOrAbove(missing);
-        if (held.epochAt(held.endBelow(missing) - 1).orElseThrow() != after.epoch()) {
+        if (Watermarks.epochAcrossGap(main.held(), missing).isEmpty()) {
             return Optional.empty();
         }
         // kraft.version never falls, so a quorum that is static after the gap was static within it.
-        return new Watermarks(cluster.cluster(), main).at(after.baseOffset() + 1).filter(VoterAnswer::isElected);
+        return new Watermarks(cluster.cluster(), main).at(main.held().atOrAbove(missing).baseOffset() + 1)
+            .filter(VoterAnswer::isElected);
     }
 
     /** Where the voters are known and the log is proven. High watermarks that two quorums dispute are left out. */

@@ -204,17 +204,20 @@ public final class Watermarks {
     }
 
     /** Epochs never fall, so a missing record between two records of one epoch has that epoch too. */
+    public static OptionalInt epochAcrossGap(HeldOffsets held, long missing) {
+        if (missing <= held.startOffset() || missing >= held.endOffset()) {
+            return OptionalInt.empty();
+        }
+        OptionalInt after = OptionalInt.of(held.atOrAbove(missing).epoch());
+        return held.epochAt(held.endBelow(missing) - 1).equals(after) ? after : OptionalInt.empty();
+    }
+
     private OptionalInt epochBelow(long highWatermark) {
         long offset = Math.max(0, highWatermark - 1);
         HeldOffsets held = branch.held();
-        if (held.epochAt(offset).isPresent()) {
-            return held.epochAt(offset);
-        }
-        if (offset > held.startOffset() && offset < held.endOffset()) {
-            OptionalInt after = OptionalInt.of(held.atOrAbove(offset).epoch());
-            if (held.epochAt(held.endBelow(offset) - 1).equals(after)) {
-                return after;
-            }
+        OptionalInt epoch = held.epochAt(offset).isPresent() ? held.epochAt(offset) : epochAcrossGap(held, offset);
+        if (epoch.isPresent()) {
+            return epoch;
         }
         return cluster.copies().stream().flatMap(copy -> copy.checkpoints().stream()).map(CheckpointFacts::id)
             .filter(id -> id.endOffset() == highWatermark).mapToInt(CheckpointId::epoch).findFirst();
