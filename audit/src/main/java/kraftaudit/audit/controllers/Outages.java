@@ -37,6 +37,7 @@ final class Outages {
     private static final long SKEW_MS = 2_500;
     private static final long COPYING_MS = 30_000;
     private static final Set<State> ENDED = EnumSet.of(State.DOWN, State.HALTED, State.FAILED_START);
+    private static final Set<NodeEnd.Vote> RUNS_WITHOUT_VOTE = EnumSet.of(NodeEnd.Vote.OTHER_SIDE, NodeEnd.Vote.OTHER_DISK);
     private static final Set<Notice.Type> BROKER_STOPS = EnumSet.of(Notice.Type.CONTROLLED_SHUTDOWN, Notice.Type.FAILURE,
         Notice.Type.DOWN);
 
@@ -156,7 +157,7 @@ final class Outages {
             long missed = calls.map(failed -> Math.min(end, Math.max(lastSign, failed.first().millis()))).orElse(since);
             add(Type.UNKNOWN, lastSign, missed, CauseKind.NOT_SHOWN, line);
             add(Type.UNREACHABLE, missed, Outage.OPEN, state.cause(), line.or(() -> calls.map(FailedCalls::line)));
-        } else if (endsEarly(state, lastSign) || state.isLostVote() && state.vote() != NodeEnd.Vote.OTHER_SIDE) {
+        } else if (endsEarly(state, lastSign) || state.isLostVote() && !RUNS_WITHOUT_VOTE.contains(state.vote())) {
             add(Type.UNKNOWN, Math.min(lastSign, end), Outage.OPEN, CauseKind.NOT_SHOWN, line);
         }
     }

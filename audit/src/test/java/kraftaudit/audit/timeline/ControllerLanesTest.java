@@ -141,4 +141,11 @@ class ControllerLanesTest {
         assertTrue(svg.contains(">1,000 elections</text>"));
         assertEquals(8, Pattern.compile(">leader 111 times</text>").matcher(svg).results().count());
     }
+
+    /** Controller 2 runs on a new disk, and has not been removed and added again. */
+    @Test
+    void aVoterWithANewDiskBecomesAnObserver() throws Exception {
+        Timeline timeline = timeline(Captures.unpacked(Path.of("src/test/verdicts/expected-voter-has-new-disk.tar.xz")));
+        assertEquals(List.of("voter", "restarted (voter)", "restarted (observer)", "observer"), labels(timeline, "controller 2"));
+    }
 }
