@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kraftaudit.audit.WrittenCapture;
+import kraftaudit.written.Captures;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,5 +129,17 @@ class OnlyWhatFilesShowTest {
         String said = Ran.run("audit", folder.toString()).flat();
         assertHas(said, "1 rolling restart");
         assertEquals(reported, said.contains("controller 3 restarted without a prompt handover"), said);
+    }
+
+    /** Confluent's distributions have Kafka's tools without the suffix. */
+    @Test
+    void theToolsAreNamedAsInTheReleaseThatWroteTheLogs() throws IOException {
+        Captures.unpack(Path.of("src/test/causes/leader-lacked-majority.tar.xz"), folder);
+        assertHas(Ran.run("audit", folder.toString()).flat(), "kafka-metadata-quorum.sh --bootstrap-controller");
+        for (int node = 1; node <= 4; node++) {
+            Path log = folder.resolve("node" + node + "/server.log");
+            Files.writeString(log, Files.readString(log).replace("Kafka version: 4.1.0", "Kafka version: 8.1.0-ccs"));
+        }
+        assertHas(Ran.run("audit", folder.toString()).flat(), "kafka-metadata-quorum --bootstrap-controller");
     }
 }
