@@ -74,8 +74,6 @@
     <junit.version>5.14.5</junit.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>
-    <!-- The profile sweeps, which CI runs, turns it on. -->
-    <checkstyle.skip>true</checkstyle.skip>
     <checkstyle.version>12.3.1</checkstyle.version>
     <testfx.version>4.0.18</testfx.version>
     <monocle.version>17.0.10</monocle.version>
@@ -369,44 +367,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Checkstyle, once for the whole tree with its tests and samples. Its Ant task can take exempt files from a list. -->
-      <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <inherited>false</inherited>
-        <dependencies>
-          <dependency>
-            <groupId>com.puppycrawl.tools</groupId>
-            <artifactId>checkstyle</artifactId>
-            <version>${checkstyle.version}</version>
-          </dependency>
-        </dependencies>
-        <executions>
-          <execution>
-            <id>checkstyle</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${checkstyle.skip}</skip>
-              <target>
-                <taskdef name="checkstyle" classname="com.puppycrawl.tools.checkstyle.ant.CheckstyleAntTask" />
-                <!-- Two halves, so that both cores work. -->
-                <parallel>
-                  <checkstyle config="${project.basedir}/.ci/checkstyle.xml" maxWarnings="0">
-                    <fileset dir="${project.basedir}" includes="audit/src/main/**/*.java,reader/**/*.java" excludes="**/target/**"
-                             excludesfile="${project.basedir}/.ci/checkstyle-exempt.txt" />
-                  </checkstyle>
-                  <checkstyle config="${project.basedir}/.ci/checkstyle.xml" maxWarnings="0">
-                    <fileset dir="${project.basedir}" includes="**/*.java" excludes="**/target/**,audit/src/main/**,reader/**"
-                             excludesfile="${project.basedir}/.ci/checkstyle-exempt.txt" />
-                  </checkstyle>
-                </parallel>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
@@ -439,11 +399,45 @@
     <profile>
       <!-- Checkstyle, and the long sweeps with all their captures and seeds: mvn -B -Psweeps verify -->
       <id>sweeps</id>
-      <properties>
-        <checkstyle.skip>false</checkstyle.skip>
-      </properties>
       <build>
         <plugins>
+          <!-- Checkstyle, once for the whole tree with its tests and samples. Its Ant task can take exempt files from a list. -->
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <inherited>false</inherited>
+            <dependencies>
+              <dependency>
+                <groupId>com.puppycrawl.tools</groupId>
+                <artifactId>checkstyle</artifactId>
+                <version>${checkstyle.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>checkstyle</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <taskdef name="checkstyle" classname="com.puppycrawl.tools.checkstyle.ant.CheckstyleAntTask" />
+                    <!-- Two halves, so that both cores work. -->
+                    <parallel>
+                      <checkstyle config="${project.basedir}/.ci/checkstyle.xml" maxWarnings="0">
+                        <fileset dir="${project.basedir}" includes="audit/src/main/**/*.java,reader/**/*.java" excludes="**/target/**"
+                                 excludesfile="${project.basedir}/.ci/checkstyle-exempt.txt" />
+                      </checkstyle>
+                      <checkstyle config="${project.basedir}/.ci/checkstyle.xml" maxWarnings="0">
+                        <fileset dir="${project.basedir}" includes="**/*.java" excludes="**/target/**,audit/src/main/**,reader/**"
+                                 excludesfile="${project.basedir}/.ci/checkstyle-exempt.txt" />
+                      </checkstyle>
+                    </parallel>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
