@@ -309,7 +309,7 @@ public final class QuorumWords {
             return "The files do not show whether the last " + (open == 1 ? "record was committed, but it does"
                 : Names.count(open, "record") + " were committed, but they do") + " not change the voters.";
         }
-        return "The log is committed, or can no longer be lost, up to "
+        return "The log is proven up to "
             + (open == 0 ? "its end" : "high watermark " + Names.number(main.provenEnd()))
             + (open > 0 ? " of " + Names.number(main.held().endOffset()) : "")
             + (whole ? "" : ", except for " + Undecided.beforeGaps(main)) + ".";
