@@ -12,14 +12,17 @@ import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.MissedFetches;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.state.Change;
 
 /**
@@ -30,10 +33,11 @@ import kraftaudit.replay.state.Change;
  * @param changes    what people changed in the period
  * @param brokers    the ids of all the cluster's brokers
  * @param lostMajorities for a period without a leader, sentences on the voters that the leader lacked
+ * @param truncatedChanges how many lost voter changes of the period only the text logs still show
  */
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
     List<Unrecorded> unrecorded, List<Change> changes, Replicas replicas, List<Integer> brokers,
-                              Map<Incident, List<String>> lostMajorities) {
+                              Map<Incident, List<String>> lostMajorities, long truncatedChanges) {
 
     /** All of them, or those of the period to which the analysis was narrowed. */
     public static ChosenIncidents of(Analysis period) {
@@ -49,7 +53,14 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(), incidents,
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),
             period.journal().changes().stream().filter(filter::wants).toList(), period.replicas(),
-            Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities));
+            Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities), truncatedChanges(period));
+    }
+
+    private static long truncatedChanges(Analysis period) {
+        return Reconfigurations.of(period.whole()).all().stream()
+            .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
+            .filter(change -> change.source() == Reconfiguration.Source.TEXT_LOG)
+            .filter(change -> Interval.at(change.timestamp().orElse(-1)).overlaps(period.times())).count();
     }
 
     /** The highest severity that the audit gives these faults. Each of them is at least a note. */

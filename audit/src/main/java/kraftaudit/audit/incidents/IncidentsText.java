@@ -46,6 +46,10 @@ public final class IncidentsText {
             page.heading("Not recorded in the metadata log");
             unrecorded.forEach(line -> page.line(2, 4, line));
         }
+        if (chosen.truncatedChanges() > 0) {
+            page.blank().line(0, 2, "The text logs also show " + English.count(chosen.truncatedChanges(), "lost voter change")
+                + ". See `kraft-audit voters --changes`.");
+        }
         RoutineWords.line(chosen.incidents(), chosen.changes()).ifPresent(line -> page.blank().line(0, 2, "Routine: " + line));
         chosen.incidents().stream().filter(routine -> details && routine.planned()).forEach(routine ->
             page.line(2, 4, TimeWords.second(routine.from().timestamp()) + "  " + IncidentWords.duration(routine) + "  "

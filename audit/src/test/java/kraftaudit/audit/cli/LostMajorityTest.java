@@ -25,6 +25,7 @@ class LostMajorityTest {
         incidents | causes/leader-lacked-majority  | Controller 1 was down; controller 3 was frozen.
         audit     | causes/leader-lacked-majority  | On controller 3: Separately, find out why Kafka froze
         audit     | causes/leader-copied-early     | Controller 3 leading since 07:35:24Z
+        incidents | causes/leader-and-voter-frozen | The text logs also show 2 lost voter changes
         incidents | members/phantom-voter          | no fetch from controllers 10001 and 11001
         """)
     void theAbsentVotersAreNamed(String command, String name, String words) {
