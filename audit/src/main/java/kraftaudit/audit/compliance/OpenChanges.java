@@ -78,7 +78,8 @@ final class OpenChanges {
     /** A text log can reach further back than the metadata log, and then does not decide every old change. */
     private Optional<Ruling> undecided(Reconfiguration change, Extent written) {
         long start = whole.coverage().rows().get(0).first().orElse(0);
-        if (change.outcome() != Reconfiguration.Outcome.UNDECIDED || change.offset().orElseThrow() + 1 < start) {
+        boolean isBeforeLog = change.source() == Reconfiguration.Source.TEXT_LOG && change.offset().orElse(start) + 1 < start;
+        if (change.outcome() != Reconfiguration.Outcome.UNDECIDED || isBeforeLog) {
             return Optional.empty();
         }
         Branch main = cluster.main().orElseThrow();
