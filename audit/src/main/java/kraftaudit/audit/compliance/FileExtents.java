@@ -23,8 +23,10 @@ final class FileExtents {
     FileExtents(CaptureHistory cluster) {
         for (CopyHistory copy : cluster.copies()) {
             List<Scan> segments = copy.scan().segments();
-            // Without a record, nothing confirms the names of its segments.
-            long start = copy.held().isEmpty() ? Long.MIN_VALUE : start(segments.get(0));
+            // Kafka's .deleted segments only count beside a live one. Without a record there, the whole copy is in doubt.
+            boolean hasLiveRecord = !copy.held().isEmpty() && copy.scan().keptSegments().stream()
+                .flatMap(segment -> segment.regions().stream()).anyMatch(Run.class::isInstance);
+            long start = hasLiveRecord ? start(segments.get(0)) : Long.MIN_VALUE;
             long end = endsWithItsLog(copy, cluster) ? copy.held().endOffset()
                 : laterCopies(copy, cluster).filter(later -> endsWithItsLog(later, cluster))
                     .mapToLong(later -> later.held().endOffset()).findFirst().orElse(Long.MAX_VALUE);
@@ -33,7 +35,7 @@ final class FileExtents {
             copy.scan().bootstraps().forEach(file -> byFile.put(file.file().name(), all));
             for (int i = 0; i < segments.size(); i++) {
                 long next = i + 1 < segments.size() ? start(segments.get(i + 1)) : end;
-                byFile.put(segments.get(i).file().name(), Extent.of(i == 0 ? start : start(segments.get(i)), next));
+                byFile.put(segments.get(i).file().name(), Extent.of(hasLiveRecord ? start(segments.get(i)) : start, next));
             }
             // A checkpoint has the state for the records after it. The oldest one is also the only source for those before it.
             List<Scan> checkpoints = copy.scan().checkpoints();
