@@ -41,14 +41,15 @@ public final class ComplianceCheck {
     /** What rules out an answer for expected-voters if it lasts until the end of the period. */
     private final List<Ruling> doubts;
 
-    private ComplianceCheck(AuditReport report, QuorumTable whole, ComplianceRequest request) throws IOException {
+    private ComplianceCheck(AuditReport report, QuorumTable whole, ComplianceRequest request, List<Ruling> wipes)
+            throws IOException {
         this.whole = whole;
         CaptureHistory cluster = whole.cluster().cluster();
         FileExtents files = new FileExtents(cluster);
         log = new Extents(cluster);
         majorities = new Majorities(whole);
         changes = new ChangesCompleted(whole, request, log);
-        controls.put(Control.ONE_HISTORY, new OneHistory(whole, majorities, log));
+        controls.put(Control.ONE_HISTORY, new OneHistory(whole, majorities, log, wipes));
         controls.put(Control.VOTERS_KNOWN, new VotersKnown(whole));
         controls.put(Control.CHANGES_COMPLETED, changes);
         controls.put(Control.CLUSTER_ID_RECORDED, new ClusterIdRecorded(whole));
@@ -88,19 +89,21 @@ public final class ComplianceCheck {
     /** @param whole the table of one of the report's clusters, for all of its log */
     public static ClusterVerdict of(AuditReport report, QuorumTable whole, ComplianceRequest request) throws IOException {
         Optional<CaptureInput> oneLog = LogOfPeriod.of(report, whole.cluster(), request);
-        if (oneLog.isEmpty()) {
-            return of(report, whole, request, List.of());
+        Optional<CaptureInput> judged = oneLog.or(() -> LogOfPeriod.beforeWipe(report, whole.cluster()));
+        if (judged.isEmpty()) {
+            return of(report, whole, request, List.of(), List.of());
         }
-        AuditReport own = applyRules(oneLog.get());
-        return of(own, QuorumTable.of(own.clusters().get(0)), request,
-            new OtherHistories(whole.cluster().analysis()).secondLog().toList());
+        AuditReport own = applyRules(judged.get());
+        QuorumTable table = QuorumTable.of(own.clusters().get(0));
+        List<Ruling> wipe = new OtherHistories(whole.cluster().analysis()).secondLog().toList();
+        return oneLog.isPresent() ? of(own, table, request, List.of(), wipe) : of(own, table, request, wipe, List.of());
     }
 
-    /** @param outside what is known to lie outside the period */
-    private static ClusterVerdict of(AuditReport report, QuorumTable whole, ComplianceRequest request, List<Ruling> outside)
-            throws IOException {
-        ComplianceCheck check = new ComplianceCheck(report, whole, request);
-        Rulings rulings = check.decide(request).withOutside(outside);
+    /** The two lists have the wipes that only copies outside the report show. */
+    private static ClusterVerdict of(AuditReport report, QuorumTable whole, ComplianceRequest request, List<Ruling> wipesInPeriod,
+            List<Ruling> wipesOutside) throws IOException {
+        ComplianceCheck check = new ComplianceCheck(report, whole, request, wipesInPeriod);
+        Rulings rulings = check.decide(request).withOutside(wipesOutside);
         boolean mayPassInPart = rulings.verdict() == Result.INCOMPLETE && report.clusters().size() == 1;
         List<NextStep> periods = mayPassInPart ? new PassingPeriods(check, check.log, request).within(rulings) : List.of();
         return new VerdictWords(rulings, check.controls).verdict(whole, request, check.changes.caveat(rulings.period()), periods);

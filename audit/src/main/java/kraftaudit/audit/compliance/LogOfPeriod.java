@@ -12,13 +12,15 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.ComplianceRequest;
-import kraftaudit.audit.compliance.SuccessiveLogs.Log;
+import kraftaudit.audit.history.SuccessiveLogs;
+import kraftaudit.audit.history.SuccessiveLogs.Log;
 import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.lives.LoggedLists;
@@ -49,6 +51,21 @@ final class LogOfPeriod {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Logs that share no offset are joined by their offsets, so that the newer one comes first and the times run backwards. A
+     * period across that wipe is then judged by the oldest log. Empty in any other case.
+     */
+    static Optional<CaptureInput> beforeWipe(AuditReport report, ClusterReport cluster) {
+        CaptureHistory whole = cluster.cluster();
+        boolean runsBackwards = whole.main().map(main -> new LogClock(whole, main))
+            .filter(clock -> clock.start().orElse(0) > clock.end().orElse(0)).isPresent();
+        List<Log> logs = runsBackwards && report.clusters().size() == 1 ? new SuccessiveLogs(whole).all() : List.of();
+        if (logs.size() < 2) {
+            return Optional.empty();
+        }
+        return Optional.of(without(logs.subList(1, logs.size()), report, cluster)).filter(one -> one.clusters().size() == 1);
     }
 
     /** A node that was not copied again may still use the earlier log. */

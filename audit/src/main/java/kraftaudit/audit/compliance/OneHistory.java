@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.compliance.Majorities.Majority;
 import kraftaudit.audit.quorum.Extent;
@@ -23,8 +24,11 @@ final class OneHistory implements PeriodControl {
     private final QuorumTable whole;
     private final Majorities majorities;
     private final Extents log;
+    private final List<Ruling> wipes;
 
-    OneHistory(QuorumTable whole, Majorities majorities, Extents log) {
+    /** @param wipes those that copies outside the table show */
+    OneHistory(QuorumTable whole, Majorities majorities, Extents log, List<Ruling> wipes) {
+        this.wipes = wipes;
         this.whole = whole;
         this.majorities = majorities;
         this.log = log;
@@ -32,7 +36,7 @@ final class OneHistory implements PeriodControl {
 
     @Override
     public List<Ruling> objections() {
-        return new OtherHistories(whole.cluster().analysis()).all();
+        return Stream.concat(wipes.stream(), new OtherHistories(whole.cluster().analysis()).all().stream()).toList();
     }
 
     @Override

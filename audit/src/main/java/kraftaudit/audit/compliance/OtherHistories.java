@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.When;
+import kraftaudit.audit.history.SuccessiveLogs;
 import kraftaudit.audit.history.WipedMetadata;
 import kraftaudit.audit.members.DuplicateControllers;
 import kraftaudit.audit.members.Members;
@@ -72,12 +72,11 @@ final class OtherHistories {
     /** Conflicting records or a repeated election rule out a wrong clock. */
     Stream<Ruling> secondLog() {
         return logs.restart().stream().map(restart -> {
-            String again = "The metadata log begins again at a lower offset" + When.text(" at ", restart.later().first());
+            String again = restart.summary();
             boolean isCertain = Split.all(cluster).stream().anyMatch(this::isWipe) || repeatedElections().findAny().isPresent();
             Judgement judgement = isCertain ? Judgement.fail(again + ", so it was wiped.", separately())
                 : Judgement.incomplete(again + ". It was wiped, unless a clock was set back.", separately());
-            return judgement.shownBy(restart.later().copy().id().name() + " has later records than "
-                + restart.earlier().copy().id().name() + ", at lower offsets").during(Extent.ALWAYS);
+            return judgement.shownBy(restart.evidence()).during(Extent.ALWAYS);
         });
     }
 

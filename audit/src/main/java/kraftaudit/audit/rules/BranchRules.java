@@ -17,12 +17,14 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.history.SuccessiveLogs;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.start.Joint;
@@ -107,12 +109,23 @@ final class BranchRules {
                 .forEach(copy -> verdict.broken(NOTE, Where.copy(copy.id().name()).atOffset(0), "cluster id " + id, "one history",
                     "the log of " + copy.id().name() + " begins with the election of another leader",
                     List.of(ownElection(copy, 1))));
+            clusters.stream().filter(cluster -> !cluster.conflict() && joints.isEmpty())
+                .flatMap(cluster -> new SuccessiveLogs(cluster).restart().stream())
+                .forEach(restart -> verdict.broken(NOTE, Where.copy(restart.later().copy().id().name()), "cluster id " + id,
+                    "one history", restart.evidence(), List.of(begunAgain(restart))));
             if (clusters.size() > 1 && joints.isEmpty()) {
                 verdict.broken(Where.nowhere(), "cluster id " + id, "one history",
                     clusters.size() + " histories that share no record: "
                     + String.join(" versus ", clusters.stream().map(BranchRules::labels).toList()));
             }
         });
+    }
+
+    private static Assessment begunAgain(SuccessiveLogs.Restart restart) {
+        return Assessment.of(Urgency.AT_RISK, SuccessiveLogs.class, restart.summary() + ". It was wiped, unless a clock was set "
+                + "back.").at(restart.later().first()).because("The copy " + restart.evidence() + ".")
+            .needs(Action.of(Action.Type.CHECK, "Keep the earlier copies. Audit them and the later ones separately, because the "
+                + "other results here can mix both logs."));
     }
 
     private static Assessment ownElection(CopyHistory copy, long sameFrom) {

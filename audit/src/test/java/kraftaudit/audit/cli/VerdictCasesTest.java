@@ -115,6 +115,8 @@ class VerdictCasesTest {
         static-change-unlisted     | voters --changes       | from 1, 2, 3 to 1, 2, 4
         static-change-unlisted     | voters --at 400        | : 1, 2, 3 (
         gap-within-one-epoch       | voters --changes       | the static voters cannot have changed
+        aged-log-wiped             | audit                  | AT RISK The metadata log begins again at a lower offset
+        aged-log-wiped             | check                  | 07:28:58Z to 2027-01-01 07:30:46Z
         partial-wipe               | voters                 | has 2 histories that share no record
         short-retention            | check --since -3M      | could mean months or minutes
         cluster-id-at-upgrade      | check --profile none   | these files contain a ClusterIdRecord
@@ -240,5 +242,13 @@ class VerdictCasesTest {
         String screen = run("check", capture("static-followers-pass")).flat();
         assertEquals(1, Pattern.compile("unknown from \\S+ \\S+Z to \\S+Z").matcher(screen).results().map(found -> found.group())
             .distinct().count(), screen);
+    }
+
+    @Test
+    void deletedSegmentsDoNotStandInForAZeroedLog() throws Exception {
+        Samples.copy(capture("old-copy-counts-as-recent"), folder);
+        Path segment = folder.resolve("node1/data/" + LOG + "00000000000000000309.log");
+        Files.write(segment, new byte[(int) Files.size(segment)]);
+        assertEquals("INCOMPLETE", result("files-intact", "--since 2027-01-01T00:00:56Z --until 2027-01-01T00:02:24Z", folder));
     }
 }

@@ -1,4 +1,4 @@
-package kraftaudit.audit.compliance;
+package kraftaudit.audit.history;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,39 +20,47 @@ import kraftaudit.replay.copy.HeldOffsets;
  * Sorts the copies of a cluster by when their records were written. In one log, a committed record is never followed by one with
  * a lower offset. So where that happens, the log was wiped and begun again, unless a clock was set back by that much.
  */
-final class SuccessiveLogs {
+public final class SuccessiveLogs {
     private final CaptureHistory cluster;
     /** The copies that have records, by the time of the oldest. */
     private final List<Dated> copies;
 
     /** A copy, with the earliest and the latest time of its records. */
-    record Dated(CopyHistory copy, long first, long last) {
+    public record Dated(CopyHistory copy, long first, long last) {
     }
 
     /** Two copies, of which the one with the later records has the lower offsets. */
-    record Restart(Dated earlier, Dated later) {
+    public record Restart(Dated earlier, Dated later) {
+        /** The beginning of a sentence. */
+        public String summary() {
+            return "The metadata log begins again at a lower offset at " + TimeWords.second(later.first());
+        }
+
+        public String evidence() {
+            return later.copy().id().name() + " has later records than " + earlier.copy().id().name() + ", at lower offsets";
+        }
     }
 
     /** The copies from the time between two wipes. */
-    record Log(List<Dated> copies) {
-        long first() {
+    public record Log(List<Dated> copies) {
+        public long first() {
             return copies.get(0).first();
         }
 
-        long last() {
+        public long last() {
             return copies.stream().mapToLong(Dated::last).max().orElseThrow();
         }
 
-        boolean hasAnyOf(Set<String> names) {
+        public boolean hasAnyOf(Set<String> names) {
             return copies.stream().anyMatch(dated -> names.contains(dated.copy().id().name()));
         }
 
-        Set<OptionalInt> nodes() {
+        public Set<OptionalInt> nodes() {
             return copies.stream().map(dated -> dated.copy().id().nodeId()).collect(Collectors.toSet());
         }
     }
 
-    SuccessiveLogs(CaptureHistory cluster) {
+    public SuccessiveLogs(CaptureHistory cluster) {
         this.cluster = cluster;
         copies = cluster.copies().stream().filter(copy -> !copy.held().isEmpty()).map(SuccessiveLogs::dated)
             .filter(dated -> dated.first() <= dated.last()).sorted(Comparator.comparingLong(Dated::first)).toList();
@@ -67,13 +75,13 @@ final class SuccessiveLogs {
     }
 
     /** The first sign of a second log, even if the first one went on beside it. */
-    Optional<Restart> restart() {
+    public Optional<Restart> restart() {
         return copies.stream().flatMap(later -> copies.stream().filter(earlier -> goesBack(earlier, later))
             .map(earlier -> new Restart(earlier, later))).findFirst();
     }
 
     /** The logs that follow each other in time, the oldest first. A healthy cluster has one. */
-    List<Log> all() {
+    public List<Log> all() {
         List<Log> logs = new ArrayList<>();
         int first = 0;
         for (int next = 1; next <= copies.size(); next++) {
