@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.SuccessiveLogs;
 import kraftaudit.audit.history.WipedMetadata;
 import kraftaudit.audit.members.DuplicateControllers;
@@ -22,6 +23,9 @@ import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.traces.RaftMessage;
 
 /** The signs of a second history: a split, a log that may be one, a log that was wiped, and two machines with one node id. */
@@ -94,7 +98,20 @@ final class OtherHistories {
     private Stream<Ruling> rivals() {
         return cluster.branches().stream().skip(1).filter(this::mayHaveCommitted).map(rival -> Judgement.incomplete("The log of "
             + Names.some(rival.holders().stream()) + " has records that the others lack, and the copies do not show whether they "
-            + "were committed.", AUDIT).during(extentOf(rival, cluster)));
+            + "were committed.", AUDIT).during(extentOfRival(rival)));
+    }
+
+    /** Records that are only possibly committed cast no doubt on the time after all their holders were shut down. */
+    private Extent extentOfRival(Branch rival) {
+        Extent extent = extentOf(rival, cluster);
+        long stopped = rival.holders().stream().flatMap(name -> cluster.copy(name).stream())
+            .map(copy -> Histories.of(analysis).node(copy.id().nodeId().orElse(-1)))
+            .mapToLong(node -> node.isLeftStopped() ? shutdown(node) : Long.MAX_VALUE).max().orElse(Long.MAX_VALUE);
+        return new Extent(extent.first(), extent.last(), new Interval(Long.MIN_VALUE, stopped));
+    }
+
+    private static long shutdown(NodeHistory node) {
+        return node.last().flatMap(Absence::ending).orElseThrow().at().utc().orElse(Long.MAX_VALUE);
     }
 
     /** Records that the committed log excludes are lost, unless a second quorum or an emptied voter may have committed them. */

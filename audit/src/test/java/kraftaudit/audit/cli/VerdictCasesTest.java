@@ -70,6 +70,7 @@ class VerdictCasesTest {
         lost-change-given-up        | ''                            | changes-completed | FAIL       | --accept add-4-at-
         lost-change-given-up  | --since 00:10:16 --until 00:10:18   | changes-completed | FAIL       | --accept add-4-at-
         aged-log-wiped              | ''                            | one-history       | INCOMPLETE | It was wiped
+        static-shrunk               | --since 2026-12-30T13:16:50Z  | one-history       | INCOMPLETE | the others lack
         aged-log-wiped              | --since 273                   | one-history       | INCOMPLETE | It was wiped
         aged-log-wiped              | --since 2027-01-01T07:30Z     | one-history       | INCOMPLETE | It was wiped
         cluster-id-not-persisted    | ''                          | cluster-id-recorded | INCOMPLETE | meta.properties of node1
@@ -98,6 +99,7 @@ class VerdictCasesTest {
         retry-after-period           | --since 00:10:30 --until 00:11:20 | at 2027-01-01 00:11:32Z, outside the period
         cut-text-logs-pass           | ''                             | whole period. No server.log covers 1 election
         voter-changes                | --strict                       | was repeated successfully
+        static-shrunk                | --since 2026-12-30T13:17:01Z   | Outside the period: The log of node1
         aged-log-wiped               | --since 2027-01-01T07:31:03Z   | Outside the period: The metadata log begins again
         aged-log-wiped               | --until 2027-01-01T07:30:46Z   | Outside the period: The metadata log begins again
         mv-4.5-without-cluster-id    | --profile none                 | relies on 1 statement by the operator
