@@ -1,4 +1,4 @@
-package kraftaudit.audit.history;
+package kraftaudit.audit.controllers;
 
 import java.util.ArrayList;
 import java.util.Comparator;
