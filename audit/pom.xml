@@ -92,44 +92,6 @@
               </target>
             </configuration>
           </execution>
-          <!-- The classes that commands load, from which the launcher's first start makes an archive. -->
-          <execution>
-            <id>class-list</id>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <property name="launcher" value="${project.build.directory}/launcher" />
-                <java classname="kraftaudit.audit.cli.Rehearsal" classpathref="maven.runtime.classpath" fork="true"
-                      failonerror="true" output="${launcher}.version" logError="true">
-                  <!-- Another time zone or language would load other classes. -->
-                  <env key="TZ" value="UTC" />
-                  <env key="LC_ALL" value="C.UTF-8" />
-                  <jvmarg value="-XX:TieredStopAtLevel=1" />
-                  <jvmarg value="-XX:DumpLoadedClassList=${launcher}.loaded" />
-                  <arg file="${project.basedir}/../samples" />
-                </java>
-                <!-- Any Java has to read the list, so it keeps only what all of them write: names, and then lambdas. -->
-                <concat destfile="${launcher}.classes">
-                  <file file="${launcher}.loaded" />
-                  <filterchain>
-                    <containsregex pattern="^([^@# ]+)( id: [0-9]+)?$" replace="\1" />
-                    <sortfilter />
-                    <uniqfilter />
-                  </filterchain>
-                </concat>
-                <concat destfile="${launcher}.classes" append="true">
-                  <file file="${launcher}.loaded" />
-                  <filterchain>
-                    <containsregex pattern="^@lambda-" />
-                    <sortfilter />
-                  </filterchain>
-                </concat>
-              </target>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <!-- The launcher runs the command line from here. -->

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Runs the usual commands on samples, so that Java can record what they load. The build makes its class list from this run, and
- * Java 25 its AOT cache.
+ * Runs the usual commands on samples, so that Java can record what they load. The launcher's class archive is made from this
+ * run, and so is the AOT cache of Java 25.
  */
 final class Rehearsal {
     /** The last word of each is a sample. */

@@ -63,7 +63,8 @@ class LauncherTest {
                     case $argument in
                         -Xshare:dump) dump=1 ;;
                         -XX:AOTCacheOutput=*) printf trained >"${argument#*=}"; exit 0 ;;
-                        -XX:SharedArchiveFile=*) if [ -n "$dump" ]; then printf made >"${argument#*=}"; exit 0; fi ;;
+                        -XX:DumpLoadedClassList=*) printf rehearsed >"${argument#*=}"; exit 0 ;;
+                        -XX:SharedArchiveFile=*) if [ -n "$dump" ]; then cat >"${argument#*=}"; exit 0; fi ;;
                     esac
                     [ -n "$dump" ] || printf '[%s]\\n' "$argument"
                 done
@@ -78,7 +79,7 @@ class LauncherTest {
                 echo "words of Maven"
                 if [ -n "$FAKE_FAIL" ]; then exit 1; fi
                 cd "${4%/*}" && mkdir -p audit/target/lib gui/target/lib
-                touch audit/target/launcher.classes audit/target/audit-1.2.3.jar gui/target/gui-1.2.3.jar
+                touch audit/target/lib audit/target/audit-1.2.3.jar gui/target/gui-1.2.3.jar
                 """);
     }
 
@@ -171,8 +172,17 @@ class LauncherTest {
         run(project, Map.of(), "./kraft-audit");
         Files.setLastModifiedTime(Files.writeString(archive(), "of the old jar"), FileTime.from(Instant.now().minusSeconds(60)));
         run(project, Map.of(), "./kraft-audit");
-        assertEquals("made", Files.readString(archive()));
+        assertEquals("rehearsed", Files.readString(archive()));
         assertEquals(1, builds());
+    }
+
+    @Test
+    void aPackageArchivesTheClassesOfItsOwnList() throws Exception {
+        write(project.resolve("gui/src/package/lib/launcher.classes"), "listed");
+        run(project, Map.of("XDG_CACHE_HOME", folder.toString()), "./gui/src/package/bin/kraft-audit", "audit");
+        try (Stream<Path> cached = Files.list(folder.resolve("kraft-audit"))) {
+            assertEquals("listed", Files.readString(cached.findFirst().orElseThrow()));
+        }
     }
 
     /** The one archive in the build's folder; its name tells the Java and the place that it is for. */
