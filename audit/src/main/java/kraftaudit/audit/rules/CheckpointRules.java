@@ -29,6 +29,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
@@ -330,6 +331,7 @@ final class CheckpointRules {
     }
 
     private static void bootstrapLevel(ClusterInput input, Verdict verdict) {
+        int highest = -1;
         for (CopyHistory copy : input.cluster().copies()) {
             Steps<Integer> levels = VersionRules.steps(copy.state());
             Optional<Integer> inLog = levels == null ? Optional.empty()
@@ -340,6 +342,7 @@ final class CheckpointRules {
                     continue;
                 }
                 verdict.examined();
+                highest = Math.max(highest, level);
                 if (level < MetadataVersions.LEAST_READ) {
                     String least = MetadataVersions.shown(MetadataVersions.LEAST_READ)
                         + " or above, the least that Kafka 4.0 and later accept";
@@ -351,8 +354,17 @@ final class CheckpointRules {
                 }
             }
         }
-        StartRules.report(RuleId.C07.name(), input.analysis(), verdict);
+        // Predicting a start replays all metadata, which the commands about the voters do not need otherwise.
+        if (isAheadOfLog(highest, input.cluster())) {
+            StartRules.report(RuleId.C07.name(), input.analysis(), verdict);
+        }
         verdict.otherwise("no bootstrap file records a metadata.version");
+    }
+
+    /** A node's release supports the levels of its cluster's log, so only a higher one can prevent its start. */
+    private static boolean isAheadOfLog(int level, CaptureHistory cluster) {
+        return cluster.main().map(main -> VersionRules.steps(main.state())).stream().flatMap(levels -> levels.steps().stream())
+            .flatMap(step -> step.value().stream()).anyMatch(inLog -> level > inLog);
     }
 
     private static void bootstrapsAgree(ClusterInput input, Verdict verdict) {
