@@ -101,13 +101,21 @@ public final class Extents {
         return Optional.of(new Extent(offset + 1, offset + 1, Interval.at(change.timestamp().orElse(-1))));
     }
 
-    /** A lost change was open until the next leader took over without it. Returns -1 if the log does not show such a time. */
+    /**
+     * A lost change was open until the next leader took over without it. Only the leader's text log names the epoch of a change;
+     * without it, the next leader is the first one elected after the change. Returns -1 if the log does not show such a time.
+     */
     private long lostAt(Reconfiguration change) throws IOException {
-        if (change.outcome() != Reconfiguration.Outcome.LOST || change.epoch().isEmpty()) {
+        if (change.outcome() != Reconfiguration.Outcome.LOST) {
             return -1;
         }
-        Optional<EpochRange> next = held.ranges().stream().filter(range -> range.epoch() > change.epoch().getAsInt()).findFirst()
-            .filter(range -> range.baseOffset() <= change.offset().orElse(-1));
-        return next.isPresent() ? timeOf(next.get().baseOffset()) : -1;
+        for (EpochRange range : held.ranges()) {
+            boolean mayReplaceIt = range.baseOffset() <= change.offset().orElse(-1) && range.epoch() > change.epoch().orElse(-1);
+            long elected = mayReplaceIt ? timeOf(range.baseOffset()) : -1;
+            if (mayReplaceIt && (change.epoch().isPresent() || elected >= change.timestamp().orElseThrow())) {
+                return elected;
+            }
+        }
+        return -1;
     }
 }
