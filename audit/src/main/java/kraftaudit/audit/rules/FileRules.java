@@ -137,8 +137,10 @@ final class FileRules {
         // On a restart, Kafka only checks the checksum.
         boolean drops = followed && !damage.checksumSound();
         Severity end = damage.reason() == Damage.Reason.TORN ? NOTE : IRREGULAR;
+        boolean isLoaded = segment.file().kind() != FileKind.SEGMENT_DELETED;
+        String atRestart = drops && isLoaded ? "; a restart of Kafka drops this and everything after it" : "";
         verdict.broken(drops ? VIOLATION : end, where, what, damage.field() + " " + damage.expected(),
-            damage.field() + " " + damage.found() + (drops ? "; a restart of Kafka drops this and everything after it" : ""));
+            damage.field() + " " + damage.found() + atRestart);
     }
 
     /**
