@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.changes.NothingFits;
+import kraftaudit.audit.controllers.SuccessiveLogs;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.process.ProgressLine;
@@ -81,7 +82,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         return false;
     }
 
-    /** Whether the answer itself says what could not be read. */
+    /** Whether the answer itself says what could not be read, and that a log began again. */
     boolean tellsUnread() {
         return false;
     }
@@ -151,6 +152,8 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
             }
             if (!tellsUnread()) {
                 tellOfMissing(Rules.unread(capture).stream().toList());
+                tellOfMissing(capture.analyses().stream().flatMap(one -> SuccessiveLogs.of(one).restartWithoutConflict().stream())
+                    .map(SuccessiveLogs.Restart::warning).toList());
             }
             int code = answer(capture);
             tellOfMissing(aboutOptions(capture));

@@ -40,10 +40,13 @@ public final class ComplianceCheck {
     private final Map<Control, List<Ruling>> objections = new EnumMap<>(Control.class);
     /** What rules out an answer for expected-voters if it lasts until the end of the period. */
     private final List<Ruling> doubts;
+    /** The wipes after this log, whose copies were left out. */
+    private final List<Ruling> wipes;
 
     private ComplianceCheck(AuditReport report, QuorumTable whole, ComplianceRequest request, List<Ruling> wipes)
             throws IOException {
         this.whole = whole;
+        this.wipes = wipes;
         CaptureHistory cluster = whole.cluster().cluster();
         FileExtents files = new FileExtents(cluster);
         log = new Extents(cluster);
@@ -118,7 +121,7 @@ public final class ComplianceCheck {
             List<Ruling> own = new ArrayList<>();
             objections.get(control).forEach(one -> (one.extent().overlaps(period.period().extent()) ? own : outside).add(one));
             for (QuorumRow stretch : coverage.rows()) {
-                own.add(controls.get(control).judge(stretch, coverage));
+                own.add(judge(control, stretch, coverage));
             }
             inside.put(control, own);
         }
@@ -129,6 +132,14 @@ public final class ComplianceCheck {
         request.maxAge().ifPresent(age -> inside.put(Control.COPIES_RECENT,
             List.of(Age.judge(whole.cluster().analysis(), age).during(Extent.ALWAYS))));
         return new Rulings(period, inside, outside);
+    }
+
+    private Ruling judge(Control control, QuorumRow stretch, HistoryCoverage coverage) throws IOException {
+        Ruling ruling = controls.get(control).judge(stretch, coverage);
+        if (wipes.isEmpty() || stretch.place() != QuorumRow.Place.AFTER_LOG || !ruling.judgement().preventsPass()) {
+            return ruling;
+        }
+        return MissingEvidence.afterWipe(stretch, coverage, wipes.get(0).judgement());
     }
 
     private Judgement expectedVoters(QuorumTable period, List<Integer> expected) throws IOException {

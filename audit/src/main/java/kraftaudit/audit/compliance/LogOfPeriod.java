@@ -36,7 +36,7 @@ final class LogOfPeriod {
         if (request.since().isEmpty() && request.until().isEmpty() || report.clusters().size() > 1) {
             return Optional.empty();
         }
-        List<Log> logs = new SuccessiveLogs(cluster.cluster()).all();
+        List<Log> logs = SuccessiveLogs.of(cluster.analysis()).all();
         for (int i = logs.size() - 1; i >= 0 && logs.size() > 1; i--) {
             Log log = logs.get(i);
             if (i > 0 && !hasEnded(logs.get(i - 1), log)) {
@@ -61,8 +61,8 @@ final class LogOfPeriod {
         CaptureHistory whole = cluster.cluster();
         boolean runsBackwards = whole.main().map(main -> new LogClock(whole, main))
             .filter(clock -> clock.start().orElse(0) > clock.end().orElse(0)).isPresent();
-        List<Log> logs = runsBackwards && report.clusters().size() == 1 ? new SuccessiveLogs(whole).all() : List.of();
-        if (logs.size() < 2) {
+        List<Log> logs = SuccessiveLogs.of(cluster.analysis()).all();
+        if (!runsBackwards || report.clusters().size() > 1 || logs.size() < 2) {
             return Optional.empty();
         }
         return Optional.of(without(logs.subList(1, logs.size()), report, cluster)).filter(one -> one.clusters().size() == 1);

@@ -93,6 +93,11 @@ final class MissingEvidence {
         return judgement.during(Extent.of(stretch));
     }
 
+    static Ruling afterWipe(QuorumRow stretch, HistoryCoverage period, Judgement wipe) {
+        return Judgement.incomplete("The time " + during(stretch, period) + " was not examined, because the log began again.",
+            wipe.next().orElseThrow()).during(Extent.of(stretch));
+    }
+
     /** Such as {@code from 2026-11-09 02:00:00Z to 12:00:00Z}. */
     static String during(QuorumRow stretch, HistoryCoverage period) {
         long until = period.inclusive(stretch.until());

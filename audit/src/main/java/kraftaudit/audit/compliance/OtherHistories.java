@@ -40,7 +40,7 @@ final class OtherHistories {
     OtherHistories(Analysis analysis) {
         this.analysis = analysis;
         cluster = analysis.cluster();
-        logs = new SuccessiveLogs(cluster);
+        logs = SuccessiveLogs.of(analysis);
     }
 
     List<Ruling> all() {

@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.replay.CaptureHistory;
@@ -36,6 +37,11 @@ public final class SuccessiveLogs {
             return "The metadata log begins again at a lower offset at " + TimeWords.second(later.first());
         }
 
+        /** For the answers that do not tell the two logs apart. */
+        public String warning() {
+            return summary() + ". If it was wiped, this answer mixes two logs: give the earlier and the later copies separately.";
+        }
+
         public String evidence() {
             return later.copy().id().name() + " has later records than " + earlier.copy().id().name() + ", at lower offsets";
         }
@@ -60,10 +66,15 @@ public final class SuccessiveLogs {
         }
     }
 
-    public SuccessiveLogs(CaptureHistory cluster) {
+    private SuccessiveLogs(CaptureHistory cluster) {
         this.cluster = cluster;
         copies = cluster.copies().stream().filter(copy -> !copy.held().isEmpty()).map(SuccessiveLogs::dated)
             .filter(dated -> dated.first() <= dated.last()).sorted(Comparator.comparingLong(Dated::first)).toList();
+    }
+
+    /** Worked out once for each analysis. */
+    public static SuccessiveLogs of(Analysis analysis) {
+        return analysis.derived(SuccessiveLogs.class, self -> new SuccessiveLogs(self.cluster()));
     }
 
     private static Dated dated(CopyHistory copy) {
@@ -78,6 +89,11 @@ public final class SuccessiveLogs {
     public Optional<Restart> restart() {
         return copies.stream().flatMap(later -> copies.stream().filter(earlier -> goesBack(earlier, later))
             .map(earlier -> new Restart(earlier, later))).findFirst();
+    }
+
+    /** A second log that does not show as a split, so that the replay takes the two for one. */
+    public Optional<Restart> restartWithoutConflict() {
+        return cluster.conflict() ? Optional.empty() : restart();
     }
 
     /** The logs that follow each other in time, the oldest first. A healthy cluster has one. */

@@ -109,8 +109,8 @@ final class BranchRules {
                 .forEach(copy -> verdict.broken(NOTE, Where.copy(copy.id().name()).atOffset(0), "cluster id " + id, "one history",
                     "the log of " + copy.id().name() + " begins with the election of another leader",
                     List.of(ownElection(copy, 1))));
-            clusters.stream().filter(cluster -> !cluster.conflict() && joints.isEmpty())
-                .flatMap(cluster -> new SuccessiveLogs(cluster).restart().stream())
+            clusters.stream().filter(cluster -> joints.isEmpty())
+                .flatMap(cluster -> SuccessiveLogs.of(input.analysis(cluster)).restartWithoutConflict().stream())
                 .forEach(restart -> verdict.broken(NOTE, Where.copy(restart.later().copy().id().name()), "cluster id " + id,
                     "one history", restart.evidence(), List.of(begunAgain(restart))));
             if (clusters.size() > 1 && joints.isEmpty()) {

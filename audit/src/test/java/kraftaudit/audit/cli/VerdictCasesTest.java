@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verdicts on real clusters of a realistic age, and on copies that lack evidence. Each note says what really happened. */
 class VerdictCasesTest {
@@ -42,6 +43,16 @@ class VerdictCasesTest {
     private static String result(String control, String options, Path copies) throws Exception {
         return run("check --format csv " + options, copies).csv().stream().filter(row -> row.get("control").equals(control))
             .findFirst().orElseThrow().get("result");
+    }
+
+    /** Only the leader's log names the epoch of a change. It was written at 07:34:55, and controller 3 took over at 07:35:24. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void aLostChangeIsOpenUntilTheNextElectionWhicheverLogIsMissing(int node) throws Exception {
+        Captures.unpack(Path.of("src/test/causes/leader-and-voter-frozen.tar.xz"), folder);
+        Files.delete(folder.resolve("node" + node + "/server.log"));
+        assertEquals("FAIL", result("changes-completed", "--since 07:35:00 --until 07:35:10", folder));
+        assertEquals("PASS", result("changes-completed", "--since 07:35:30 --until 07:35:40", folder));
     }
 
     @ParameterizedTest
@@ -119,6 +130,10 @@ class VerdictCasesTest {
         gap-within-one-epoch       | voters --changes       | the static voters cannot have changed
         aged-log-wiped             | audit                  | AT RISK The metadata log begins again at a lower offset
         aged-log-wiped             | check                  | 07:28:58Z to 2027-01-01 07:30:46Z
+        aged-log-wiped             | check --until 2027-01-01T07:31:20Z | was not examined, because the log began again
+        aged-log-wiped             | voters                 | If it was wiped, this answer mixes two logs
+        aged-log-wiped             | describe               | If it was wiped, this answer mixes two logs
+        aged-log-wiped             | incidents              | If it was wiped, this answer mixes two logs
         partial-wipe               | voters                 | has 2 histories that share no record
         short-retention            | check --since -3M      | could mean months or minutes
         cluster-id-at-upgrade      | check --profile none   | these files contain a ClusterIdRecord
@@ -126,6 +141,19 @@ class VerdictCasesTest {
         """)
     void otherAnswersFollowTheSameEvidence(String name, String command, String words) {
         assertSays(words, run(command, capture(name)));
+    }
+
+    /** LogLoader removes such a file at a start, without reading it. */
+    @Test
+    void damageInADeletedSegmentDoesNotEndangerARestart() throws Exception {
+        Samples.copy(capture("aged-static").resolve("aged-static"), folder);
+        Path segment = folder.resolve("node3/data/" + LOG + "00000000000000000770.log.deleted");
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[65] ^= 1;
+        Files.write(segment, bytes);
+        Ran ran = run("check", folder);
+        assertSays("damaged batch", ran);
+        assertFalse(ran.flat().contains("a restart of Kafka drops"), ran.out());
     }
 
     @Test
