@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class LauncherTest {
     private static final Path INSTALLED = Path.of("..", "gui", "src", "package", "bin", "kraft-audit");
     /** What the launcher may use besides Java and Maven; flock is left out where its absence is under test. */
     private static final List<String> TOOLS =
-            List.of("bash", "cat", "cksum", "env", "find", "grep", "mkdir", "mv", "readlink", "rm", "sed", "sleep",
+            List.of("bash", "cat", "cksum", "env", "find", "grep", "mkdir", "mv", "nice", "readlink", "rm", "sed", "sleep",
             "sort", "tail", "touch", "tr", "uname", "wc");
 
     @TempDir
@@ -63,7 +64,7 @@ class LauncherTest {
                     case $argument in
                         -Xshare:dump) dump=1 ;;
                         -XX:AOTCacheOutput=*) printf trained >"${argument#*=}"; exit 0 ;;
-                        -XX:DumpLoadedClassList=*) printf rehearsed >"${argument#*=}"; exit 0 ;;
+                        -XX:DumpLoadedClassList=*) cat "${FAKE_LIST:-/dev/null}" <(printf rehearsed) >"${argument#*=}"; exit 0 ;;
                         -XX:SharedArchiveFile=*) if [ -n "$dump" ]; then cat >"${argument#*=}"; exit 0; fi ;;
                     esac
                     [ -n "$dump" ] || printf '[%s]\\n' "$argument"
@@ -138,8 +139,9 @@ class LauncherTest {
 
     @Test
     void takesTheArchiveOfClassesOnlyWhereItCouldBeMade() throws Exception {
-        Outcome outcome = run(project, Map.of(), "./kraft-audit");
+        run(project, Map.of(), "./kraft-audit");
         Path archive = archive();
+        Outcome outcome = run(project, Map.of(), "./kraft-audit");
         assertTrue(outcome.out().contains("[-XX:SharedArchiveFile=" + archive + "]"), outcome.out());
         Files.writeString(archive, "");
         assertFalse(run(project, Map.of(), "./kraft-audit").out().contains("SharedArchiveFile"));
@@ -182,6 +184,37 @@ class LauncherTest {
         run(project, Map.of("XDG_CACHE_HOME", folder.toString()), "./gui/src/package/bin/kraft-audit", "audit");
         try (Stream<Path> cached = Files.list(folder.resolve("kraft-audit"))) {
             assertEquals("listed", Files.readString(cached.findFirst().orElseThrow()));
+        }
+    }
+
+    @Test
+    void noCommandWaitsForTheArchiveAfterABuild() throws Exception {
+        Path list = folder.resolve("list");
+        assertEquals(0, new ProcessBuilder("mkfifo", list.toString()).start().waitFor());
+        assertEquals(0, ended(start(project, Map.of("FAKE_LIST", list.toString()), "bash", "-c", "./kraft-audit 2>&1 | cat")));
+        assertEquals(0, ended(start(project, Map.of("FAKE_LIST", list.toString()), "./kraft-audit")));
+        Files.writeString(list, "later ");
+        awaitArchive();
+        assertEquals("later rehearsed", Files.readString(archive()));
+    }
+
+    @Test
+    void anArchiveThatWasInterruptedIsMadeByALaterStart() throws Exception {
+        run(project, Map.of(), "./kraft-audit");
+        Path begun = Files.move(archive(), Path.of(archive() + ".1.begun"));
+        Files.setLastModifiedTime(begun, FileTime.from(Instant.now().minusSeconds(300)));
+        Files.setLastModifiedTime(begun.resolveSibling("lib"), FileTime.from(Instant.now().minusSeconds(310)));
+        assertEquals(0, ended(start(project, Map.of(), "./kraft-audit")));
+        assertEquals("rehearsed", Files.readString(archive()));
+    }
+
+    /** After a build, the archive is made in the background. */
+    private void awaitArchive() throws InterruptedException {
+        File target = project.resolve("audit/target").toFile();
+        Instant deadline = Instant.now().plusSeconds(60);
+        while (target.exists() && target.list((parent, name) -> name.endsWith(".begun")).length > 0) {
+            assertTrue(Instant.now().isBefore(deadline), "the archive is still being made");
+            Thread.sleep(10);
         }
     }
 
@@ -253,6 +286,7 @@ class LauncherTest {
 
     @Test
     void theUsersOptionsWin() throws Exception {
+        run(project, Map.of(), "./kraft-audit");
         Map<String, String> replaced = Map.of("-XX:+UseG1GC", "GC]", "-XX:TieredStopAtLevel=4", "Tiered", "-Xmn1g", "-Xmn",
             "-Xshare:off", "SharedArchiveFile", "-Xlog:gc", "-Xlog");
         for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
@@ -275,12 +309,14 @@ class LauncherTest {
     @Test
     void takesTheAotCacheOfJava25() throws Exception {
         write(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
+        run(project, Map.of(), "./kraft-audit");
         String out = run(project, Map.of(), "./kraft-audit", "audit").out();
         assertTrue(out.contains("[-XX:AOTCache=") && !out.contains("SharedArchiveFile"), out);
     }
 
     @Test
     void opensTheWindowWithItsModule() throws Exception {
+        run(project, Map.of(), "./kraft-audit", "gui");
         Outcome outcome = run(project, Map.of(), "./kraft-audit", "gui", "logs");
         assertTrue(outcome.out().contains("/gui/target/gui-1.2.3.jar:"), outcome.out());
         assertTrue(outcome.out().contains("[--add-modules]\n[kraftaudit.gui]\n"), outcome.out());
@@ -336,6 +372,7 @@ class LauncherTest {
                 Files.writeString(gate, "go");
                 assertEquals(0, ended(first));
                 assertEquals(0, ended(second));
+                awaitArchive();
             }
         }
         assertEquals(1, builds());
@@ -408,6 +445,7 @@ class LauncherTest {
         Path err = folder.resolve("err");
         ProcessBuilder builder = builder(in, environment, command).redirectOutput(out.toFile()).redirectError(err.toFile());
         int code = ended(builder.start());
+        awaitArchive();
         return new Outcome(code, Files.readString(out), Files.readString(err));
     }
 
