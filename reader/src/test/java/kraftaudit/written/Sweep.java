@@ -2,7 +2,7 @@ package kraftaudit.written;
 
 /**
  * Samples generated cases: a fifth by default, and all of them in the Maven profile {@code sweeps} or with {@code -Dsweep}.
- * A case that somebody wrote down or captured is never sampled.
+ * A case that somebody wrote down or captured always runs. Only the variants that are generated from it are sampled.
  */
 public final class Sweep {
     private static final int STRIDE = System.getProperty("sweep") == null ? 5 : 1;
