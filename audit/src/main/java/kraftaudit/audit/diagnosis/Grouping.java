@@ -158,6 +158,10 @@ final class Grouping {
             return List.of(assessment.because("Only voters sync the metadata log, so a crash can take its end from a broker. The "
                 + "broker fetches it again when it starts."));
         }
+        if (usual.holdsBack() && scene.isInDeletedSegment()) {
+            return List.of(assessment.because("Kafka does not read a .deleted segment again.").needs(Action.of(Action.Type.CHECK,
+                scene.node(), "Copy the node again, and check its disk for errors.")));
+        }
         boolean unfounded = usual.holdsBack() && !scene.isOfCurrentCopy();
         Action.Type type = unfounded ? Action.Type.CHECK : usual;
         Assessment advised = assessment.needs(Action.of(type, scene.node(), advice));

@@ -14,6 +14,8 @@ import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.copy.CopyHistory;
 
@@ -91,6 +93,12 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
     /** Only a current copy of a known node can justify keeping that node down; an earlier capture cannot. */
     boolean isOfCurrentCopy() {
         return !node().isEmpty() && cluster.orElseThrow().cluster().series().isCurrent(finding.where().copy());
+    }
+
+    boolean isInDeletedSegment() {
+        return copy().stream().flatMap(copy -> copy.scan().segments().stream()).map(Scan::file)
+            .filter(file -> file.kind() == FileKind.SEGMENT_DELETED)
+            .anyMatch(file -> finding.where().place().filter(place -> place.file().equals(file.name())).isPresent());
     }
 
     Action hold(String words) {

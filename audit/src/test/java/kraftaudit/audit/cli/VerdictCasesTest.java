@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,13 +148,19 @@ class VerdictCasesTest {
     @Test
     void damageInADeletedSegmentDoesNotEndangerARestart() throws Exception {
         Samples.copy(capture("aged-static").resolve("aged-static"), folder);
-        Path segment = folder.resolve("node3/data/" + LOG + "00000000000000000770.log.deleted");
+        damageFirstBatch(folder.resolve("node3/data/" + LOG + "00000000000000000770.log.deleted"));
+        Ran ran = run("audit --details", folder);
+        assertSays("damaged batch", ran);
+        assertFalse(ran.flat().contains("a restart of Kafka drops"), ran.out());
+        assertFalse(run("audit", folder).flat().contains("Do not restart"));
+        damageFirstBatch(folder.resolve("node3/data/" + LOG + "00000000000000000980.log"));
+        assertSays("Do not restart", run("audit", folder));
+    }
+
+    private static void damageFirstBatch(Path segment) throws IOException {
         byte[] bytes = Files.readAllBytes(segment);
         bytes[65] ^= 1;
         Files.write(segment, bytes);
-        Ran ran = run("check", folder);
-        assertSays("damaged batch", ran);
-        assertFalse(ran.flat().contains("a restart of Kafka drops"), ran.out());
     }
 
     @Test
