@@ -199,6 +199,11 @@ class LauncherTest {
     }
 
     @Test
+    void askingForTheVersionGetsTheArchiveReady() throws Exception {
+        assertTrue(run(project, Map.of(), "./kraft-audit", "--version").out().contains("[-XX:SharedArchiveFile="));
+    }
+
+    @Test
     void anArchiveThatWasInterruptedIsMadeByALaterStart() throws Exception {
         run(project, Map.of(), "./kraft-audit");
         Path begun = Files.move(archive(), Path.of(archive() + ".1.begun"));
