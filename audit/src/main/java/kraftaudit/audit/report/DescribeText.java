@@ -118,7 +118,7 @@ public final class DescribeText {
         String when = described.ofTime() ? "At that time" : "At high watermark " + Names.number(answer.highWatermark());
         Description.Bounds bounds = answer.bounds();
         String later = bounds.durableVoters().filter(span -> answer.asked().isEmpty() && span.from() > answer.highWatermark())
-            .map(span -> " The later change to " + QuorumWords.voters(span) + source(span) + ", is also final, but the "
+            .map(span -> " The later change to " + QuorumWords.voters(span) + source(span) + ", is also proven, but the "
                 + "files do not show when it took effect.").orElse("");
         page.line(0, 2, when + ", the committed voters were " + voters.get() + "." + later + inProgress(answer)).blank();
     }

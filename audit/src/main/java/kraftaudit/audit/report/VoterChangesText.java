@@ -2,6 +2,7 @@ package kraftaudit.audit.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -156,8 +157,7 @@ public final class VoterChangesText {
             ? "everything below offset " + answer.provenEndThen() + " is proven, not just below "
                 + answer.provenEnd() : "the status of records changes"));
         answer.decided().forEach(change -> lines.add("the change at offset " + change.offset() + " (" + what(change.change())
-            + ") is then " + change.status() + (change.proofs().isEmpty() ? "" : " by "
-            + change.proofs().stream().map(Proof::kind).distinct().map(Enum::name).collect(Collectors.joining(", ")))));
+            + ") is then " + change.status().name().toLowerCase(Locale.ROOT)));
         return lines;
     }
 }
