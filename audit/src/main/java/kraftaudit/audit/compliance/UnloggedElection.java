@@ -21,9 +21,10 @@ import kraftaudit.replay.nodes.Interval;
  * An election in a dynamic quorum that the text logs do not cover. A change that the previous leader had not committed is lost
  * there, and once its record is truncated, only that leader's server.log shows it.
  *
- * @param nodes those whose server.log is missing for that time
+ * @param nodes  those whose server.log is missing for that time
+ * @param extent as far as a change that was lost there would count
  */
-record UnloggedElection(RecordAt at, List<Integer> nodes) {
+record UnloggedElection(RecordAt at, List<Integer> nodes, Extent extent) {
     static List<UnloggedElection> all(Analysis analysis, Extents log) throws IOException {
         List<UnloggedElection> all = new ArrayList<>();
         if (analysis.cluster().main().isEmpty()) {
@@ -47,13 +48,9 @@ record UnloggedElection(RecordAt at, List<Integer> nodes) {
             List<Integer> unlogged = writers.stream().filter(node -> analysis.textLogs().ofNode(node).isEmpty()
                 || spots.stream().anyMatch(spot -> spot.node() == node && spot.time().overlaps(handover))).toList();
             if (!unlogged.isEmpty()) {
-                all.add(new UnloggedElection(at, unlogged));
+                all.add(new UnloggedElection(at, unlogged, Extent.of(at.offset(), log.at(at.timestamp()).last())));
             }
         }
         return all;
-    }
-
-    Extent extent() {
-        return Extent.of(at.offset(), at.offset());
     }
 }

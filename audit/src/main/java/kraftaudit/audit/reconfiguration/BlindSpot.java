@@ -35,7 +35,7 @@ public record BlindSpot(int node, Reason reason, Interval time) {
         terms(state).forEach((node, term) -> {
             List<RaftLine> own = lines.getOrDefault(node, List.of());
             List<BlindSpot> known = in(node, own);
-            Stream<BlindSpot> further = unloggedElections(state, node, own)
+            Stream<BlindSpot> further = Stream.concat(unloggedElections(state, node, own), unenteredEpochs(node, own).stream())
                 .filter(gap -> known.stream().noneMatch(spot -> spot.time.overlaps(gap.time)));
             Stream.concat(known.stream(), further).filter(spot -> spot.time.overlaps(term)).forEach(all::add);
         });
@@ -48,6 +48,26 @@ public record BlindSpot(int node, Reason reason, Interval time) {
         return state.events().only(Event.LeaderChange.class).filter(election -> election.leaderId() == node
                 && !logged.contains(new RaftMessage.Entered(election.at().epoch(), true)))
             .map(election -> new BlindSpot(node, Reason.MISSING_LINES, Interval.at(election.at().timestamp())));
+    }
+
+    /** A node logs that it leads or follows before it sees a commit of that epoch. Otherwise, the lines before are missing. */
+    private static List<BlindSpot> unenteredEpochs(int node, List<RaftLine> lines) {
+        List<BlindSpot> spots = new ArrayList<>();
+        int epoch = -1;
+        long lastSeen = Long.MIN_VALUE;
+        for (RaftLine line : lines.stream().filter(one -> !one.mayBeForged()).toList()) {
+            if (line.message() instanceof RaftMessage.Entered entered) {
+                epoch = entered.epoch();
+                lastSeen = line.time().millis();
+            } else if (line.message() instanceof RaftMessage.Committed commit) {
+                if (epoch >= 0 && commit.epoch() > epoch) {
+                    spots.add(new BlindSpot(node, Reason.GAP, new Interval(lastSeen, line.time().millis())));
+                }
+                epoch = Math.max(epoch, commit.epoch());
+                lastSeen = line.time().millis();
+            }
+        }
+        return spots;
     }
 
     /** From when each node can first have been a voter, until it last was. */

@@ -18,9 +18,6 @@ import kraftaudit.replay.traces.RaftMessage;
 
 /** The lines of one run that have a {@link RaftMessage}. Their order matters, so they are not folded like other events. */
 final class RaftLines {
-    /** Kafka begins a new server.log every hour, so a longer silence between two files can hide a whole one. */
-    private static final long MISSING_FILE_MS = Duration.ofHours(1).toMillis();
-
     private final List<Seen> seen = new ArrayList<>();
     private final BitSet doubted = new BitSet(0);
 
@@ -55,6 +52,7 @@ final class RaftLines {
     private static List<NodeLog.RaftLine> gaps(List<Run> runs, NodeClock clock) {
         Set<String> families = runs.stream().filter(run -> !run.raft.seen.isEmpty()).map(Owners::family)
             .collect(Collectors.toSet());
+        Set<String> files = runs.stream().map(run -> run.line.file()).collect(Collectors.toSet());
         List<NodeLog.RaftLine> gaps = new ArrayList<>();
         Optional<NodeLog.RaftLine> end = Optional.empty();
         for (Run run : runs.stream().filter(any -> families.contains(Owners.family(any)))
@@ -62,7 +60,8 @@ final class RaftLines {
             LogTime first = clock.time(run, run.first);
             LogTime last = clock.time(run, run.last);
             long covered = end.map(line -> line.time().millis()).orElse(Long.MIN_VALUE);
-            if (first.millis() - MISSING_FILE_MS > covered) {
+            if (end.isEmpty() || Rotation.mayHideFile(end.get().line().file(), run.line.file(),
+                Duration.ofMillis(first.millis() - covered), files)) {
                 end.ifPresent(gaps::add);
                 gaps.add(new NodeLog.RaftLine(first, run.line, RaftMessage.Break.GAP, false));
             }

@@ -1,0 +1,31 @@
+package kraftaudit.replay.lives;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RotationTest {
+    /** The files are in the order of their lines, and the question is about the last two. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        server.log.2027-01-01-11 server.log,       3500, false
+        server.log.2027-01-01-11 server.log,       3700, true
+        server.log.2027-01-01-11-53 server.log,    50,   false
+        server.log.2027-01-01-11-53.gz server.log, 70,   true
+        server.log.2 server.log.1 server.log,      5,    false
+        server.log.1 server.log.2 server.log,      5,    false
+        server.log.3 server.log.2 server.log,      5,    true
+        server.log.2.gz server.log.1,              5,    false
+        server.log.3.gz server.log.1,              5,    true
+        server.log.1 server.log.3,                 5,    true
+        """)
+    void aFileMayBeMissing(String files, int seconds, boolean expected) {
+        List<String> names = List.of(files.split(" "));
+        assertEquals(expected, Rotation.mayHideFile(names.get(names.size() - 2), names.get(names.size() - 1),
+            Duration.ofSeconds(seconds), Set.copyOf(names)));
+    }
+}
