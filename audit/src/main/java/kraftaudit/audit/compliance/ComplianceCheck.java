@@ -139,7 +139,7 @@ public final class ComplianceCheck {
         if (wipes.isEmpty() || stretch.place() != QuorumRow.Place.AFTER_LOG || !ruling.judgement().preventsPass()) {
             return ruling;
         }
-        return MissingEvidence.afterWipe(stretch, coverage, wipes.get(0).judgement());
+        return MissingEvidence.afterWipe(stretch, wipes.get(0).judgement());
     }
 
     private Judgement expectedVoters(QuorumTable period, List<Integer> expected) throws IOException {

@@ -57,7 +57,8 @@ final class MissingEvidence {
         }
         int epoch = answer.branch().held().epochAt(stretch.last().orElseThrow() - 1).orElse(-1);
         Optional<Integer> id = Leader.of(cluster, answer.branch(), epoch).map(Leader::id);
-        String leader = id.map(known -> "controller " + known + ", the leader then").orElse("the leader of that time");
+        String leader = id.map(known -> "controller " + known + ", the leader then")
+            .orElse("each controller that may have led then");
         String why = answer.ids().isEmpty() ? answer.span().why() : "a restart may have rewritten the leader's quorum-state";
         boolean isOver = epoch < answer.branch().held().lastEpoch().orElse(-1);
         String directory = isOver ? "" : ", or its log directory with the times of its files (cp -a)";
@@ -93,8 +94,8 @@ final class MissingEvidence {
         return judgement.during(Extent.of(stretch));
     }
 
-    static Ruling afterWipe(QuorumRow stretch, HistoryCoverage period, Judgement wipe) {
-        return Judgement.incomplete("The time " + during(stretch, period) + " was not examined, because the log began again.",
+    static Ruling afterWipe(QuorumRow stretch, Judgement wipe) {
+        return Judgement.incomplete("The rest of the period was not examined, because the log began again.",
             wipe.next().orElseThrow()).during(Extent.of(stretch));
     }
 

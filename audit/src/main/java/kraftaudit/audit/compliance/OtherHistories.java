@@ -3,6 +3,7 @@ package kraftaudit.audit.compliance;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -87,12 +88,19 @@ final class OtherHistories {
     private NextStep separately() {
         List<SuccessiveLogs.Log> all = logs.all();
         if (all.size() < 2 || !LogOfPeriod.hasEnded(all.get(all.size() - 2), all.get(all.size() - 1))) {
-            return NextStep.of("Copy every node again, with its server.log, to see which log it uses now. Leave out the copies "
-                + "of nodes that no longer exist.");
+            return NextStep.of("Copy " + notCopiedAgain(all) + " again, with server.log, to see which log is in use now. Leave "
+                + "out the copies of nodes that no longer exist.");
         }
         return NextStep.of("Find out why the log began again. Check the first log with --until "
             + Instant.ofEpochMilli(Extents.startOfSecond(all.get(0).last())) + ", and the newest with --since "
             + Instant.ofEpochMilli(Extents.startOfSecond(all.get(all.size() - 1).first())) + ".");
+    }
+
+    private static String notCopiedAgain(List<SuccessiveLogs.Log> all) {
+        List<Integer> nodes = all.stream().flatMap(log -> log.nodes().stream())
+            .filter(node -> !all.get(all.size() - 1).nodes().contains(node)).flatMapToInt(OptionalInt::stream).distinct().sorted()
+            .boxed().toList();
+        return nodes.isEmpty() ? "every node" : Names.nodes("node", nodes);
     }
 
     private Stream<Ruling> rivals() {
