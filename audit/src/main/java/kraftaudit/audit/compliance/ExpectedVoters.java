@@ -4,35 +4,23 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.BeyondCopies;
 import kraftaudit.audit.answers.Leader;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.compliance.Majorities.Majority;
-import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
-import kraftaudit.audit.reconfiguration.Reconfigurations;
-import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.audit.watermarks.Watermarks;
-import kraftaudit.reader.event.Voter;
-import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.VoterSource;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Interval;
 
 /** Confirms a reconfiguration: exactly these voters are committed at the end of the period, and no change is in progress. */
@@ -40,13 +28,13 @@ final class ExpectedVoters {
     /** Running nodes are copied one after another, so their copies may end this long before the period does. */
     private static final Duration TOLERANCE = Duration.ofSeconds(30);
     private static final NextStep COPY_AGAIN = NextStep.of("Copy all controllers again while the quorum has a leader.");
-    private static final NextStep END_LATER = NextStep.of("End the period after that change, or leave out --until.");
 
     private final QuorumTable table;
     private final CaptureHistory cluster;
     private final Majorities majorities;
     private final Extents log;
     private final QuorumRow end;
+    private final PeriodEnd moment;
 
     ExpectedVoters(QuorumTable table, Majorities majorities, Extents log) {
         this.table = table;
@@ -54,6 +42,7 @@ final class ExpectedVoters {
         this.log = log;
         cluster = table.cluster().cluster();
         end = table.coverage().last();
+        moment = new PeriodEnd(table, end);
     }
 
     /**
@@ -71,7 +60,8 @@ final class ExpectedVoters {
         Optional<Judgement> doubt = doubts.stream().filter(one -> one.extent().overlaps(atEnd)).map(Ruling::judgement)
             .findFirst();
         if (doubt.isEmpty()) {
-            doubt = isEndOfLog() ? laterLeader(answer) : inProgressThen(answer);
+            ChangesAtEnd changes = new ChangesAtEnd(moment, answer);
+            doubt = moment.isEndOfLog() ? laterLeader(answer).or(changes::afterLog) : changes.inProgress();
         }
         if (doubt.isPresent()) {
             return doubt.get();
@@ -85,12 +75,11 @@ final class ExpectedVoters {
         }
         long recent = recent(answer);
         VoterSet voters = answer.span().voters().orElseThrow();
-        return replacedDisk(voters).or(() -> missingCopies(voters, recent, committed))
+        ReplacedDisks disks = new ReplacedDisks(moment, majorities);
+        long changed = log.timeOf(answer.span().from() - 1);
+        return disks.among(voters).or(() -> missingCopies(voters, recent, committed))
+            .or(() -> disks.logged(majorities.votersWithout(voters, recent), changed))
             .orElse(Judgement.pass(committed + ", and the copies show no change in progress.", known.evidence().get(0)));
-    }
-
-    private boolean isEndOfLog() {
-        return end.last().orElseThrow() >= cluster.main().orElseThrow().held().endOffset();
     }
 
     /** The high watermark that a copy needs in order to count for the end. That includes the last change of the voters. */
@@ -110,7 +99,7 @@ final class ExpectedVoters {
         if (majority.reach() < recent) {
             return Optional.of(Judgement.incomplete(unless + "current copies of a majority.", copyTogether(missing)));
         }
-        if (!isEndOfLog()) {
+        if (!moment.isEndOfLog()) {
             return Optional.empty();
         }
         EpochRange epoch = main.held().atOrAbove(main.held().endOffset() - 1);
@@ -128,31 +117,6 @@ final class ExpectedVoters {
             + TOLERANCE.toSeconds() + " seconds.");
     }
 
-    /** No file shows when a disk was replaced. So this is certain at the end of the log, and only possible before it. */
-    private Optional<Judgement> replacedDisk(VoterSet voters) {
-        List<Voter> today = cluster.main().flatMap(Branch::lastVoters).map(VoterSet::voters).orElse(List.of());
-        Optional<Voter> replaced = voters.voters().stream()
-            .filter(voter -> today.stream().anyMatch(voter::sameVoter) && hasOtherDisk(voter))
-            .filter(voter -> isEndOfLog() || majorities.reach(voter) < end.last().orElseThrow()).findFirst();
-        return replaced.map(voter -> {
-            String details = "Controller " + voter.id() + " can no longer vote, because its disk has another directory id than "
-                + "the committed voter.";
-            NextStep step = NextStep.of("Replace the voter with remove-controller and add-controller. `kraft-audit audit` prints "
-                + "the safe steps.");
-            return (isEndOfLog() ? Judgement.fail(details, step) : Judgement.incomplete(details, step))
-                .shownBy("the voter has the directory id " + voter.directoryId());
-        });
-    }
-
-    private boolean hasOtherDisk(Voter voter) {
-        List<DirectoryId> disks = cluster.series().newest().stream().map(CopyHistory::id)
-            .filter(copy -> copy.nodeId().equals(OptionalInt.of(voter.id()))).flatMap(copy -> copy.directoryId().stream())
-            .toList();
-        // A disk that was only formatted has no metadata log yet.
-        return !voter.directoryId().isZero() && !disks.isEmpty() && !disks.contains(voter.directoryId())
-            || Members.of(table.cluster().analysis()).concerned(Concern.Type.NEW_DISK).contains(voter.id());
-    }
-
     /** A quorum that is shutting down can elect a leader that writes nothing. The stopped copies of all voters show that. */
     private Optional<Judgement> laterLeader(VoterAnswer answer) {
         Recovery recovery = Recovering.recovery(cluster);
@@ -163,31 +127,5 @@ final class ExpectedVoters {
         }
         return BeyondCopies.laterEpoch(cluster, recovery)
             .map(sign -> Judgement.incomplete("The end of the log may be missing: " + sign + ".", COPY_AGAIN));
-    }
-
-    /** A change that is decided today need not have been decided at an earlier time. */
-    private Optional<Judgement> inProgressThen(VoterAnswer answer) throws IOException {
-        OptionalLong until = table.period().lastTime();
-        boolean wasUnproven = until.isPresent() && answer.span().source() == VoterSource.VOTERS_RECORD
-            && Watermarks.atTime(cluster, until.getAsLong()).stream().anyMatch(AnswerThen::isOpen);
-        if (wasUnproven || !answer.votersAreKnown()) {
-            return Optional.of(Judgement.incomplete("The voters " + QuorumWords.voters(answer.span()) + " were written, but the "
-                + "copies do not prove that they were committed by the end of the period.", END_LATER));
-        }
-        return Reconfigurations.of(table.cluster().analysis()).all().stream()
-            .filter(change -> change.timestamp().orElse(-1) <= end.until() && isInProgress(change, answer)).findFirst()
-            .map(change -> Judgement.incomplete("A further change was in progress at the end: " + OpenChanges.describe(change)
-                + ".", END_LATER));
-    }
-
-    private boolean isInProgress(Reconfiguration change, VoterAnswer answer) {
-        long highWatermark = end.last().orElseThrow();
-        int epoch = answer.branch().held().epochAt(highWatermark - 1).orElse(0);
-        return switch (change.outcome()) {
-            case ABORTED, UNDECIDED -> false;
-            case COMMITTED -> change.timestamp().isPresent() && change.offset().orElseThrow() >= highWatermark;
-            // It is only lost once a later leader has taken over.
-            case LOST -> change.offset().orElseThrow() >= highWatermark && change.epoch().stream().allMatch(its -> its >= epoch);
-        };
     }
 }

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
@@ -25,15 +26,20 @@ import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.traces.RaftMessage;
 import kraftaudit.replay.traces.StaticList;
 
 /**
@@ -92,7 +98,9 @@ final class OpenChanges {
 
     static Judgement undecided(Reconfiguration change, Analysis analysis) {
         return Judgement.incomplete("The copies do not show whether a voter change was completed: " + describe(change) + ".",
-            MissingEvidence.proof(analysis, change.offset().orElseThrow(), change.epoch().orElse(-1))).shownBy(change.evidence());
+            MissingEvidence.proof(analysis, stopped -> Reconfigurations.of(stopped, analysis.textLogs()).all().stream()
+                .noneMatch(same -> same.offset().equals(change.offset()) && same.outcome() == Reconfiguration.Outcome.UNDECIDED)))
+            .shownBy(change.evidence());
     }
 
     static String describe(Reconfiguration change) {
@@ -172,14 +180,23 @@ final class OpenChanges {
             .mapToLong(leader -> main.held().endOfEpoch(leader.epoch(), main.held().endOffset()));
         LongStream joined = Registrations.of(analysis).all().stream().filter(one -> one.node() == node).limit(1)
             .filter(first -> first.logged() && !voters.contains(node)).mapToLong(Registrations.Registration::from);
-        OptionalLong logged = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.processes().stream())
-            .filter(process -> process.settings().filter(own -> Set.copyOf(own.voterIds()).equals(voters)).isPresent())
+        OptionalLong logged = analysis.textLogs().ofNode(node).stream()
+            .flatMap(own -> own.processes().stream().filter(process -> ranWith(voters, process, own)))
             .flatMapToLong(process -> process.last().utc().stream()).max();
         return Stream.of(copied, led, joined).flatMapToLong(Function.identity())
             .reduce(logged.isPresent() ? log.at(logged.getAsLong()).first() : -1, Math::max);
     }
 
-    private static Set<Integer> storedList(CopyHistory copy) {
+    private static boolean ranWith(Set<Integer> voters, KafkaProcess process, NodeLog log) {
+        Stream<List<Integer>> followed = log.raftLines().stream().filter(line -> !line.mayBeForged()
+            && line.time().compareTo(process.first()) >= 0 && line.time().compareTo(process.last()) <= 0)
+            .flatMap(line -> line.message() instanceof RaftMessage.Followed own ? Stream.of(own.voters()) : Stream.empty());
+        // If the lines of a restart are missing, two processes look like one.
+        return Stream.concat(process.settings().map(ServerSettings::voterIds).stream(), followed).map(Set::copyOf)
+            .collect(Collectors.toSet()).equals(Set.of(voters));
+    }
+
+    static Set<Integer> storedList(CopyHistory copy) {
         return copy.scan().quorumState().flatMap(FileReading::value).map(state -> Set.copyOf(state.currentVoters()))
             .orElse(Set.of());
     }

@@ -151,7 +151,7 @@ public final class LogScanner {
         run.ends.accept(text, from, stamp, entry.line(), message);
         run.loading.accept(text, from, stamp);
         RaftMessages.parse(text, from).ifPresent(said -> acceptRaft(run, said));
-        RaftMessages.leadership(text, from).ifPresent(said -> acceptRaft(run, said));
+        RaftMessages.listedVoters(text, from).ifPresent(said -> acceptRaft(run, said));
         message = message == null ? null : inCampaign(run, message);
         if (stamp.hasOffset()) {
             run.noteOffset(stamp);

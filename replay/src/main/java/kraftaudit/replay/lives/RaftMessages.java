@@ -40,6 +40,8 @@ final class RaftMessages {
         Pattern.compile(" (?:to|from) Leader\\(.*? epoch=([0-9]{1,9}), .*?voterStates=\\{([^{}]+)\\}\\)");
     private static final Pattern RESIGNED = Pattern.compile(
         " to ResignedState\\(localId=[0-9]+, epoch=([0-9]{1,9}), voters=\\[([0-9, ]+)\\].*? from Leader\\(");
+    private static final Pattern FOLLOWER_STATE =
+        Pattern.compile(" to FollowerState\\(.*? epoch=([0-9]{1,9}), .*?voters=\\[([0-9, ]+)\\]");
     private static final Pattern LISTED_ID = Pattern.compile("(?:^|, )([0-9]{1,10})(?==ReplicaState|,|$)");
     private static final Pattern ABORTED = Pattern.compile("Aborting add voter operation for " + KEY + ".*? since (\\w+)");
     private static final Pattern WENT_BACK =
@@ -86,14 +88,19 @@ final class RaftMessages {
         return unread ? Optional.of(RaftMessage.Break.UNREADABLE) : Optional.empty();
     }
 
-    /** The voters in a transition to or from the leader's state. A restarted leader resigns too, but not from that state. */
-    static Optional<RaftMessage> leadership(String entry, int from) {
+    /**
+     * The voters in a transition to or from the leader's state, or else to a follower's. A restarted leader resigns too, but not
+     * from the leader's state.
+     */
+    static Optional<RaftMessage> listedVoters(String entry, int from) {
         if (!entry.startsWith("Completed transition to ", from) || !entry.startsWith("[RaftManager ")) {
             return Optional.empty();
         }
         try {
             return Stream.of(RESIGNED, LEADER_STATE).map(form -> form.matcher(entry)).filter(Matcher::find).findFirst()
-                .map(line -> new RaftMessage.Led(Integer.parseInt(line.group(1)), ids(line.group(2))));
+                .<RaftMessage>map(line -> new RaftMessage.Led(Integer.parseInt(line.group(1)), ids(line.group(2))))
+                .or(() -> FOLLOWER_STATE.matcher(entry).results().findFirst()
+                    .map(line -> new RaftMessage.Followed(Integer.parseInt(line.group(1)), ids(line.group(2)))));
         } catch (NumberFormatException tooLarge) {
             return Optional.of(RaftMessage.Break.UNREADABLE);
         }

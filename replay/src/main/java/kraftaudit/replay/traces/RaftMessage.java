@@ -34,6 +34,10 @@ public sealed interface RaftMessage {
     record Led(int epoch, List<Integer> voters) implements RaftMessage {
     }
 
+    /** It began to follow the leader of an epoch, and took these for the voters. In a static quorum, that is its own list. */
+    record Followed(int epoch, List<Integer> voters) implements RaftMessage {
+    }
+
     /** As the leader, it resigns, because only these voters have fetched for this many milliseconds. */
     record LacksMajority(long millis, List<Integer> fetched) implements RaftMessage {
     }

@@ -1,0 +1,52 @@
+package kraftaudit.audit.compliance;
+
+import java.util.stream.Stream;
+import kraftaudit.audit.Registrations;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.cluster.NodeLog;
+
+/**
+ * The last moment of a period, and what the files show of the nodes then.
+ *
+ * @param row the last stretch of the period
+ */
+record PeriodEnd(QuorumTable table, QuorumRow row) {
+    Analysis analysis() {
+        return table.cluster().analysis();
+    }
+
+    Branch main() {
+        return analysis().cluster().main().orElseThrow();
+    }
+
+    long highWatermark() {
+        return row.last().orElseThrow();
+    }
+
+    long time() {
+        return row.until();
+    }
+
+    int epoch() {
+        return main().held().epochAt(highWatermark() - 1).orElse(0);
+    }
+
+    boolean isEndOfLog() {
+        return highWatermark() >= main().held().endOffset();
+    }
+
+    /** Whether a controller's process of that moment still ran at a later offset, with the same disk and the same settings. */
+    boolean ranOnUntil(int node, long offset) {
+        return Registrations.of(analysis()).all().stream()
+            .anyMatch(one -> one.controller() && one.node() == node && one.from() < highWatermark() && one.to() >= offset);
+    }
+
+    /** What a node is shown to have logged by then. */
+    Stream<NodeLog.RaftLine> loggedBy(NodeLog node) {
+        long time = time();
+        return node.raftLines().stream().filter(line -> !line.mayBeForged() && line.time().utc().orElse(time) < time);
+    }
+}

@@ -1,0 +1,94 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.stream.Stream;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Verdicts on two real clusters that were copied several times while they ran. Their text logs rotate every minute.
+ *
+ * <p>Dynamic, Kafka 4.4: leader 1 wrote the addition of controller 4 at 11:54:13 and was killed. The addition succeeded at
+ * 11:55:17. Controller 1 got a new disk at 11:55:25, and was a voter again at 11:55:51.
+ *
+ * <p>Static, Kafka 3.9: from 11:52:08 to 11:52:31, the controllers restarted one by one with controller 4 in their lists.
+ */
+class PeriodEndCasesTest {
+    private static final String ROTATED = "server.log.2027-01-01-11-";
+
+    @TempDir
+    private Path folder;
+
+    private static void assertVerdict(String verdict, String words, Ran ran) {
+        assertEquals(verdict, ran.out().split(" ")[0], ran.out() + ran.err());
+        assertTrue(ran.flat().contains(words), ran.out());
+    }
+
+    private static Ran check(String series, String glob, String options) throws IOException {
+        Path root = VerdictCasesTest.capture(series + "-series");
+        PathMatcher wanted = root.getFileSystem().getPathMatcher("glob:{" + glob + "}");
+        try (Stream<Path> all = Files.walk(root, 3)) {
+            Stream<String> paths = all.filter(path -> wanted.matches(root.relativize(path))).sorted().map(Path::toString);
+            return Ran.run(Stream.concat(Stream.of(("check " + options).split(" +")), paths).toArray(String[]::new));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        dynamic | 3*,4*                 | 1,2,3,4 --until 237      | INCOMPLETE | Controller 1 could not vote
+        dynamic | 4*/*/data             | 1,2,3,4 --until 237      | INCOMPLETE | Controller 1 could not vote
+        dynamic | 4*                    | 1,2,3,4 --until 190      | PASS       | no change in progress
+        dynamic | 4*                    | 1,2,3,4                  | PASS       | no change in progress
+        dynamic | 3*/node[234],3*/*1/l* | 1,2,3,4                  | INCOMPLETE | Copy controller 1
+        dynamic | 5*/node[234],5*/*1/l* | 1,2,3,4                  | PASS       | no change in progress
+        dynamic | 5*                    | 1,2,3,4 --until 11:57:05 | PASS       | no change in progress
+        dynamic | 5*                    | 1,2,3,4 --until 11:55:17 | INCOMPLETE | by the end of the period
+        dynamic | 5*/*/data             | 1,2,3,4 --until 11:57:05 | INCOMPLETE | give --until as a high watermark
+        dynamic | 1*/*/data,3*/*/logs   | 1,2,3                    | INCOMPLETE | changed after the last copied record
+        dynamic | 1*/*/data,3*/*/logs   | 1,2,3 --until 11:54:00   | PASS       | no change in progress
+        static  | 1*/*/data,3*/*/logs   | 1,2,3                    | INCOMPLETE | changed after the last copied record
+        static  | 2*,3*                 | 1,2,3 --until 11:52:28   | INCOMPLETE | already ran with another list
+        static  | 3*/*/data             | 1,2,3 --until 11:52:28   | INCOMPLETE | already ran with another list
+        static  | 2*,3*                 | 1,2,3 --until 11:52:00   | PASS       | no change in progress
+        static  | 2*                    | 1,2,3 --until 11:52:00   | PASS       | Outside the period: A change
+        static  | 2*                    | 1,2,3 --until 11:52:15   | INCOMPLETE | is not finished
+        """)
+    void theExpectedVotersAreThoseAtTheEnd(String series, String glob, String options, String verdict, String words)
+        throws IOException {
+        assertVerdict(verdict, words, check(series, glob, "--expect-voters " + options));
+    }
+
+    @Test
+    void anUnloggedElectionCountsWhereverItsLostChangeWould() throws IOException {
+        assertVerdict("FAIL", "was lost", check("dynamic", "2*", "--strict --since 82 --until 90"));
+        assertVerdict("INCOMPLETE", "No text log covers", check("dynamic", "2*/*/data", "--strict --since 82 --until 90"));
+    }
+
+    /** The last name says nothing about the rotation, so only the lines show that some are missing. */
+    @ParameterizedTest
+    @ValueSource(strings = {ROTATED + "53", "server.log.2", "server.log.1"})
+    void aMissingRotatedLogLeavesItsElectionUncovered(String oldest) throws IOException {
+        Samples.copy(VerdictCasesTest.capture("dynamic-series").resolve("2-change-lost"), folder);
+        for (int node = 1; node <= 4; node++) {
+            Path logs = folder.resolve("node" + node + "/logs");
+            Files.delete(logs.resolve(ROTATED + "54"));
+            Files.move(logs.resolve(ROTATED + "53"), logs.resolve(oldest));
+        }
+        assertVerdict("INCOMPLETE", "Add the server.log of controller 1", Ran.run("check", "--strict", folder.toString()));
+    }
+
+    @Test
+    void completeRotatedLogsCoverTheElection() throws IOException {
+        assertVerdict("PASS", "was repeated", check("dynamic", "4*", "--strict"));
+    }
+}
