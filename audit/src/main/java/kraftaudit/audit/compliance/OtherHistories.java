@@ -2,7 +2,6 @@ package kraftaudit.audit.compliance;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
@@ -11,7 +10,6 @@ import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.controllers.SuccessiveLogs;
 import kraftaudit.audit.history.Histories;
-import kraftaudit.audit.history.WipedMetadata;
 import kraftaudit.audit.members.DuplicateControllers;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
@@ -20,19 +18,15 @@ import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.NodeHistory;
-import kraftaudit.replay.traces.RaftMessage;
 
 /** The signs of a second history: a split, a log that may be one, a log that was wiped, and two machines with one node id. */
 final class OtherHistories {
     private static final NextStep AUDIT = RuleControls.AUDIT;
-    private static final String WIPED = "The cluster had an earlier metadata log, which was wiped.";
 
     private final Analysis analysis;
     private final CaptureHistory cluster;
@@ -49,7 +43,8 @@ final class OtherHistories {
             return List.of();
         }
         Stream<Ruling> splits = Split.all(cluster).stream().filter(split -> !isWipe(split)).map(this::split);
-        return Stream.of(splits, secondLog(), rivals(), wipes(), duplicates()).flatMap(Function.identity()).toList();
+        return Stream.of(splits, secondLog(), rivals(), new Wipes(analysis).all(), duplicates())
+            .flatMap(Function.identity()).toList();
     }
 
     /** A branch has ended once each of its nodes was copied again with the main history. */
@@ -78,7 +73,7 @@ final class OtherHistories {
     Stream<Ruling> secondLog() {
         return logs.restart().stream().map(restart -> {
             String again = restart.summary();
-            boolean isCertain = Split.all(cluster).stream().anyMatch(this::isWipe) || repeatedElections().findAny().isPresent();
+            boolean isCertain = Split.all(cluster).stream().anyMatch(this::isWipe) || new Wipes(analysis).isAnyLogged();
             Judgement judgement = isCertain ? Judgement.fail(again + ", so it was wiped.", separately())
                 : Judgement.incomplete(again + ". It was wiped, unless a clock was set back.", separately());
             return judgement.shownBy(restart.evidence()).during(Extent.ALWAYS);
@@ -128,49 +123,6 @@ final class OtherHistories {
         long last = other.held().endOffset() - 1;
         return other.held().lastEpoch().stream()
             .anyMatch(epoch -> main.excludes(last, epoch) && cluster.status(last, epoch) != Status.LOST);
-    }
-
-    /** It is not repaired while brokers still have the partitions of the earlier log. */
-    private Stream<Ruling> wipes() {
-        if (cluster.main().orElseThrow().held().epochAt(0).isEmpty()) {
-            return Stream.empty();
-        }
-        Judgement wiped = Judgement.fail(WIPED, AUDIT);
-        long birth = Extents.startOfSecond(new LogClock(cluster, cluster.main().orElseThrow()).start().orElse(0));
-        Judgement logged = Judgement.fail(WIPED, NextStep.of("Find out why the controllers were formatted again. To check the "
-            + "new log by itself, begin with --since " + Instant.ofEpochMilli(birth) + "."));
-        Stream<Ruling> byPartitions = WipedMetadata.brokersShowing(analysis).stream().map(broker -> wiped
-            .shownBy("broker " + broker + " has partitions of topics that this log never had").during(Extent.ALWAYS));
-        long end = new LogClock(cluster, cluster.main().orElseThrow()).end().orElse(Long.MAX_VALUE);
-        Stream<Ruling> byTextLogs = repeatedElections().filter(line -> logs.all().size() < 2).map(line -> {
-            String evidence = line.line() + " shows the election for an epoch that this node had already passed";
-            if (line.time().utc().orElse(end) > end) {
-                return Judgement.fail("A text log shows that the metadata log was wiped after these records.",
-                    NextStep.of("Copy the controllers again.")).shownBy(evidence).during(Extent.from(Long.MAX_VALUE));
-            }
-            return logged.shownBy(evidence).during(Extent.of(Long.MIN_VALUE, -1));
-        });
-        return Stream.concat(byPartitions, byTextLogs);
-    }
-
-    private Stream<NodeLog.RaftLine> repeatedElections() {
-        return analysis.textLogs().nodes().stream().flatMap(log -> repeatedEpoch(log).stream());
-    }
-
-    /** A node that keeps its files can only be elected in a higher epoch than all those before its last start. */
-    private static Optional<NodeLog.RaftLine> repeatedEpoch(NodeLog log) {
-        int committed = -1;
-        int beforeStart = -1;
-        for (NodeLog.RaftLine line : log.raftLines().stream().filter(one -> !one.mayBeForged()).toList()) {
-            if (line.message() == RaftMessage.Break.START) {
-                beforeStart = committed;
-            } else if (line.message() instanceof RaftMessage.Committed commit) {
-                committed = Math.max(committed, commit.epoch());
-            } else if (line.message() instanceof RaftMessage.Entered now && now.leads() && now.epoch() <= beforeStart) {
-                return Optional.of(line);
-            }
-        }
-        return Optional.empty();
     }
 
     private Stream<Ruling> duplicates() {

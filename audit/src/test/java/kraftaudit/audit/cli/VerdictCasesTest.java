@@ -82,6 +82,7 @@ class VerdictCasesTest {
         lost-change-given-up        | ''                            | changes-completed | FAIL       | --accept add-4-at-
         lost-change-given-up  | --since 00:10:16 --until 00:10:18   | changes-completed | FAIL       | --accept add-4-at-
         aged-log-wiped              | ''                            | one-history       | INCOMPLETE | It was wiped
+        standalone-in-text-log      | --since 12:09:00              | one-history       | FAIL       | led a second metadata log
         static-shrunk               | --since 2026-12-30T13:16:50Z  | one-history       | INCOMPLETE | the others lack
         aged-log-wiped              | --since 273                   | one-history       | INCOMPLETE | It was wiped
         aged-log-wiped              | --since 2027-01-01T07:30Z     | one-history       | INCOMPLETE | It was wiped
@@ -112,6 +113,7 @@ class VerdictCasesTest {
         cut-text-logs-pass           | ''                             | whole period. No server.log covers 1 election
         voter-changes                | --strict                       | was repeated successfully
         static-shrunk                | --since 2026-12-30T13:17:01Z   | Outside the period: The log of node1
+        standalone-in-text-log       | --until 12:07:00               | Outside the period: Controller 1 led a second
         aged-log-wiped               | --since 2027-01-01T07:31:03Z   | Outside the period: The metadata log begins again
         aged-log-wiped               | --until 2027-01-01T07:30:46Z   | Outside the period: The metadata log begins again
         mv-4.5-without-cluster-id    | --profile none                 | relies on 1 statement by the operator
