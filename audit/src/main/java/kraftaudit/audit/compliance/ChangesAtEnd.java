@@ -83,13 +83,14 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
     }
 
     /** A static list changes node by node, and shows in the metadata log only when such a node is elected. */
-    private Optional<Judgement> rollingRestart() {
+    Optional<Judgement> rollingRestart() {
         if (answer.span().source() != VoterSource.STATIC) {
             return Optional.empty();
         }
+        NextStep step = end.isEndOfLog() ? NextStep.of("Finish the change, and copy all controllers again.") : END_LATER;
         return answer.ids().orElseThrow().stream().filter(node -> followedWithOtherList(node) || isSeenWithOtherList(node))
             .findFirst().map(node -> Judgement.incomplete("A further change was in progress at the end: controller " + node
-                + " already ran with another list.", END_LATER));
+                + " already ran with another list.", step));
     }
 
     private boolean followedWithOtherList(int node) {
@@ -99,7 +100,7 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
             .isPresent();
     }
 
-    /** Whether the same process later led, or was copied, with another list. */
+    /** Whether the same process led, or was copied, with another list. */
     private boolean isSeenWithOtherList(int node) {
         CaptureHistory cluster = end.analysis().cluster();
         HeldOffsets held = end.main().held();
@@ -109,7 +110,7 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
             .mapToLong(epoch -> held.endOfEpoch(epoch, held.endOffset()));
         LongStream copied = cluster.series().of(node).stream().filter(copy -> isOtherList(OpenChanges.storedList(copy)))
             .mapToLong(copy -> copy.held().endOffset());
-        return LongStream.concat(led, copied).anyMatch(at -> at >= end.highWatermark() && end.ranOnUntil(node, at));
+        return LongStream.concat(led, copied).anyMatch(at -> at > answer.span().from() && end.isSameProcessAt(node, at));
     }
 
     private boolean isOtherList(Collection<Integer> voters) {

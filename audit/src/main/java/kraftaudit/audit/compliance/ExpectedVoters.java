@@ -61,7 +61,8 @@ final class ExpectedVoters {
             .findFirst();
         if (doubt.isEmpty()) {
             ChangesAtEnd changes = new ChangesAtEnd(moment, answer);
-            doubt = moment.isEndOfLog() ? laterLeader(answer).or(changes::afterLog) : changes.inProgress();
+            doubt = moment.isEndOfLog() ? laterLeader(answer).or(changes::afterLog).or(changes::rollingRestart)
+                : changes.inProgress();
         }
         if (doubt.isPresent()) {
             return doubt.get();

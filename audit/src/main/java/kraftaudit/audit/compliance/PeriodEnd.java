@@ -38,10 +38,10 @@ record PeriodEnd(QuorumTable table, QuorumRow row) {
         return highWatermark() >= main().held().endOffset();
     }
 
-    /** Whether a controller's process of that moment still ran at a later offset, with the same disk and the same settings. */
-    boolean ranOnUntil(int node, long offset) {
-        return Registrations.of(analysis()).all().stream()
-            .anyMatch(one -> one.controller() && one.node() == node && one.from() < highWatermark() && one.to() >= offset);
+    /** Whether a controller did not restart between that moment and a high watermark, and so kept its disk and its settings. */
+    boolean isSameProcessAt(int node, long other) {
+        return Registrations.of(analysis()).all().stream().filter(one -> one.controller() && one.node() == node)
+            .anyMatch(one -> one.from() < Math.min(highWatermark(), other) && one.to() >= Math.max(highWatermark(), other));
     }
 
     /** What a node is shown to have logged by then. */

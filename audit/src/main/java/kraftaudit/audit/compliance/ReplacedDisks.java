@@ -3,41 +3,96 @@ package kraftaudit.audit.compliance;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Predicate;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
+import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.traces.EmptiedVoters;
 
 /** The committed voters that could not vote at the end of a period, because their node had another disk. */
 record ReplacedDisks(PeriodEnd end, Majorities majorities) {
     /** A leader calls a voter that does not fetch every few seconds. */
     private static final long REPEATED_MS = 30_000;
 
+    /** At the end of the log, a new disk is certain. For an earlier time, a PASS needs evidence of the listed disk. */
     Optional<Judgement> among(VoterSet voters) {
-        return stillListed(voters).or(() -> repairedLater(voters));
+        if (end.isEndOfLog()) {
+            return voters.voters().stream().filter(this::hasOtherDisk).findFirst().map(ReplacedDisks::cannotVote);
+        }
+        return voters.voters().stream().filter(voter -> hasOtherDisk(voter) || isAddedWithOtherDisk(voter))
+            .filter(voter -> !hadListedDisk(voter)).findFirst()
+            .map(voter -> Judgement.incomplete("Controller " + voter.id() + " may have been unable to vote at the end. It got a "
+                + "new disk, and nothing shows that this happened after the period.", NextStep.of("If it did, add the server.log "
+                + "of that time or a copy of the old disk. Otherwise, end the period after the voter has been replaced.")));
     }
 
-    /** No file shows when a disk was replaced. So this is certain at the end of the log, and only possible before it. */
-    private Optional<Judgement> stillListed(VoterSet voters) {
-        List<Voter> today = end.main().lastVoters().map(VoterSet::voters).orElse(List.of());
-        Optional<Voter> replaced = voters.voters().stream()
-            .filter(voter -> today.stream().anyMatch(voter::sameVoter) && hasOtherDisk(voter))
-            .filter(voter -> end.isEndOfLog() || majorities.reach(voter) < end.highWatermark()).findFirst();
-        return replaced.map(voter -> {
-            String details = "Controller " + voter.id() + " can no longer vote, because its disk has another directory id than "
-                + "the committed voter.";
-            NextStep step = NextStep.of("Replace the voter with remove-controller and add-controller. `kraft-audit audit` prints "
-                + "the safe steps.");
-            return (end.isEndOfLog() ? Judgement.fail(details, step) : Judgement.incomplete(details, step))
-                .shownBy("the voter has the directory id " + voter.directoryId());
-        });
+    private static Judgement cannotVote(Voter voter) {
+        return Judgement.fail("Controller " + voter.id() + " can no longer vote, because its disk has another directory id than "
+            + "the committed voter.", NextStep.of("Replace the voter with remove-controller and add-controller. `kraft-audit "
+            + "audit` prints the safe steps.")).shownBy("the voter has the directory id " + voter.directoryId());
+    }
+
+    private boolean isAddedWithOtherDisk(Voter voter) {
+        return !voter.directoryId().isZero() && Reconfigurations.of(end.analysis()).all().stream()
+            .filter(change -> change.voterId().equals(OptionalInt.of(voter.id())))
+            .filter(change -> change.offset().orElse(-1) >= end.highWatermark())
+            .flatMap(change -> change.directoryId().stream()).anyMatch(disk -> !disk.equals(voter.directoryId()));
+    }
+
+    private boolean hadListedDisk(Voter voter) {
+        long lastSeen = lastSeen(voter);
+        if (lastSeen >= end.highWatermark()) {
+            return true;
+        }
+        OptionalLong formatted = end.analysis().cluster().series().of(voter.id()).stream()
+            .filter(copy -> copy.id().directoryId().filter(disk -> !disk.equals(voter.directoryId())).isPresent())
+            .filter(copy -> copy.held().isEmpty() || copy.held().endOffset() > lastSeen)
+            .mapToLong(EmptiedVoters::formatted).min();
+        if (formatted.orElse(-1) >= 0) {
+            return formatted.getAsLong() > end.time();
+        }
+        return end.isSameProcessAt(voter.id(), lastSeen)
+            || end.analysis().textLogs().ofNode(voter.id()).stream().anyMatch(this::showsNoRefusal);
+    }
+
+    /** The last high watermark at which a voter was copied, added, or voted, which it only does with its listed disk. */
+    private long lastSeen(Voter voter) {
+        LogState state = end.main().state();
+        LongStream voted = state.events().only(Event.LeaderChange.class)
+            .filter(election -> election.grantingVoters().stream().anyMatch(key -> key.id() == voter.id()))
+            .mapToLong(election -> election.at().offset());
+        LongStream added = Reconfigurations.of(end.analysis()).all().stream()
+            .filter(change -> change.source() == Reconfiguration.Source.METADATA_LOG && change.isProven())
+            .filter(change -> change.voterId().equals(OptionalInt.of(voter.id()))).flatMapToLong(one -> one.offset().stream());
+        return LongStream.concat(voted, added).filter(offset -> state.voters().at(offset).value().stream()
+            .flatMap(listed -> listed.voters().stream()).anyMatch(voter::sameVoter)).reduce(majorities.reach(voter), Math::max);
+    }
+
+    /** Whether the process of that time is logged for so long that it would have refused a call for another disk. */
+    private boolean showsNoRefusal(NodeLog log) {
+        Interval lately = new Interval(end.time() - REPEATED_MS, end.time());
+        return end.loggedBy(log).findAny().isPresent() && log.processes().stream()
+            .map(process -> new Interval(process.first().millis(), process.last().millis()))
+            .filter(life -> life.first() <= lately.first() && life.last() >= lately.last())
+            .anyMatch(life -> refusals(log, life).findAny().isEmpty());
+    }
+
+    private static Stream<LogEvent> refusals(NodeLog log, Interval time) {
+        return log.events().stream().filter(event -> event.is("VOTER_KEY_DIFFERS") && !event.mayBeForged())
+            .filter(event -> new Interval(event.first().millis(), event.last().millis()).overlaps(time));
     }
 
     private boolean hasOtherDisk(Voter voter) {
@@ -47,25 +102,6 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
         // A disk that was only formatted has no metadata log yet.
         return !voter.directoryId().isZero() && !disks.isEmpty() && !disks.contains(voter.directoryId())
             || Members.of(end.analysis()).concerned(Concern.Type.NEW_DISK).contains(voter.id());
-    }
-
-    /** A node that is seen with another disk later, without a restart in between, already had that disk. */
-    private Optional<Judgement> repairedLater(VoterSet voters) {
-        return voters.voters().stream().filter(voter -> !voter.directoryId().isZero())
-            .filter(voter -> majorities.reach(voter) < end.highWatermark())
-            .filter(voter -> seenWithOtherDisk(voter).anyMatch(at -> at >= end.highWatermark() && end.ranOnUntil(voter.id(), at)))
-            .findFirst().map(voter -> Judgement.incomplete("Controller " + voter.id() + " could not vote at the end, because it "
-                + "already ran with a new disk.", NextStep.of("End the period after that voter was replaced.")));
-    }
-
-    /** The offsets at which the node was added, or copied, with another directory id. */
-    private LongStream seenWithOtherDisk(Voter voter) {
-        Predicate<DirectoryId> isOther = disk -> !disk.equals(voter.directoryId());
-        LongStream added = Reconfigurations.of(end.analysis()).all().stream()
-            .filter(change -> change.voterId().equals(OptionalInt.of(voter.id())))
-            .filter(change -> change.directoryId().filter(isOther).isPresent()).flatMapToLong(change -> change.offset().stream());
-        return LongStream.concat(added, end.analysis().cluster().series().of(voter.id()).stream()
-            .filter(copy -> copy.id().directoryId().filter(isOther).isPresent()).mapToLong(copy -> copy.held().endOffset()));
     }
 
     /**
@@ -80,9 +116,7 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
         Interval lately = new Interval(Math.max(since, end.time() - REPEATED_MS), end.time());
         NextStep step = NextStep.of("Copy " + QuorumWords.controllers(uncopied) + " with meta.properties, and run "
             + "`kraft-audit audit`.");
-        return end.analysis().textLogs().nodes().stream().flatMap(node -> node.events().stream())
-            .filter(event -> event.is("VOTER_KEY_DIFFERS") && !event.mayBeForged())
-            .filter(event -> new Interval(event.first().millis(), event.last().millis()).overlaps(lately)).findFirst()
+        return end.analysis().textLogs().nodes().stream().flatMap(node -> refusals(node, lately)).findFirst()
             .map(event -> Judgement.incomplete("A voter may be unable to vote: a request for it reached a node with another id "
                 + "or another disk.", step).shownBy(event.line().toString()));
     }

@@ -16,12 +16,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Verdicts on two real clusters that were copied several times while they ran. Their text logs rotate every minute.
+ * Verdicts on real clusters that were copied several times while they ran.
  *
  * <p>Dynamic, Kafka 4.4: leader 1 wrote the addition of controller 4 at 11:54:13 and was killed. The addition succeeded at
  * 11:55:17. Controller 1 got a new disk at 11:55:25, and was a voter again at 11:55:51.
  *
  * <p>Static, Kafka 3.9: from 11:52:08 to 11:52:31, the controllers restarted one by one with controller 4 in their lists.
+ *
+ * <p>Restart, Kafka 3.9: controller 3 was properly replaced from 12:15:31 on. Controller 1 got a new disk at 12:16:04, restarted
+ * again at 12:16:29, and was a voter again at 12:16:47.
+ *
+ * <p>Undone, Kafka 3.9: controller 1 ran with another static list from 12:10:59 to 12:11:17.
  */
 class PeriodEndCasesTest {
     private static final String ROTATED = "server.log.2027-01-01-11-";
@@ -45,8 +50,8 @@ class PeriodEndCasesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        dynamic | 3*,4*                 | 1,2,3,4 --until 237      | INCOMPLETE | Controller 1 could not vote
-        dynamic | 4*/*/data             | 1,2,3,4 --until 237      | INCOMPLETE | Controller 1 could not vote
+        dynamic | 3*,4*                 | 1,2,3,4 --until 237      | INCOMPLETE | Controller 1 may have been unable
+        dynamic | 4*/*/data             | 1,2,3,4 --until 237      | INCOMPLETE | Controller 1 may have been unable
         dynamic | 4*                    | 1,2,3,4 --until 190      | PASS       | no change in progress
         dynamic | 4*                    | 1,2,3,4                  | PASS       | no change in progress
         dynamic | 3*/node[234],3*/*1/l* | 1,2,3,4                  | INCOMPLETE | Copy controller 1
@@ -62,6 +67,15 @@ class PeriodEndCasesTest {
         static  | 2*,3*                 | 1,2,3 --until 11:52:00   | PASS       | no change in progress
         static  | 2*                    | 1,2,3 --until 11:52:00   | PASS       | Outside the period: A change
         static  | 2*                    | 1,2,3 --until 11:52:15   | INCOMPLETE | is not finished
+        restart | 2*/*/data             | 1,2,3 --until 215        | INCOMPLETE | Controller 1 may have been unable
+        restart | 2*/node[235]          | 1,2,3 --until 12:16:24   | INCOMPLETE | Controller 1 may have been unable
+        restart | 2*                    | 1,2,3 --until 12:16:09   | INCOMPLETE | Controller 1 may have been unable
+        restart | 1*                    | 1,2,3 --until 12:15:59   | PASS       | no change in progress
+        restart | 2*/*/data             | 1,2,3 --until 12:15:25   | PASS       | no change in progress
+        undone  | 1*/node[23],1*/*1/l*  | 1,2,3                    | INCOMPLETE | already ran with another list
+        undone  | */*/data              | 1,2,3 --until 12:11:14   | INCOMPLETE | already ran with another list
+        undone  | 1*,2*                 | 1,2,3                    | PASS       | no change in progress
+        undone  | */*/data              | 1,2,3 --until 12:10:55   | PASS       | no change in progress
         """)
     void theExpectedVotersAreThoseAtTheEnd(String series, String glob, String options, String verdict, String words)
         throws IOException {
