@@ -85,7 +85,7 @@ final class OpenChanges {
     private Optional<Ruling> undecided(Reconfiguration change, Extent written) {
         long start = whole.coverage().rows().get(0).first().orElse(0);
         boolean isBeforeLog = change.source() == Reconfiguration.Source.TEXT_LOG && change.offset().orElse(start) + 1 < start;
-        if (change.outcome() != Reconfiguration.Outcome.UNDECIDED || isBeforeLog) {
+        if (change.outcome() != Reconfiguration.Outcome.UNDECIDED || isBeforeLog || isOfEarlierLog(change)) {
             return Optional.empty();
         }
         Branch main = cluster.main().orElseThrow();
@@ -94,6 +94,11 @@ final class OpenChanges {
             .filter(span -> span.from() > offset + 1 && span.status().equals(Optional.of(Status.PROVEN)))
             .mapToLong(span -> span.from() - 1).findFirst().orElse(Long.MAX_VALUE);
         return Optional.of(undecided(change, analysis).during(written.through(Extent.of(superseded, superseded))));
+    }
+
+    private boolean isOfEarlierLog(Reconfiguration change) {
+        return change.source() == Reconfiguration.Source.TEXT_LOG
+            && change.timestamp().stream().anyMatch(new UncopiedLogs(analysis)::isOfEarlierLog);
     }
 
     static Judgement undecided(Reconfiguration change, Analysis analysis) {

@@ -43,8 +43,9 @@ final class OtherHistories {
             return List.of();
         }
         Stream<Ruling> splits = Split.all(cluster).stream().filter(split -> !isWipe(split)).map(this::split);
-        return Stream.of(splits, secondLog(), rivals(), new Wipes(analysis).all(), duplicates())
-            .flatMap(Function.identity()).toList();
+        UncopiedLogs uncopied = new UncopiedLogs(analysis);
+        return Stream.of(splits, secondLog(), rivals(), uncopied.wipes(), duplicates(), uncopied.ofOtherLists(),
+            StaticJumps.of(analysis)).flatMap(Function.identity()).toList();
     }
 
     /** A branch has ended once each of its nodes was copied again with the main history. */
@@ -73,7 +74,7 @@ final class OtherHistories {
     Stream<Ruling> secondLog() {
         return logs.restart().stream().map(restart -> {
             String again = restart.summary();
-            boolean isCertain = Split.all(cluster).stream().anyMatch(this::isWipe) || new Wipes(analysis).isAnyLogged();
+            boolean isCertain = Split.all(cluster).stream().anyMatch(this::isWipe) || new UncopiedLogs(analysis).isAnyLogged();
             Judgement judgement = isCertain ? Judgement.fail(again + ", so it was wiped.", separately())
                 : Judgement.incomplete(again + ". It was wiped, unless a clock was set back.", separately());
             return judgement.shownBy(restart.evidence()).during(Extent.ALWAYS);

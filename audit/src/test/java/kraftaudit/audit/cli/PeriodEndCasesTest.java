@@ -82,6 +82,26 @@ class PeriodEndCasesTest {
         assertVerdict(verdict, words, check(series, glob, "--expect-voters " + options));
     }
 
+    /**
+     * Standalone, Kafka 4.4: controller 1 led a log of its own from 12:31:36, and was replaced by 12:32:19. All nodes were wiped
+     * at 12:33:41. Alone, Kafka 3.9: at 12:36:21, controller 1 started with only itself in its list, beside a working quorum.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        standalone | 2*                       | --since 12:31:34 --until 12:31:50 | FAIL       | led a second metadata log
+        standalone | 1*                       | --since 12:32:22                  | PASS       | Outside the period
+        standalone | 3*/node[23]              | ''                                | FAIL       | was wiped
+        standalone | 2*/*/data,3*/node[23]/l* | ''                                | INCOMPLETE | may have been wiped
+        standalone | 4*                       | --since 12:35:15                  | PASS       | the whole period
+        alone      | 2*/node[23],2*/*1/l*     | ''                                | INCOMPLETE | may have split
+        alone      | 2*/node[23],2*/*1/l*     | --until 12:36:10                  | PASS       | Outside the period
+        alone      | 2*/node1,1*/node[23]     | ''                                | INCOMPLETE | may have gone on
+        """)
+    void aSecondLogCountsWithoutACopyOfIt(String series, String glob, String options, String verdict, String words)
+        throws IOException {
+        assertVerdict(verdict, words, check(series, glob, options));
+    }
+
     @Test
     void anUnloggedElectionCountsWhereverItsLostChangeWould() throws IOException {
         assertVerdict("FAIL", "was lost", check("dynamic", "2*", "--strict --since 82 --until 90"));

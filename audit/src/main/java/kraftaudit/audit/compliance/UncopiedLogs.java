@@ -13,15 +13,19 @@ import kraftaudit.audit.controllers.SuccessiveLogs;
 import kraftaudit.audit.history.WipedMetadata;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
+import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.traces.RaftMessage;
 
 /** The signs of another metadata log of which there is no copy: the brokers' partitions, and elections in the text logs. */
-final class Wipes {
+final class UncopiedLogs {
     private static final String WIPED = "The cluster had an earlier metadata log, which was wiped.";
+    private static final NextStep COPY_AND_AUDIT = NextStep.of("Run `kraft-audit audit` on current copies of all controllers. If "
+        + "that controller has rejoined the quorum, begin the period after that.");
 
     private final Analysis analysis;
     private final Branch main;
@@ -29,11 +33,11 @@ final class Wipes {
     private final long end;
 
     /**
-     * A node that keeps its files can only be elected in a higher epoch than all those before its last start.
+     * A node that keeps its files never follows in a lower epoch than before its last start, and only leads in a higher one.
      *
      * @param passed the highest commit that the node had seen before
      */
-    private record RepeatedElection(NodeLog node, Commit passed, int epoch, RaftLine line) {
+    private record RepeatedElection(NodeLog node, Commit passed, int epoch, boolean leads, RaftLine line) {
         String evidence() {
             return line.line() + " shows the election for an epoch that this node had already passed";
         }
@@ -43,7 +47,7 @@ final class Wipes {
     }
 
     /** The cluster must have a branch. */
-    Wipes(Analysis analysis) {
+    UncopiedLogs(Analysis analysis) {
         this.analysis = analysis;
         main = analysis.cluster().main().orElseThrow();
         LogClock clock = new LogClock(analysis.cluster(), main);
@@ -52,16 +56,49 @@ final class Wipes {
     }
 
     boolean isAnyLogged() {
-        return elections().findAny().isPresent();
+        return elections().anyMatch(RepeatedElection::leads);
+    }
+
+    /** Whether what was logged at a time belongs to a log that was wiped before this one began. */
+    boolean isOfEarlierLog(long time) {
+        return elections().filter(RepeatedElection::leads).mapToLong(one -> one.line().time().utc().orElse(Long.MAX_VALUE))
+            .anyMatch(wiped -> time < wiped && wiped < start);
     }
 
     /** A wipe is not repaired while brokers still have the partitions of the earlier log. */
-    Stream<Ruling> all() {
+    Stream<Ruling> wipes() {
         List<Integer> brokers = beginsAtZero() ? WipedMetadata.brokersShowing(analysis) : List.of();
         Stream<Ruling> byPartitions = brokers.stream().map(broker -> Judgement.fail(WIPED, RuleControls.AUDIT)
             .shownBy("broker " + broker + " has partitions of topics that this log never had").during(Extent.ALWAYS));
         boolean areBothCopied = SuccessiveLogs.of(analysis).all().size() > 1;
         return areBothCopied ? byPartitions : Stream.concat(byPartitions, elections().flatMap(one -> judge(one).stream()));
+    }
+
+    /** A static leader whose list needs nobody of the quorum's majority can commit records of its own. */
+    Stream<Ruling> ofOtherLists() {
+        return analysis.textLogs().nodes().stream().flatMap(node -> node.raftLines().stream().filter(this::ledApart)
+            .map(line -> Judgement.incomplete(name(node) + " led with its own list of voters, so the quorum may have split.",
+                COPY_AND_AUDIT).shownBy(line.line().toString()).during(untilRejoined(node, line))));
+    }
+
+    private boolean ledApart(RaftLine line) {
+        long time = line.time().utc().orElse(-1);
+        if (!(line.message() instanceof RaftMessage.Led led) || line.mayBeForged() || time < start || time > end
+            || hasEpoch(led.epoch())) {
+            return false;
+        }
+        Extent then = extent(time, time);
+        return main.spans().stream().filter(span -> span.source() == VoterSource.STATIC)
+            .filter(span -> Extent.of(span.from(), span.to()).overlaps(then)).flatMap(span -> span.voters().stream())
+            .anyMatch(voters -> StaticJumps.canElectApart(voters.ids(), led.voters()));
+    }
+
+    private boolean hasEpoch(int epoch) {
+        return main.held().ranges().stream().anyMatch(range -> range.epoch() == epoch);
+    }
+
+    private static String name(NodeLog node) {
+        return node.nodeId().stream().mapToObj(id -> "Controller " + id).findFirst().orElse("A controller");
     }
 
     private boolean beginsAtZero() {
@@ -74,7 +111,7 @@ final class Wipes {
         if (election.line().time().utc().isEmpty()) {
             return Optional.of(Judgement.fail("A text log shows that a metadata log was wiped, at an unknown time.",
                 NextStep.of("Give the time zone of the text logs with --log-zone.")).shownBy(election.evidence())
-                .during(Extent.ALWAYS));
+                .during(Extent.ALWAYS)).filter(any -> election.leads());
         }
         if (election.passed().time() < start && (beginsAtZero() || time < start || fitsThisLog(election))) {
             NextStep step = NextStep.of("Find out why the controllers were formatted again. To check the new log by itself, "
@@ -82,28 +119,39 @@ final class Wipes {
             return Optional.of(Judgement.fail(WIPED, step).shownBy(election.evidence()).during(Extent.of(Long.MIN_VALUE, -1)))
                 .filter(any -> beginsAtZero());
         }
+        if (!election.leads()) {
+            // A follower also goes back if only its own disk was restored from a backup.
+            return Optional.of(Judgement.incomplete("The metadata log may have been wiped after these records.",
+                NextStep.of("Copy the controllers again.")).shownBy(election.evidence()).during(Extent.from(Long.MAX_VALUE)))
+                .filter(any -> time > end);
+        }
         if (time > end) {
             return Optional.of(Judgement.fail("A text log shows that the metadata log was wiped after these records.",
                 NextStep.of("Copy the controllers again.")).shownBy(election.evidence()).during(Extent.from(Long.MAX_VALUE)));
         }
-        String node = election.node().nodeId().stream().mapToObj(id -> "Controller " + id).findFirst().orElse("A controller");
+        String node = name(election.node());
         return Optional.of(Judgement.fail(node + " led a second metadata log" + When.text(" from ", time) + " on.",
-            NextStep.of("Copy that controller too, and follow the steps of `kraft-audit audit`.")).shownBy(election.evidence())
-            .during(extent(time, rejoined(election))));
+            COPY_AND_AUDIT).shownBy(election.evidence())
+            .during(untilRejoined(election.node(), election.line())));
     }
 
     private boolean fitsThisLog(RepeatedElection election) {
-        return election.epoch() >= main.held().epochAt(main.held().startOffset()).orElse(0);
+        return main.state().events().only(Event.LeaderChange.class).anyMatch(own -> own.at().epoch() == election.epoch()
+            && election.node().nodeId().equals(OptionalInt.of(own.leaderId())));
     }
 
-    /** When the node next followed a leader, and saw this log committed beyond what it had seen before. */
-    private long rejoined(RepeatedElection election) {
-        return election.node().raftLines().stream().dropWhile(line -> line != election.line())
-            .dropWhile(line -> !(line.message() instanceof RaftMessage.Followed))
-            .filter(line -> line.message() instanceof RaftMessage.Committed commit && !line.mayBeForged()
-                && commit.endOffset() > election.passed().endOffset()
-                && main.held().epochAt(commit.endOffset() - 1).equals(OptionalInt.of(commit.epoch())))
+    /** From a line until the node, after a restart, follows in the epoch that this log had then. */
+    private Extent untilRejoined(NodeLog node, RaftLine first) {
+        long rejoined = node.raftLines().stream().dropWhile(line -> line != first)
+            .dropWhile(line -> line.message() != RaftMessage.Break.START).filter(this::followsThisLog)
             .mapToLong(line -> line.time().millis()).findFirst().orElse(Long.MAX_VALUE);
+        return extent(first.time().millis(), rejoined);
+    }
+
+    private boolean followsThisLog(RaftLine line) {
+        long time = line.time().millis();
+        return line.message() instanceof RaftMessage.Entered entered && !entered.leads() && !line.mayBeForged()
+            && main.held().epochAt(extent(time, time).last()).equals(OptionalInt.of(entered.epoch()));
     }
 
     private Extent extent(long from, long until) {
@@ -129,9 +177,9 @@ final class Wipes {
             } else if (line.message() instanceof RaftMessage.Committed commit) {
                 committed = committed.filter(highest -> highest.epoch() > commit.epoch())
                     .or(() -> Optional.of(new Commit(commit.epoch(), commit.endOffset(), line.time().millis())));
-            } else if (line.message() instanceof RaftMessage.Entered now && now.leads()
-                && now.epoch() <= beforeStart.map(Commit::epoch).orElse(-1)) {
-                all.add(new RepeatedElection(log, beforeStart.orElseThrow(), now.epoch(), line));
+            } else if (line.message() instanceof RaftMessage.Entered now
+                && now.epoch() + (now.leads() ? 0 : 1) <= beforeStart.map(Commit::epoch).orElse(-1)) {
+                all.add(new RepeatedElection(log, beforeStart.orElseThrow(), now.epoch(), now.leads(), line));
                 committed = Optional.empty();
                 beforeStart = Optional.empty();
             }
