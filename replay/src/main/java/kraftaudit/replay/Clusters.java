@@ -288,7 +288,9 @@ final class Clusters {
         // KIP-1262 lets a broker start without a cluster id. It learns the id from the quorum.
         boolean learnsId = copy.metaProperties().flatMap(file -> file.value())
             .filter(meta -> meta.version() >= 2 && meta.clusterId().isEmpty()).isPresent();
-        if (learnsId && withLog.size() == 1) {
+        // An unreadable file shows no more of a second cluster than a missing one.
+        boolean isUnreadable = copy.metaProperties().isPresent() && clusterId(copy).isEmpty() && nodeId(copy).isEmpty();
+        if ((learnsId || isUnreadable) && withLog.size() == 1) {
             return Optional.of(withLog.get(0));
         }
         return groups.stream()
