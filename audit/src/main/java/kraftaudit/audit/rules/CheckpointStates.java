@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
@@ -25,8 +26,11 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.state.CheckpointCheck;
 
 /** C11: compares every checkpoint with the log or, if the log is not enough, with the same checkpoint of other copies. */
@@ -84,6 +88,14 @@ final class CheckpointStates {
                 && (isNewest || other.id().endOffset() <= checkpoint.id().endOffset()));
     }
 
+    /** A node that led a log of its own can append the quorum's records to it. The voters then jump where the two meet. */
+    private static boolean mayJoinTwoHistories(Analysis analysis) {
+        List<Step<VoterSet>> steps = analysis.cluster().main().orElseThrow().state().voters().steps();
+        return IntStream.range(1, steps.size()).filter(i -> steps.get(i).cause().kind() == Cause.Kind.RECORD)
+            .anyMatch(i -> steps.get(i - 1).value()
+                .flatMap(before -> steps.get(i).value().filter(after -> !before.majoritiesOverlap(after))).isPresent());
+    }
+
     /** One finding per node. A node keeps writing what it has in memory, and its newest checkpoint shows what that is now. */
     private static void report(Analysis analysis, Verdict verdict, CheckpointCheck.Result wrong, boolean isNewest,
         List<CheckpointCheck.Result> all, Optional<CheckpointFacts> right) {
@@ -95,6 +107,12 @@ final class CheckpointStates {
         String rest;
         if (dropped) {
             rest = "; Kafka 4.4 and later leave out settings that their release does not know";
+        } else if (mayJoinTwoHistories(analysis)) {
+            rest = "; the log may be the wrong one, because its voters change in a way that no leader writes";
+            assessments = List.of(Assessment.of(Urgency.AT_RISK, CheckpointStates.class, "The checkpoints do not match the "
+                + "metadata log, which may begin with the records of a controller that was formatted again.")
+                .needs(Action.of(Action.Type.CHECK, "Keep all checkpoints. Repeat the audit without the copy that has the "
+                    + "oldest records, or with copies that were all taken at the same time.")));
         } else if (!isCertain(wrong, isNewest, all)) {
             rest = ", so one of its checkpoints is wrong; no record explains the difference, and no other copy confirms its "
                 + "earlier checkpoint " + wrong.earlier().orElseThrow().id();

@@ -165,6 +165,22 @@ class VerdictCasesTest {
         Files.write(segment, bytes);
     }
 
+    /** Controller 1 was formatted with --standalone, and then appended the records of the other two to its own. */
+    @Test
+    void aLogThatJoinsTwoHistoriesDoesNotCondemnTheCheckpointsOfOthers() {
+        Ran ran = run("audit", capture("joined-log-is-oldest"));
+        assertSays("Keep all checkpoints", ran);
+        assertFalse(ran.flat().contains(".checkpoint from controller 1"), ran.out());
+    }
+
+    @Test
+    void aBrokersDiskShowsAWipeEvenIfItsIdentityIsDestroyed() throws Exception {
+        Path all = capture("reformatted-1-one-copy-left");
+        Path copies = new TrialCopies(all, folder).without(List.of(all.resolve("node11/data"), all.resolve("node12/data1")));
+        Files.writeString(copies.resolve("node12/data2/meta.properties"), "destroyed");
+        assertEquals("FAIL", result("one-history", "", copies));
+    }
+
     @Test
     void aDateCanHaveAZone() throws Exception {
         Ran ran = Ran.run("check", capture("snapshots").toString(), "--since", "2026-11-29 Europe/Berlin", "--format", "csv");
