@@ -116,7 +116,9 @@ final class UncopiedLogs {
         if (election.passed().time() < start && (beginsAtZero() || time < start || fitsThisLog(election))) {
             NextStep step = NextStep.of("Find out why the controllers were formatted again. To check the new log by itself, "
                 + "begin with --since " + Instant.ofEpochMilli(Extents.startOfSecond(start)) + ".");
-            return Optional.of(Judgement.fail(WIPED, step).shownBy(election.evidence()).during(Extent.of(Long.MIN_VALUE, -1)))
+            // The copies of another history count in every period, so a later beginning does not help then.
+            Judgement wiped = Judgement.fail(WIPED, analysis.neighbours().isEmpty() ? step : RuleControls.AUDIT);
+            return Optional.of(wiped.shownBy(election.evidence()).during(Extent.of(Long.MIN_VALUE, -1)))
                 .filter(any -> beginsAtZero());
         }
         if (!election.leads()) {
