@@ -93,7 +93,7 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
                 + " already ran with another list.", step));
     }
 
-    private boolean followedWithOtherList(int node) {
+    boolean followedWithOtherList(int node) {
         return end.analysis().textLogs().ofNode(node).stream().flatMap(end::loggedBy).map(NodeLog.RaftLine::message)
             .filter(RaftMessage.Followed.class::isInstance).map(RaftMessage.Followed.class::cast)
             .reduce((earlier, later) -> later).filter(last -> last.epoch() == end.epoch() && isOtherList(last.voters()))

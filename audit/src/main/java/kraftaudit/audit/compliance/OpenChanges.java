@@ -26,6 +26,7 @@ import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.identity.FileReading;
@@ -39,6 +40,7 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.traces.RaftMessage;
 import kraftaudit.replay.traces.StaticList;
 
@@ -122,7 +124,8 @@ final class OpenChanges {
     }
 
     private Optional<Ruling> otherLists() throws IOException {
-        List<Integer> nodes = Members.of(analysis).concerned(Concern.Type.LISTS_DIFFER, Concern.Type.BROKER_LIST);
+        List<Integer> nodes = Ids.union(Members.of(analysis).concerned(Concern.Type.LISTS_DIFFER, Concern.Type.BROKER_LIST),
+            loggedWithOtherList());
         List<String> evidence = Stream.concat(whole.cluster().findings().stream()
             .filter(finding -> isAboutLists(finding, cluster))
             // With --static-voters, E08 compares the election with that statement instead of the nodes' files.
@@ -136,6 +139,14 @@ final class OpenChanges {
         return Optional.of(Judgement.incomplete("A change of " + VOTERS + " is not finished: " + who + ".",
             NextStep.of("Finish the change, and copy the controllers again. `kraft-audit audit` prints the safe steps."))
             .shownBy(evidence.toArray(String[]::new)).during(sinceLastAgreement(nodes)));
+    }
+
+    /** The voters of which there is only a text log, and that last followed the current leader with another list. */
+    private List<Integer> loggedWithOtherList() {
+        QuorumRow last = whole.coverage().last();
+        return MissingEvidence.votersOf(last, whole).map(answer -> new ChangesAtEnd(new PeriodEnd(whole, last), answer)).stream()
+            .flatMap(end -> end.answer().ids().orElse(List.of()).stream()
+                .filter(node -> cluster.series().of(node).isEmpty() && end.followedWithOtherList(node))).toList();
     }
 
     /** Nodes can all have restarted with one new list, which no leader has used yet. */

@@ -72,7 +72,7 @@ class PeriodEndCasesTest {
         restart | 2*                    | 1,2,3 --until 12:16:09   | INCOMPLETE | Controller 1 may have been unable
         restart | 1*                    | 1,2,3 --until 12:15:59   | PASS       | no change in progress
         restart | 2*/*/data             | 1,2,3 --until 12:15:25   | PASS       | no change in progress
-        undone  | 1*/node[23],1*/*1/l*  | 1,2,3                    | INCOMPLETE | already ran with another list
+        undone  | 1*/node[23],1*/*1/l*  | 1,2,3                    | INCOMPLETE | node 1 has another list
         undone  | */*/data              | 1,2,3 --until 12:11:14   | INCOMPLETE | already ran with another list
         undone  | 1*,2*                 | 1,2,3                    | PASS       | no change in progress
         undone  | */*/data              | 1,2,3 --until 12:10:55   | PASS       | no change in progress
