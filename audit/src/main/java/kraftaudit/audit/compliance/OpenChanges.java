@@ -141,7 +141,7 @@ final class OpenChanges {
             .shownBy(evidence.toArray(String[]::new)).during(sinceLastAgreement(nodes)));
     }
 
-    /** The voters of which there is only a text log, and that last followed the current leader with another list. */
+    /** The voters that have a text log but no copy, and that last followed the current leader with another list. */
     private List<Integer> loggedWithOtherList() {
         QuorumRow last = whole.coverage().last();
         return MissingEvidence.votersOf(last, whole).map(answer -> new ChangesAtEnd(new PeriodEnd(whole, last), answer)).stream()

@@ -21,7 +21,7 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.traces.RaftMessage;
 
-/** The signs of another metadata log of which there is no copy: the brokers' partitions, and elections in the text logs. */
+/** Finds a second metadata log that was not copied, from the brokers' partitions and the elections in the text logs. */
 final class UncopiedLogs {
     private static final String WIPED = "The cluster had an earlier metadata log, which was wiped.";
     private static final NextStep COPY_AND_AUDIT = NextStep.of("Run `kraft-audit audit` on current copies of all controllers. If "
