@@ -70,8 +70,7 @@ final class FilesIntact implements PeriodControl {
             if (kept.size() > 1 && kept.get(kept.size() - 1).length() == 0 && !log.holds(copy.held().endOffset())) {
                 objections.add(objection(copy, kept.get(kept.size() - 1), "ends with an empty segment", ""));
             } else if (!segments.isEmpty() && !isBlank(segments.get(segments.size() - 1))) {
-                signOfLostEnd(copy).ifPresent(sign -> objections.add(objection(copy, segments.get(segments.size() - 1),
-                    "ends too early", ", because " + sign.name() + " shows later records")));
+                signOfLostEnd(copy).ifPresent(sign -> objections.add(lostEnd(copy, segments.get(segments.size() - 1), sign)));
             }
         }
         return objections;
@@ -91,6 +90,14 @@ final class FilesIntact implements PeriodControl {
         String name = segment.file().name();
         return Judgement.incomplete("The metadata log of " + copy.id().name() + " " + fault + ".", copyAgain(copy.id().name()))
             .shownBy(name + " " + fault + reason).during(files.ofFile(name).orElseThrow());
+    }
+
+    /** A segment that ends with a whole batch is intact up to there. The missing records may have been in the next segment. */
+    private Ruling lostEnd(CopyHistory copy, Scan segment, Trace sign) {
+        Ruling ofFile = objection(copy, segment, "ends too early", ", because " + sign.name() + " shows later records");
+        boolean isIntactSoFar = segment.length() > 0 && segment.file().kind() == FileKind.SEGMENT
+            && MissingRecords.torn(copy).isEmpty();
+        return isIntactSoFar ? ofFile.judgement().during(Extent.of(copy.held().endOffset(), ofFile.extent().last())) : ofFile;
     }
 
     static NextStep copyAgain(String copy) {
