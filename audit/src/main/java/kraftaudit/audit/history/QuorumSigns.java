@@ -19,8 +19,10 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
+import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.nodes.Absence;
@@ -29,6 +31,7 @@ import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.QuorumAtEnd.Ballot;
 import kraftaudit.replay.nodes.QuorumAtEnd.Voter;
 import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.traces.EmptiedVoters;
 import kraftaudit.replay.traces.StaticList;
 
 /** Reads what the copies show about the voters at the end. {@link QuorumAtEnd} draws the conclusions. */
@@ -139,7 +142,7 @@ public final class QuorumSigns {
         return found;
     }
 
-    /** Whether a copy is of a disk that once voted, and ends before another disk took its place. It shows nothing of today. */
+    /** Whether a copy is of an earlier disk, and ends before another disk took its place. It shows nothing of today. */
     public static boolean isOfFormerDisk(CaptureHistory cluster, CopyHistory copy) {
         if (cluster.main().isEmpty() || copy.id().directoryId().isEmpty() || copy.held().isEmpty()) {
             return false;
@@ -148,7 +151,20 @@ public final class QuorumSigns {
             .filter(voter -> copy.id().nodeId().equals(OptionalInt.of(voter.id()))).findFirst()
             .map(voter -> voter.directoryId().equals(copy.id().directoryId().get()));
         boolean votedThen = copy.state().voters().at(copy.held().endOffset()).value().flatMap(hasThisDisk).orElse(false);
-        return votedThen && !cluster.main().get().lastVoters().flatMap(hasThisDisk).orElse(true);
+        Branch main = cluster.main().get();
+        return !main.lastVoters().flatMap(hasThisDisk).orElse(true) && (votedThen || precedesListedDisk(main, copy));
+    }
+
+    /** A new disk that is still catching up also ends before the voter was added, but was formatted after that. */
+    private static boolean precedesListedDisk(Branch main, CopyHistory copy) {
+        List<DirectoryId> listed = main.lastVoters().orElseThrow().voters().stream()
+            .filter(voter -> copy.id().nodeId().equals(OptionalInt.of(voter.id()))).map(voter -> voter.directoryId()).toList();
+        long formatted = EmptiedVoters.formatted(copy);
+        return formatted >= 0 && main.state().voters().steps().stream()
+            .filter(step -> step.value().stream().flatMap(set -> set.voters().stream())
+                .anyMatch(voter -> listed.contains(voter.directoryId())))
+            .findFirst().map(Step::cause).filter(added -> added.kind() == Cause.Kind.RECORD
+                && added.offset() >= copy.held().endOffset() && added.timestamp() > formatted).isPresent();
     }
 
     private static Optional<QuorumState> state(CopyHistory copy) {

@@ -173,6 +173,22 @@ class VerdictCasesTest {
         assertFalse(ran.flat().contains(".checkpoint from controller 1"), ran.out());
     }
 
+    /** That copy of controller 1 is from 12:31:54. The controller got another disk, and was a voter again at 12:32:19. */
+    @Test
+    void aCopyOfAnEarlierDiskDoesNotCondemnTheVoterOfToday() {
+        Ran ran = run("audit", capture("joined-log-is-oldest"));
+        assertSays("the files were just copied earlier", ran);
+        assertFalse(ran.flat().contains("remove-controller"), ran.out());
+    }
+
+    @Test
+    void aMissingLastSegmentDoesNotCountBeforeItsFirstRecord() throws Exception {
+        Samples.copy(capture("before-oldest-checkpoint"), folder);
+        Files.delete(folder.resolve("node3/data/" + LOG + "00000000000000000645.log"));
+        assertEquals("PASS", result("files-intact", "--since 600 --until 640", folder));
+        assertEquals("INCOMPLETE", result("files-intact", "--since 600 --until 650", folder));
+    }
+
     @Test
     void aBrokersDiskShowsAWipeEvenIfItsIdentityIsDestroyed() throws Exception {
         Path all = capture("reformatted-1-one-copy-left");
