@@ -20,6 +20,7 @@ import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.node.NodeCopy;
@@ -52,7 +53,8 @@ final class Doubts {
         Optional<SortedSet<Integer>> proven = recovery.lastProven().flatMap(VoterSpan::voters).map(VoterSet::ids);
         boolean sameNodes = proven.isPresent() && proven.equals(history.main().flatMap(Branch::lastVoters).map(VoterSet::ids));
         Optional<Transition> open = last.change().filter(change -> change.status() == Status.UNPROVEN)
-            .filter(change -> change.changesMembers() || !sameNodes);
+            .filter(change -> change.changesMembers() || !sameNodes)
+            .filter(change -> Watermarks.supersededAt(history, change.offset()).isEmpty());
         open.ifPresent(change -> doubts.add(
             Assessment.of(Urgency.UNCERTAIN, Transition.class, "The last voter change may not have been committed.")
                 .because(VoterChangeWords.written(change))

@@ -1,25 +1,20 @@
 package kraftaudit.audit.compliance;
 
 import java.io.IOException;
-import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.traces.RaftMessage;
 
 /**
@@ -39,7 +34,8 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
             .filter(change -> change.offset().orElse(-1) >= end.highWatermark()).flatMap(change -> change.line().stream());
         Stream<LogLine> led = nodeLogs().flatMap(node -> node.raftLines().stream())
             .filter(line -> line.message() instanceof RaftMessage.Led later && later.epoch() > end.epoch() && !line.mayBeForged()
-                && line.time().utc().orElse(Long.MAX_VALUE) >= end.time() && isOtherList(later.voters()))
+                && line.time().utc().orElse(Long.MAX_VALUE) >= end.time()
+                && NodeList.differ(later.voters(), answer.ids().orElse(List.of())))
             .map(NodeLog.RaftLine::line);
         return Stream.concat(recorded, led).findFirst().map(line -> Judgement.incomplete("A text log shows that the voters "
             + "changed after the last copied record.", NextStep.of("Copy all controllers again.")).shownBy(line.toString()));
@@ -88,33 +84,12 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
             return Optional.empty();
         }
         NextStep step = end.isEndOfLog() ? NextStep.of("Finish the change, and copy all controllers again.") : END_LATER;
-        return answer.ids().orElseThrow().stream().filter(node -> followedWithOtherList(node) || isSeenWithOtherList(node))
-            .findFirst().map(node -> Judgement.incomplete("A further change was in progress at the end: controller " + node
+        List<Integer> voters = answer.ids().orElseThrow();
+        return voters.stream().map(node -> new NodeList(end.analysis(), node))
+            .filter(list -> list.followedWithOtherThan(voters, end) || list.seenWithOtherThan(voters)
+                .anyMatch(at -> at > answer.span().from() && end.isSameProcessAt(list.node(), at)))
+            .findFirst().map(list -> Judgement.incomplete("A further change was in progress at the end: controller " + list.node()
                 + " already ran with another list.", step));
-    }
-
-    boolean followedWithOtherList(int node) {
-        return end.analysis().textLogs().ofNode(node).stream().flatMap(end::loggedBy).map(NodeLog.RaftLine::message)
-            .filter(RaftMessage.Followed.class::isInstance).map(RaftMessage.Followed.class::cast)
-            .reduce((earlier, later) -> later).filter(last -> last.epoch() == end.epoch() && isOtherList(last.voters()))
-            .isPresent();
-    }
-
-    /** Whether the same process led, or was copied, with another list. */
-    private boolean isSeenWithOtherList(int node) {
-        CaptureHistory cluster = end.analysis().cluster();
-        HeldOffsets held = end.main().held();
-        LongStream led = changes().filter(change -> change.kind() == Reconfiguration.Kind.STATIC_LIST)
-            .filter(change -> isOtherList(change.after())).flatMapToInt(change -> change.epoch().stream())
-            .filter(epoch -> Leader.of(cluster, end.main(), epoch).filter(leader -> leader.id() == node).isPresent())
-            .mapToLong(epoch -> held.endOfEpoch(epoch, held.endOffset()));
-        LongStream copied = cluster.series().of(node).stream().filter(copy -> isOtherList(OpenChanges.storedList(copy)))
-            .mapToLong(copy -> copy.held().endOffset());
-        return LongStream.concat(led, copied).anyMatch(at -> at > answer.span().from() && end.isSameProcessAt(node, at));
-    }
-
-    private boolean isOtherList(Collection<Integer> voters) {
-        return !voters.isEmpty() && answer.ids().filter(ids -> !Set.copyOf(ids).equals(Set.copyOf(voters))).isPresent();
     }
 
     private Stream<Reconfiguration> changes() {

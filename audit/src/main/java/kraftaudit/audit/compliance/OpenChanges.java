@@ -8,16 +8,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
-import kraftaudit.audit.Registrations;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.history.QuorumSigns;
@@ -28,20 +23,15 @@ import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
-import kraftaudit.reader.identity.FileReading;
-import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.members.Ids;
-import kraftaudit.replay.traces.RaftMessage;
 import kraftaudit.replay.traces.StaticList;
 
 /**
@@ -90,12 +80,9 @@ final class OpenChanges {
         if (change.outcome() != Reconfiguration.Outcome.UNDECIDED || isBeforeLog || isOfEarlierLog(change)) {
             return Optional.empty();
         }
-        Branch main = cluster.main().orElseThrow();
-        long offset = change.offset().orElseThrow();
-        long superseded = main.spans().stream()
-            .filter(span -> span.from() > offset + 1 && span.status().equals(Optional.of(Status.PROVEN)))
-            .mapToLong(span -> span.from() - 1).findFirst().orElse(Long.MAX_VALUE);
-        return Optional.of(undecided(change, analysis).during(written.through(Extent.of(superseded, superseded))));
+        OptionalLong superseded = Watermarks.supersededAt(cluster, change.offset().orElseThrow());
+        long last = superseded.isPresent() ? superseded.getAsLong() - 1 : Long.MAX_VALUE;
+        return Optional.of(undecided(change, analysis).during(written.through(Extent.of(last, last))));
     }
 
     private boolean isOfEarlierLog(Reconfiguration change) {
@@ -105,9 +92,20 @@ final class OpenChanges {
 
     static Judgement undecided(Reconfiguration change, Analysis analysis) {
         return Judgement.incomplete("The copies do not show whether a voter change was completed: " + describe(change) + ".",
-            MissingEvidence.proof(analysis, stopped -> Reconfigurations.of(stopped, analysis.textLogs()).all().stream()
-                .noneMatch(same -> same.offset().equals(change.offset()) && same.outcome() == Reconfiguration.Outcome.UNDECIDED)))
-            .shownBy(change.evidence());
+            howToDecide(change, analysis)).shownBy(change.evidence());
+    }
+
+    private static NextStep howToDecide(Reconfiguration change, Analysis analysis) {
+        record IfStopped(Reconfigurations changes) {
+        }
+
+        if (Watermarks.supersededAt(analysis.cluster(), change.offset().orElseThrow()).isPresent()) {
+            return NextStep.of("Add a copy of a controller that was taken soon after that change, or its server.log.");
+        }
+        return MissingEvidence.proof(analysis, stopped -> analysis
+            .derived(IfStopped.class, self -> new IfStopped(Reconfigurations.of(stopped, self.textLogs()))).changes().all()
+            .stream().noneMatch(same -> same.offset().equals(change.offset())
+                && same.outcome() == Reconfiguration.Outcome.UNDECIDED));
     }
 
     static String describe(Reconfiguration change) {
@@ -144,9 +142,9 @@ final class OpenChanges {
     /** The voters that have a text log but no copy, and that last followed the current leader with another list. */
     private List<Integer> loggedWithOtherList() {
         QuorumRow last = whole.coverage().last();
-        return MissingEvidence.votersOf(last, whole).map(answer -> new ChangesAtEnd(new PeriodEnd(whole, last), answer)).stream()
-            .flatMap(end -> end.answer().ids().orElse(List.of()).stream()
-                .filter(node -> cluster.series().of(node).isEmpty() && end.followedWithOtherList(node))).toList();
+        List<Integer> voters = MissingEvidence.votersOf(last, whole).flatMap(VoterAnswer::ids).orElse(List.of());
+        return voters.stream().filter(node -> cluster.series().of(node).isEmpty())
+            .filter(node -> new NodeList(analysis, node).followedWithOtherThan(voters, new PeriodEnd(whole, last))).toList();
     }
 
     /** Nodes can all have restarted with one new list, which no leader has used yet. */
@@ -155,7 +153,7 @@ final class OpenChanges {
         int epoch = main.held().lastEpoch().orElse(-1);
         StaticList led = cluster.staticLists(main).get(epoch);
         return cluster.series().current().stream().filter(copy -> led != null && copy.held().lastEpoch().orElse(-1) == epoch)
-            .filter(copy -> !storedList(copy).isEmpty() && !storedList(copy).equals(Set.copyOf(led.ids())))
+            .filter(copy -> NodeList.differ(NodeList.storedIn(copy), led.ids()))
             .filter(copy -> !Members.of(analysis).isRetired(copy.id().nodeId().orElse(-1)))
             .map(copy -> "the quorum-state of " + copy.id().name() + " does not list the voters " + English.list(led.ids()));
     }
@@ -178,42 +176,12 @@ final class OpenChanges {
         VoterSpan last = spans.get(spans.size() - 1);
         Set<Integer> voters = last.voters().<Set<Integer>>map(VoterSet::ids).orElse(Set.of());
         Set<Integer> nodes = new TreeSet<>(reported);
-        cluster.series().current().stream().filter(copy -> !storedList(copy).isEmpty() && !storedList(copy).equals(voters))
+        cluster.series().current().stream().filter(copy -> NodeList.differ(NodeList.storedIn(copy), voters))
             .forEach(copy -> nodes.add(copy.id().nodeId().orElse(-1)));
         long agreed = nodes.isEmpty() || voters.isEmpty() ? -1 : last.to();
         for (int node : nodes) {
-            agreed = Math.min(agreed, lastAgreement(node, voters));
+            agreed = Math.min(agreed, new NodeList(analysis, node).lastAgreement(voters, log));
         }
         return Extent.from(Math.max(last.from(), agreed));
-    }
-
-    /** The high watermark up to which a node is shown to have run with a list, or not to have joined yet; -1 if none. */
-    private long lastAgreement(int node, Set<Integer> voters) throws IOException {
-        Branch main = cluster.main().orElseThrow();
-        LongStream copied = cluster.series().of(node).stream().filter(copy -> storedList(copy).equals(voters))
-            .mapToLong(copy -> copy.held().endOffset());
-        LongStream led = Leader.all(cluster, main).values().stream().filter(leader -> leader.id() == node)
-            .mapToLong(leader -> main.held().endOfEpoch(leader.epoch(), main.held().endOffset()));
-        LongStream joined = Registrations.of(analysis).all().stream().filter(one -> one.node() == node).limit(1)
-            .filter(first -> first.logged() && !voters.contains(node)).mapToLong(Registrations.Registration::from);
-        OptionalLong logged = analysis.textLogs().ofNode(node).stream()
-            .flatMap(own -> own.processes().stream().filter(process -> ranWith(voters, process, own)))
-            .flatMapToLong(process -> process.last().utc().stream()).max();
-        return Stream.of(copied, led, joined).flatMapToLong(Function.identity())
-            .reduce(logged.isPresent() ? log.at(logged.getAsLong()).first() : -1, Math::max);
-    }
-
-    private static boolean ranWith(Set<Integer> voters, KafkaProcess process, NodeLog log) {
-        Stream<List<Integer>> followed = log.raftLines().stream().filter(line -> !line.mayBeForged()
-            && line.time().compareTo(process.first()) >= 0 && line.time().compareTo(process.last()) <= 0)
-            .flatMap(line -> line.message() instanceof RaftMessage.Followed own ? Stream.of(own.voters()) : Stream.empty());
-        // If the lines of a restart are missing, two processes look like one.
-        return Stream.concat(process.settings().map(ServerSettings::voterIds).stream(), followed).map(Set::copyOf)
-            .collect(Collectors.toSet()).equals(Set.of(voters));
-    }
-
-    static Set<Integer> storedList(CopyHistory copy) {
-        return copy.scan().quorumState().flatMap(FileReading::value).map(state -> Set.copyOf(state.currentVoters()))
-            .orElse(Set.of());
     }
 }

@@ -304,4 +304,11 @@ public final class Watermarks {
         return LongStream.concat(provenTo(span).stream(), branch.proofs().stream().mapToLong(Proof::endOffset))
             .filter(to -> span.from() <= to && to <= span.to() && isExposed(to)).max();
     }
+
+    /** A change that is undecided, as before a gap, is no longer open from the first high watermark with later proven voters. */
+    public static OptionalLong supersededAt(CaptureHistory cluster, long offset) {
+        return cluster.main().stream().flatMap(main -> main.spans().stream())
+            .filter(span -> span.from() > offset + 1 && span.status().equals(Optional.of(Status.PROVEN)))
+            .mapToLong(VoterSpan::from).findFirst();
+    }
 }
