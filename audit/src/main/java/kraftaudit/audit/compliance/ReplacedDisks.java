@@ -7,12 +7,14 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
@@ -21,6 +23,7 @@ import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.traces.RaftMessage;
 
 /** The committed voters that could not vote at the end of a period, because their node had another disk. */
 record ReplacedDisks(PeriodEnd end, Majorities majorities) {
@@ -81,10 +84,14 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
             .flatMap(listed -> listed.voters().stream()).anyMatch(voter::sameVoter)).reduce(majorities.reach(voter), Math::max);
     }
 
-    /** Whether the process of that time is logged for so long that it would have refused a call for another disk. */
+    /** Whether a whole log shows it following the leader for so long that it would have refused a call for another disk. */
     private boolean showsNoRefusal(NodeLog log) {
         Interval lately = new Interval(end.time() - REPEATED_MS, end.time());
-        return end.loggedBy(log).findAny().isPresent() && log.processes().stream()
+        boolean followed = end.loggedBy(log).filter(line -> line.time().millis() <= lately.first())
+            .anyMatch(line -> line.message() instanceof RaftMessage.Entered entered && entered.epoch() == end.epoch());
+        boolean isWhole = Reconfigurations.of(end.analysis()).blindSpots().stream()
+            .noneMatch(spot -> log.nodeId().equals(OptionalInt.of(spot.node())) && spot.time().overlaps(lately));
+        return followed && isWhole && log.processes().stream()
             .map(process -> new Interval(process.first().millis(), process.last().millis()))
             .filter(life -> life.first() <= lately.first() && life.last() >= lately.last())
             .anyMatch(life -> refusals(log, life).findAny().isEmpty());
@@ -96,7 +103,9 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
     }
 
     private boolean hasOtherDisk(Voter voter) {
-        List<DirectoryId> disks = end.analysis().cluster().series().newest().stream().map(CopyHistory::id)
+        CaptureHistory cluster = end.analysis().cluster();
+        List<DirectoryId> disks = cluster.series().newest().stream().filter(copy -> !QuorumSigns.isOfFormerDisk(cluster, copy))
+            .map(CopyHistory::id)
             .filter(copy -> copy.nodeId().equals(OptionalInt.of(voter.id()))).flatMap(copy -> copy.directoryId().stream())
             .toList();
         // A disk that was only formatted has no metadata log yet.

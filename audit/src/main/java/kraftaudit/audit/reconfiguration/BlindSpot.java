@@ -36,7 +36,7 @@ public record BlindSpot(int node, Reason reason, Interval time) {
             List<RaftLine> own = lines.getOrDefault(node, List.of());
             List<BlindSpot> known = in(node, own);
             Stream<BlindSpot> further = Stream.concat(unloggedElections(state, node, own), unenteredEpochs(node, own).stream())
-                .filter(gap -> known.stream().noneMatch(spot -> spot.time.overlaps(gap.time)));
+                .filter(gap -> known.stream().noneMatch(spot -> spot.time.with(gap.time).equals(spot.time)));
             Stream.concat(known.stream(), further).filter(spot -> spot.time.overlaps(term)).forEach(all::add);
         });
         return all;

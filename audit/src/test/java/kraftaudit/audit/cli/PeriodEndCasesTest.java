@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
+import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
+import kraftaudit.audit.Simulated;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +57,7 @@ class PeriodEndCasesTest {
         dynamic | 4*/*/data             | 1,2,3,4 --until 237      | INCOMPLETE | Controller 1 may have been unable
         dynamic | 4*                    | 1,2,3,4 --until 190      | PASS       | no change in progress
         dynamic | 4*                    | 1,2,3,4                  | PASS       | no change in progress
+        dynamic | 1*/node1,4*/node[234] | 1,2,3,4                  | PASS       | no change in progress
         dynamic | 3*/node[234],3*/*1/l* | 1,2,3,4                  | INCOMPLETE | Copy controller 1
         dynamic | 5*/node[234],5*/*1/l* | 1,2,3,4                  | PASS       | no change in progress
         dynamic | 5*                    | 1,2,3,4 --until 11:57:05 | PASS       | no change in progress
@@ -119,6 +123,20 @@ class PeriodEndCasesTest {
             Files.move(logs.resolve(ROTATED + "53"), logs.resolve(oldest));
         }
         assertVerdict("INCOMPLETE", "Add the server.log of controller 1", Ran.run("check", "--strict", folder.toString()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    void noSubsetOfTheTextLogsHidesALostChangeOrANewDisk(int seed) throws IOException {
+        Random random = new Random(Simulated.FIRST_SEED * 1_000_003 + seed * 7919L);
+        for (List<String> fault : List.of(List.of("dynamic-series", "2-change-lost", "--strict"),
+            List.of("restart-series", "2-voter-replaced", "--expect-voters=1,2,3 --until=12:16:24"))) {
+            TrialCopies copies = new TrialCopies(VerdictCasesTest.capture(fault.get(0)).resolve(fault.get(1)), folder);
+            List<Path> leftOut = copies.textLogs().stream().filter(any -> random.nextBoolean()).toList();
+            Ran ran = Ran.run(Stream.concat(Stream.of("check", copies.without(leftOut).toString()),
+                Stream.of(fault.get(2).split(" "))).toArray(String[]::new));
+            assertEquals(ExitCode.FINDINGS, ran.code(), leftOut + ran.out() + ran.err());
+        }
     }
 
     @Test
