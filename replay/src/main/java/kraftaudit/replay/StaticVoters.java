@@ -2,6 +2,7 @@ package kraftaudit.replay;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.replay.traces.StaticList;
 
 /**
  * The voters of a static quorum, which the log does not record.
@@ -23,7 +24,7 @@ public record StaticVoters(List<Integer> ids, String source, boolean agree, Opti
 
     /** The same for a list of ids, as far as both are known. */
     boolean mayMiss(List<Integer> others) {
-        return !ids.isEmpty() && !others.isEmpty() && !VoterSpans.fixedSet(ids).majoritiesOverlap(VoterSpans.fixedSet(others));
+        return StaticList.canElectApart(ids, others);
     }
 
     /**

@@ -1,6 +1,5 @@
 package kraftaudit.audit.compliance;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,26 +10,18 @@ import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.traces.StaticList;
 
 /** Kafka does not check a change of a static list. After a large one, the earlier voters can go on as a quorum of their own. */
 final class StaticJumps {
     private StaticJumps() {
     }
 
-    /** Whether two lists have majorities that share no node. */
-    static boolean canElectApart(Collection<Integer> one, Collection<Integer> other) {
-        return majority(one) + majority(other) <= Stream.concat(one.stream(), other.stream()).distinct().count();
-    }
-
-    private static int majority(Collection<Integer> voters) {
-        return voters.size() / 2 + 1;
-    }
-
     /** The changes that a majority of the earlier voters is not shown to have followed. */
     static Stream<Ruling> of(Analysis analysis) {
         return Reconfigurations.of(analysis).all().stream()
             .filter(change -> change.kind() == Reconfiguration.Kind.STATIC_LIST && change.isProven())
-            .filter(change -> !change.before().isEmpty() && canElectApart(change.before(), change.after()))
+            .filter(change -> StaticList.canElectApart(change.before(), change.after()))
             .flatMap(change -> judge(change, analysis.cluster()).stream());
     }
 
@@ -39,7 +30,7 @@ final class StaticJumps {
         HeldOffsets main = cluster.main().orElseThrow().held();
         List<Integer> unseen = change.before().stream()
             .filter(node -> cluster.series().of(node).stream().noneMatch(copy -> copy.held().sharedEnd(main) > offset)).toList();
-        if (unseen.size() < majority(change.before())) {
+        if (unseen.size() <= change.before().size() / 2) {
             return Optional.empty();
         }
         String nodes = QuorumWords.controllers(unseen);

@@ -2,7 +2,6 @@ package kraftaudit.audit.compliance;
 
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -20,6 +19,7 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.traces.StaticList;
 
 /** Finds a second metadata log that was not copied, from the brokers' partitions and the elections in the text logs. */
 final class UncopiedLogs {
@@ -31,20 +31,6 @@ final class UncopiedLogs {
     private final Branch main;
     private final long start;
     private final long end;
-
-    /**
-     * A node that keeps its files never follows in a lower epoch than before its last start, and only leads in a higher one.
-     *
-     * @param passed the highest commit that the node had seen before
-     */
-    private record RepeatedElection(NodeLog node, Commit passed, int epoch, boolean leads, RaftLine line) {
-        String evidence() {
-            return line.line() + " shows the election for an epoch that this node had already passed";
-        }
-    }
-
-    private record Commit(int epoch, long endOffset, long time) {
-    }
 
     /** The cluster must have a branch. */
     UncopiedLogs(Analysis analysis) {
@@ -90,7 +76,7 @@ final class UncopiedLogs {
         Extent then = extent(time, time);
         return main.spans().stream().filter(span -> span.source() == VoterSource.STATIC)
             .filter(span -> Extent.of(span.from(), span.to()).overlaps(then)).flatMap(span -> span.voters().stream())
-            .anyMatch(voters -> StaticJumps.canElectApart(voters.ids(), led.voters()));
+            .anyMatch(voters -> StaticList.canElectApart(voters.ids(), led.voters()));
     }
 
     private boolean hasEpoch(int epoch) {
@@ -107,34 +93,45 @@ final class UncopiedLogs {
 
     /** The other log came before this one, after it, or beside it. */
     private Optional<Ruling> judge(RepeatedElection election) {
-        long time = election.line().time().millis();
         if (election.line().time().utc().isEmpty()) {
-            return Optional.of(Judgement.fail("A text log shows that a metadata log was wiped, at an unknown time.",
-                NextStep.of("Give the time zone of the text logs with --log-zone.")).shownBy(election.evidence())
-                .during(Extent.ALWAYS)).filter(any -> election.leads());
+            return election.leads() ? Optional.of(undatedWipe(election)) : Optional.empty();
         }
+        long time = election.line().time().millis();
         if (election.passed().time() < start && (beginsAtZero() || time < start || fitsThisLog(election))) {
-            NextStep step = NextStep.of("Find out why the controllers were formatted again. To check the new log by itself, "
-                + "begin with --since " + Instant.ofEpochMilli(Extents.startOfSecond(start)) + ".");
-            // The copies of another history count in every period, so a later beginning does not help then.
-            Judgement wiped = Judgement.fail(WIPED, analysis.neighbours().isEmpty() ? step : RuleControls.AUDIT);
-            return Optional.of(wiped.shownBy(election.evidence()).during(Extent.of(Long.MIN_VALUE, -1)))
-                .filter(any -> beginsAtZero());
-        }
-        if (!election.leads()) {
-            // A follower also goes back if only its own disk was restored from a backup.
-            return Optional.of(Judgement.incomplete("The metadata log may have been wiped after these records.",
-                NextStep.of("Copy the controllers again.")).shownBy(election.evidence()).during(Extent.from(Long.MAX_VALUE)))
-                .filter(any -> time > end);
+            return beginsAtZero() ? Optional.of(earlierLog(election)) : Optional.empty();
         }
         if (time > end) {
-            return Optional.of(Judgement.fail("A text log shows that the metadata log was wiped after these records.",
-                NextStep.of("Copy the controllers again.")).shownBy(election.evidence()).during(Extent.from(Long.MAX_VALUE)));
+            return Optional.of(laterLog(election));
         }
-        String node = name(election.node());
-        return Optional.of(Judgement.fail(node + " led a second metadata log" + When.text(" from ", time) + " on.",
-            COPY_AND_AUDIT).shownBy(election.evidence())
-            .during(untilRejoined(election.node(), election.line())));
+        return election.leads() ? Optional.of(parallelLog(election)) : Optional.empty();
+    }
+
+    private static Ruling undatedWipe(RepeatedElection election) {
+        return election.shows(Judgement.fail("A text log shows that a metadata log was wiped, at an unknown time.",
+            NextStep.of("Give the time zone of the text logs with --log-zone.")), Extent.ALWAYS);
+    }
+
+    private Ruling earlierLog(RepeatedElection election) {
+        NextStep step = NextStep.of("Find out why the controllers were formatted again. To check the new log by itself, "
+            + "begin with --since " + Instant.ofEpochMilli(Extents.startOfSecond(start)) + ".");
+        // The copies of another history count in every period, so a later beginning does not help then.
+        return election.shows(Judgement.fail(WIPED, analysis.neighbours().isEmpty() ? step : RuleControls.AUDIT),
+            Extent.of(Long.MIN_VALUE, -1));
+    }
+
+    /** A follower also goes back if only its own disk was restored from a backup. */
+    private static Ruling laterLog(RepeatedElection election) {
+        NextStep step = NextStep.of("Copy the controllers again.");
+        Judgement wiped = election.leads()
+            ? Judgement.fail("A text log shows that the metadata log was wiped after these records.", step)
+            : Judgement.incomplete("The metadata log may have been wiped after these records.", step);
+        return election.shows(wiped, Extent.from(Long.MAX_VALUE));
+    }
+
+    private Ruling parallelLog(RepeatedElection election) {
+        String since = When.text(" from ", election.line().time().millis());
+        return election.shows(Judgement.fail(name(election.node()) + " led a second metadata log" + since + " on.",
+            COPY_AND_AUDIT), untilRejoined(election.node(), election.line()));
     }
 
     private boolean fitsThisLog(RepeatedElection election) {
@@ -166,26 +163,6 @@ final class UncopiedLogs {
     }
 
     private Stream<RepeatedElection> elections() {
-        return analysis.textLogs().nodes().stream().flatMap(log -> electionsIn(log).stream());
-    }
-
-    private static List<RepeatedElection> electionsIn(NodeLog log) {
-        List<RepeatedElection> all = new ArrayList<>();
-        Optional<Commit> committed = Optional.empty();
-        Optional<Commit> beforeStart = Optional.empty();
-        for (RaftLine line : log.raftLines().stream().filter(one -> !one.mayBeForged()).toList()) {
-            if (line.message() == RaftMessage.Break.START) {
-                beforeStart = committed;
-            } else if (line.message() instanceof RaftMessage.Committed commit) {
-                committed = committed.filter(highest -> highest.epoch() > commit.epoch())
-                    .or(() -> Optional.of(new Commit(commit.epoch(), commit.endOffset(), line.time().millis())));
-            } else if (line.message() instanceof RaftMessage.Entered now
-                && now.epoch() + (now.leads() ? 0 : 1) <= beforeStart.map(Commit::epoch).orElse(-1)) {
-                all.add(new RepeatedElection(log, beforeStart.orElseThrow(), now.epoch(), now.leads(), line));
-                committed = Optional.empty();
-                beforeStart = Optional.empty();
-            }
-        }
-        return all;
+        return RepeatedElection.all(analysis).stream();
     }
 }

@@ -1,6 +1,8 @@
 package kraftaudit.replay.traces;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The static voters of one epoch: the value of controller.quorum.voters with which its leader's process started.
@@ -22,5 +24,11 @@ public record StaticList(List<Integer> ids, Basis basis, String source) {
         LAST_START,
         /** The option --static-voters. */
         OPERATOR
+    }
+
+    /** Whether two lists of voters have majorities that share no node. An empty list has no majority. */
+    public static boolean canElectApart(Collection<Integer> one, Collection<Integer> other) {
+        int needed = one.size() / 2 + 1 + other.size() / 2 + 1;
+        return !one.isEmpty() && !other.isEmpty() && needed <= Stream.concat(one.stream(), other.stream()).distinct().count();
     }
 }
