@@ -82,7 +82,8 @@ public final class CoverageSentences {
             return Optional.empty();
         }
         boolean hasVoters = rows.stream().flatMap(row -> row.facts().stream()).allMatch(QuorumRow.Facts::namesVoters);
-        return Optional.of("The period leaves out the first " + TimeWords.lasted(HistoryCoverage.duration(rows))
+        long duration = HistoryCoverage.duration(rows);
+        return Optional.of("The period leaves out the first " + (duration > 0 ? TimeWords.lasted(duration) : "records")
             + " of the copied log" + When.text(", which begins at ", rows.get(0).from()) + ". The files do not show the "
             + (hasVoters ? "metadata.version" : "voters") + " of that time, so a change is possible there.");
     }
