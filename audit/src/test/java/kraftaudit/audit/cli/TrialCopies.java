@@ -38,11 +38,19 @@ final class TrialCopies {
             .toList();
     }
 
+    List<Path> textLogs() {
+        return files.stream().filter(TrialCopies::isTextLog).toList();
+    }
+
+    private static boolean isTextLog(Path file) {
+        return file.getFileName().toString().matches("(server|controller)\\.log.*");
+    }
+
     /** A new folder with everything else. */
-    Path without(List<Path> directories) throws IOException {
+    Path without(List<Path> leftOut) throws IOException {
         Path folder = Files.createDirectory(Files.createTempDirectory(work, "trial").resolve("copies"));
         for (Path file : files) {
-            if (directories.stream().noneMatch(file::startsWith)) {
+            if (leftOut.stream().noneMatch(file::startsWith)) {
                 Path target = folder.resolve(source.relativize(file).toString());
                 Files.createDirectories(target.getParent());
                 Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
@@ -51,9 +59,10 @@ final class TrialCopies {
         return folder;
     }
 
-    /** The segments, checkpoints and identity files that are not empty. */
+    /** The segments, checkpoints, identity files and text logs that are not empty. */
     static List<Path> evidenceIn(Path folder) throws IOException {
         return filesIn(folder).stream().filter(file -> file.toFile().length() > 0 && (file.endsWith("meta.properties")
+            || isTextLog(file)
             || file.getParent().endsWith(LOG) && file.toString().matches(".*(\\.log|checkpoint|quorum-state)"))).toList();
     }
 

@@ -15,16 +15,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.report.Times;
+import org.apache.commons.csv.CSVRecord;
 
 /**
- * Tries the seven laws of the verdict on one capture, with a random period, a random subset of its copies and a destroyed file.
- * They need no knowledge of what really happened. Only commands and released classes are used, so any release can be judged.
+ * Tries the seven laws of the verdict on one capture, with a random period, random options, a random subset of its copies and
+ * text logs, and a destroyed file. They need no knowledge of what really happened.
  */
 final class VerdictLaws {
     enum Law { VIEWS_AGREE, ARCHIVE_AGREES, MORE_COPIES, HALVES, DESTROYED_FILE, AGREES_WITH_AUDIT, NEXT_STEP }
@@ -55,25 +57,49 @@ final class VerdictLaws {
         JsonNode cluster = plain.json().get("clusters").get(0);
         List<String> points = points(cluster);
         Map<String, String> period = points.isEmpty() ? Map.of() : Map.of("--since", points.get(0), "--until", points.get(3));
-        List<Path> leftOut = copies.directories().stream().filter(any -> random.nextInt(4) == 0).toList();
-        Path some = copies.without(leftOut.size() < copies.directories().size() ? leftOut : List.of());
+        List<Path> leftOut = someOf(copies.directories());
+        if (leftOut.size() == copies.directories().size()) {
+            leftOut.clear();
+        }
+        leftOut.addAll(random.nextBoolean() ? someOf(copies.textLogs()) : List.of());
+        Path some = copies.without(leftOut);
+        Map<String, String> strict = random.nextInt(3) == 0 ? Map.of("--strict", "") : Map.of();
         JsonNode audit = run("audit", whole, Map.of(), "--format", "json").json();
         agreesWithAudit(whole, audit, cluster);
         if (!period.isEmpty() && isHealthy(whole, audit)) {
-            moreCopies(whole, period);
+            moreCopies(whole, both(period, strict));
         }
         Map<String, String> asked = new TreeMap<>(period);
         asked.keySet().removeIf(bound -> random.nextInt(3) == 0);
+        asked.putAll(strict);
+        asked.putAll(random.nextInt(3) == 0 ? votersAtEnd(whole, asked) : Map.of());
         for (Path folder : List.of(some, destroyedFile(leftOut, asked))) {
             nextStep(folder, asked);
             if (!period.isEmpty()) {
-                halves(folder, points);
+                halves(folder, points, strict);
             }
             if (random.nextBoolean() && run("check", folder, asked).code() != ExitCode.INPUT) {
                 viewsAgree(folder, asked);
             }
         }
         return trials;
+    }
+
+    private List<Path> someOf(List<Path> all) {
+        return all.stream().filter(any -> random.nextInt(4) == 0).collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static Map<String, String> both(Map<String, String> options, Map<String, String> more) {
+        Map<String, String> all = new TreeMap<>(options);
+        all.putAll(more);
+        return all;
+    }
+
+    /** The expectation that is most likely to pass. */
+    private static Map<String, String> votersAtEnd(Path folder, Map<String, String> period) throws Exception {
+        return run("check", folder, period, "--history", "--format", "csv").csv().stream().map(row -> row.get("committed_voters"))
+            .filter(voters -> !voters.isEmpty()).reduce((earlier, later) -> later)
+            .map(voters -> Map.of("--expect-voters", voters.replace(';', ','))).orElse(Map.of());
     }
 
     /** The beginning of a period, the end of its first half, the beginning of its second half, and its end. */
@@ -134,13 +160,17 @@ final class VerdictLaws {
         views.put("text", Pattern.compile("(?m)^  (PASS|FAIL|INCOMPLETE|NOT APPLICABLE) ")
             .matcher(run("check", folder, period).out()).results().map(word -> word.group(1).replace(' ', '_')).toList());
         try (KraftAudit library = KraftAudit.read(folder)) {
+            List<Integer> expected = Stream.ofNullable(period.get("--expect-voters")).flatMap(ids -> Stream.of(ids.split(",")))
+                .map(Integer::valueOf).toList();
             ComplianceRequest request = new ComplianceRequest(Optional.ofNullable(period.get("--since")).map(Moment::parse),
-                Optional.ofNullable(period.get("--until")).map(Moment::parse), List.of(), Optional.empty());
+                Optional.ofNullable(period.get("--until")).map(Moment::parse), expected, Optional.empty())
+                .withStrict(period.containsKey("--strict"));
             views.put("library", library.check(request).stream().flatMap(cluster -> cluster.controls().stream())
                 .map(control -> control.result().name()).toList());
         }
         expect(Law.VIEWS_AGREE, Set.copyOf(views.values()).size() == 1, () -> period + " " + views);
-        for (String command : List.of("audit", "check")) {
+        boolean isOnlyPeriod = Set.of("--since", "--until").containsAll(period.keySet());
+        for (String command : isOnlyPeriod ? List.of("audit", "check") : List.of("check")) {
             Path report = folder.resolveSibling(command);
             Ran ran = run(command, folder, period, "--output", report.toString());
             boolean same = Files.exists(report) && Files.readString(report.resolve("controls.csv")).equals(csv) && Pattern
@@ -174,12 +204,13 @@ final class VerdictLaws {
         }
     }
 
-    private void halves(Path folder, List<String> points) {
+    private void halves(Path folder, List<String> points, Map<String, String> options) {
         List<Map<String, String>> periods = Stream.of(List.of(0, 3), List.of(0, 1), List.of(2, 3))
-            .map(ends -> Map.of("--since", points.get(ends.get(0)), "--until", points.get(ends.get(1)))).toList();
+            .map(ends -> both(options, Map.of("--since", points.get(ends.get(0)), "--until", points.get(ends.get(1))))).toList();
         List<Boolean> passed = periods.stream().map(period -> passes(folder, period)).toList();
         expect(Law.HALVES, passed.get(0) == (passed.get(1) && passed.get(2)),
-            () -> points + " " + passed + run("check", folder, periods.get(passed.indexOf(false))).out());
+            () -> folder + " " + options + points + " " + passed
+                + run("check", folder, periods.get(passed.indexOf(false))).out());
     }
 
     /** Returns the copies with that damage. */
@@ -198,13 +229,20 @@ final class VerdictLaws {
         boolean isCited = name.contains("/") && run("check", damaged, period, "--format", "csv").csv().stream()
             .anyMatch(row -> row.get("result").equals("PASS") && row.get("evidence").contains(name));
         expect(Law.DESTROYED_FILE, WORST_FIRST.indexOf(destroyed) <= WORST_FIRST.indexOf(without) && !isCited,
-            () -> name + " " + period + " is " + destroyed + " if " + how + ", and " + without + " if left out");
+            () -> file + " " + period + " is " + destroyed + " if " + how + ", and " + without + " if left out");
         return damaged;
     }
 
-    /** The audit describes the end of the log, so these periods include the end. */
+    /** An undecided change counts at its own time. The audit describes the end of the log, so what it reports counts there. */
     private void agreesWithAudit(Path whole, JsonNode audit, JsonNode cluster) throws Exception {
-        boolean isReported = outcomes(whole).reduce((earlier, later) -> later).equals(Optional.of("UNDECIDED"));
+        for (CSVRecord change : run("voters", whole, Map.of(), "--changes", "--format", "csv").csv()) {
+            String time = change.get("timestamp");
+            if (change.get("outcome").equals("UNDECIDED")) {
+                Map<String, String> then = time.isEmpty() ? Map.of("--since", "0") : Map.of("--since", time, "--until", time);
+                expect(Law.AGREES_WITH_AUDIT, !passes(whole, then), () -> whole + " " + change);
+            }
+        }
+        boolean isReported = run("audit", whole, Map.of(), "--details").flat().contains("voter change may not have been");
         for (JsonNode finding : audit.get("findings")) {
             isReported |= RULES_OUT_PASS.matcher(finding.toString()).find() || finding.toString().contains("\"R01\"");
         }
@@ -233,7 +271,8 @@ final class VerdictLaws {
                     Ran after = run("check", folder, options, "--format", "json");
                     boolean isPeriod = Set.of("--since", "--until").contains(words.get(0).asText());
                     expect(Law.NEXT_STEP, isPeriod ? after.code() == ExitCode.NOTHING : after.code() <= ExitCode.FINDINGS
-                        && !after.json().findValues("options").contains(words), () -> options + after.err() + after.out());
+                        && !after.json().findValues("options").contains(words),
+                        () -> folder + " " + options + after.err() + after.out());
                 }
             }
         }

@@ -17,13 +17,17 @@ import kraftaudit.simulation.SimulatedCapture;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The {@link VerdictLaws} on the packed captures and on simulated ones. A campaign prints how often each law was tried. */
 class VerdictLawsTest {
     private static final boolean IS_CAMPAIGN = Long.getLong("histories") != null;
 
-    @TempDir
+    /** A violation names its copies, which are kept. */
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path work;
     private final Map<Law, Integer> tried = new EnumMap<>(Law.class);
     private final Map<Law, Integer> broken = new EnumMap<>(Law.class);
@@ -43,6 +47,15 @@ class VerdictLawsTest {
         SimulatedCapture.eachAged(Simulated.FIRST_SEED, Long.getLong("histories", Sweep.of(15)),
             capture -> judge(capture.folder(), capture.toString().split(" \\(")[0]));
         report();
+    }
+
+    /** In these histories, a change before a gap is undecided, and later voters are proven. */
+    @ParameterizedTest
+    @ValueSource(longs = {12607, 12612})
+    void theyHoldForASupersededChange(long seed) {
+        SimulatedCapture.eachAged(seed, 1, capture -> judge(capture.folder(), capture.toString().split(" \\(")[0]));
+        assertEquals("", String.join("\n", violations));
+        assertTrue(tried.containsKey(Law.AGREES_WITH_AUDIT));
     }
 
     private void judge(Path capture, String name) {
