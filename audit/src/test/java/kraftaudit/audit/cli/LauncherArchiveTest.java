@@ -1,0 +1,104 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import kraftaudit.audit.Outcome;
+import org.junit.jupiter.api.Test;
+
+/** When the launcher makes, uses and removes its archive of classes. */
+class LauncherArchiveTest extends LauncherProject {
+    @Test
+    void takesTheArchiveOfClassesOnlyWhereItCouldBeMade() throws Exception {
+        run(project, Map.of(), "./kraft-audit");
+        Path archive = archive();
+        Outcome outcome = run(project, Map.of(), "./kraft-audit");
+        assertTrue(outcome.out().contains("[-XX:SharedArchiveFile=" + archive + "]"), outcome.out());
+        Files.writeString(archive, "");
+        assertFalse(run(project, Map.of(), "./kraft-audit").out().contains("SharedArchiveFile"));
+    }
+
+    /** Java ignores an archive of other jars, so that without a new one every later start would be slow. */
+    @Test
+    void anUpgradeInTheSamePlaceHasAnArchiveOfItsOwn() throws Exception {
+        run(project, Map.of(), "./kraft-audit");
+        Path before = archive();
+        Files.writeString(project.resolve("audit/target/launcher.version"), "the next version\n");
+        String after = run(project, Map.of(), "./kraft-audit").out();
+        assertTrue(after.contains("[-XX:SharedArchiveFile=") && !after.contains(before.toString()), after);
+    }
+
+    @Test
+    void archivesThatNoBuildUsesAreRemoved() throws Exception {
+        run(project, Map.of(), "./kraft-audit");
+        Path replaced = archive();
+        Path recent = Files.writeString(replaced.resolveSibling("launcher.1-1.jsa"), "");
+        Path old = Files.writeString(replaced.resolveSibling("launcher.2-2.jsa"), "");
+        Files.setLastModifiedTime(old, FileTime.fromMillis(0));
+        Files.writeString(replaced.resolveSibling("launcher.version"), "the next version\n");
+        run(project, Map.of(), "./kraft-audit");
+        assertEquals(List.of(recent), Stream.of(replaced, recent, old).filter(Files::exists).toList());
+    }
+
+    @Test
+    void aJarThatWasWrittenAgainGetsANewArchive() throws Exception {
+        run(project, Map.of(), "./kraft-audit");
+        Files.setLastModifiedTime(Files.writeString(archive(), "of the old jar"), FileTime.from(Instant.now().minusSeconds(60)));
+        run(project, Map.of(), "./kraft-audit");
+        assertEquals("rehearsed", Files.readString(archive()));
+        assertEquals(1, builds());
+    }
+
+    @Test
+    void aPackageArchivesTheClassesOfItsOwnList() throws Exception {
+        write(project.resolve("gui/src/package/lib/launcher.classes"), "listed");
+        run(project, Map.of("XDG_CACHE_HOME", folder.toString()), "./gui/src/package/bin/kraft-audit", "audit");
+        try (Stream<Path> cached = Files.list(folder.resolve("kraft-audit"))) {
+            assertEquals("listed", Files.readString(cached.findFirst().orElseThrow()));
+        }
+    }
+
+    @Test
+    void noCommandWaitsForTheArchiveAfterABuild() throws Exception {
+        Path list = folder.resolve("list");
+        assertEquals(0, new ProcessBuilder("mkfifo", list.toString()).start().waitFor());
+        assertEquals(0, ended(start(project, Map.of("FAKE_LIST", list.toString()), "bash", "-c", "./kraft-audit 2>&1 | cat")));
+        assertEquals(0, ended(start(project, Map.of("FAKE_LIST", list.toString()), "./kraft-audit")));
+        Files.writeString(list, "later ");
+        awaitArchive();
+        assertEquals("later rehearsed", Files.readString(archive()));
+    }
+
+    @Test
+    void askingForTheVersionGetsTheArchiveReady() throws Exception {
+        assertTrue(run(project, Map.of(), "./kraft-audit", "--version").out().contains("[-XX:SharedArchiveFile="));
+    }
+
+    @Test
+    void anArchiveThatWasInterruptedIsMadeByALaterStart() throws Exception {
+        run(project, Map.of(), "./kraft-audit");
+        Path begun = Files.move(archive(), Path.of(archive() + ".1.begun"));
+        Files.setLastModifiedTime(begun, FileTime.from(Instant.now().minusSeconds(300)));
+        Files.setLastModifiedTime(begun.resolveSibling("lib"), FileTime.from(Instant.now().minusSeconds(310)));
+        assertEquals(0, ended(start(project, Map.of(), "./kraft-audit")));
+        assertEquals("rehearsed", Files.readString(archive()));
+    }
+
+    /** The one archive in the build's folder; its name tells the Java and the place that it is for. */
+    private Path archive() throws IOException {
+        try (Stream<Path> files = Files.list(project.toRealPath().resolve("audit/target"))) {
+            List<Path> archives = files.filter(file -> file.toString().endsWith(".jsa")).toList();
+            assertEquals(1, archives.size(), archives::toString);
+            return archives.get(0);
+        }
+    }
+}
