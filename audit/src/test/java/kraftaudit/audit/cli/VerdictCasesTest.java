@@ -127,6 +127,7 @@ class VerdictCasesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         static-leader-list-ignored | voters                 | Committed voters: 1, 2, 3
+        aged-static                | voters                 | 0 to 770 before the oldest copied record
         static-followers-pass      | voters                 | Committed voters: unknown
         static-change-unlisted     | voters --changes       | from 1, 2, 3 to 1, 2, 4
         static-change-unlisted     | voters --at 400        | : 1, 2, 3 (

@@ -119,6 +119,10 @@ public final class QuorumRows {
         if (isHeld(Math.max(0, highWatermark - 1))) {
             return true;
         }
+        // The high watermark before the first record can belong to an earlier epoch, whose static voters no file has.
+        if (span.voters().isEmpty() && highWatermark == branch.held().startOffset() && isHeld(highWatermark)) {
+            return false;
+        }
         boolean recorded = span.voters().isPresent() && span.source() != VoterSource.STATIC;
         boolean levelKnown = clusterIds.at(highWatermark).level().isPresent();
         return highWatermark > 0 && (recorded || levelKnown);
