@@ -15,6 +15,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.controllers.Rollback;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.Members;
@@ -81,7 +82,9 @@ final class OpenChanges {
             return Optional.empty();
         }
         OptionalLong superseded = Watermarks.supersededAt(cluster, change.offset().orElseThrow());
-        long last = superseded.isPresent() ? superseded.getAsLong() - 1 : Long.MAX_VALUE;
+        long last = Rollback.all(analysis).stream().filter(rollback -> rollback.undid(change, cluster.main().orElseThrow()))
+            .mapToLong(Rollback::offset)
+            .reduce(superseded.isPresent() ? superseded.getAsLong() - 1 : Long.MAX_VALUE, Math::min);
         return Optional.of(undecided(change, analysis).during(written.through(Extent.of(last, last))));
     }
 
@@ -99,8 +102,10 @@ final class OpenChanges {
         record IfStopped(Reconfigurations changes) {
         }
 
-        if (Watermarks.supersededAt(analysis.cluster(), change.offset().orElseThrow()).isPresent()) {
-            return NextStep.of("Add a copy of a controller that was taken soon after that change, or its server.log.");
+        Branch main = analysis.cluster().main().orElseThrow();
+        if (Watermarks.supersededAt(analysis.cluster(), change.offset().orElseThrow()).isPresent()
+            || Rollback.all(analysis).stream().anyMatch(rollback -> rollback.undid(change, main))) {
+            return NextStep.of("Add a copy of a controller that was taken soon after that change.");
         }
         return MissingEvidence.proof(analysis, stopped -> analysis
             .derived(IfStopped.class, self -> new IfStopped(Reconfigurations.of(stopped, self.textLogs()))).changes().all()

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.controllers.Rollback;
 import kraftaudit.audit.controllers.SuccessiveLogs;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.members.DuplicateControllers;
@@ -45,7 +46,16 @@ final class OtherHistories {
         Stream<Ruling> splits = Split.all(cluster).stream().filter(split -> !isWipe(split)).map(this::split);
         UncopiedLogs uncopied = new UncopiedLogs(analysis);
         return Stream.of(splits, secondLog(), rivals(), uncopied.wipes(), duplicates(), uncopied.ofOtherLists(),
-            StaticJumps.of(analysis)).flatMap(Function.identity()).toList();
+            StaticJumps.of(analysis), Rollback.all(analysis).stream().map(OtherHistories::rollback))
+            .flatMap(Function.identity()).toList();
+    }
+
+    /** The lost records were written during what this log shows as one long high watermark. */
+    private static Ruling rollback(Rollback rollback) {
+        Instant after = Instant.ofEpochMilli(Extents.startOfSecond(rollback.time())).plusSeconds(1);
+        return Judgement.fail(rollback.sentence(), NextStep.of("Find out which changes were lost, and repeat them. To check the "
+            + "time after that, begin with --since " + after + ".")).shownBy(rollback.evidence())
+            .during(Extent.of(rollback.offset(), rollback.offset()));
     }
 
     /** A branch has ended once each of its nodes was copied again with the main history. */

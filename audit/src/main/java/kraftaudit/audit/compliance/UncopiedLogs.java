@@ -8,6 +8,8 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.controllers.RepeatedElection;
+import kraftaudit.audit.controllers.Rollback;
 import kraftaudit.audit.controllers.SuccessiveLogs;
 import kraftaudit.audit.history.WipedMetadata;
 import kraftaudit.audit.quorum.Extent;
@@ -103,11 +105,12 @@ final class UncopiedLogs {
         if (time > end) {
             return Optional.of(laterLog(election));
         }
-        return election.leads() ? Optional.of(parallelLog(election)) : Optional.empty();
+        boolean isRollback = Rollback.all(analysis).stream().anyMatch(one -> Rollback.isSame(election, one.election()));
+        return election.leads() && !isRollback ? Optional.of(parallelLog(election)) : Optional.empty();
     }
 
     private static Ruling undatedWipe(RepeatedElection election) {
-        return election.shows(Judgement.fail("A text log shows that a metadata log was wiped, at an unknown time.",
+        return shownBy(election, Judgement.fail("A text log shows that a metadata log was wiped, at an unknown time.",
             NextStep.of("Give the time zone of the text logs with --log-zone.")), Extent.ALWAYS);
     }
 
@@ -115,7 +118,7 @@ final class UncopiedLogs {
         NextStep step = NextStep.of("Find out why the controllers were formatted again. To check the new log by itself, "
             + "begin with --since " + Instant.ofEpochMilli(Extents.startOfSecond(start)) + ".");
         // The copies of another history count in every period, so a later beginning does not help then.
-        return election.shows(Judgement.fail(WIPED, analysis.neighbours().isEmpty() ? step : RuleControls.AUDIT),
+        return shownBy(election, Judgement.fail(WIPED, analysis.neighbours().isEmpty() ? step : RuleControls.AUDIT),
             Extent.of(Long.MIN_VALUE, -1));
     }
 
@@ -125,13 +128,18 @@ final class UncopiedLogs {
         Judgement wiped = election.leads()
             ? Judgement.fail("A text log shows that the metadata log was wiped after these records.", step)
             : Judgement.incomplete("The metadata log may have been wiped after these records.", step);
-        return election.shows(wiped, Extent.from(Long.MAX_VALUE));
+        return shownBy(election, wiped, Extent.from(Long.MAX_VALUE));
     }
 
     private Ruling parallelLog(RepeatedElection election) {
         String since = When.text(" from ", election.line().time().millis());
-        return election.shows(Judgement.fail(name(election.node()) + " led a second metadata log" + since + " on.",
+        return shownBy(election, Judgement.fail(name(election.node()) + " led a second metadata log" + since + " on.",
             COPY_AND_AUDIT), untilRejoined(election.node(), election.line()));
+    }
+
+    private static Ruling shownBy(RepeatedElection election, Judgement judgement, Extent extent) {
+        return judgement.shownBy(election.line().line() + " shows the election for an epoch that this node had already passed")
+            .during(extent);
     }
 
     private boolean fitsThisLog(RepeatedElection election) {

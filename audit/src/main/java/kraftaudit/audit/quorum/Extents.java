@@ -90,7 +90,8 @@ public final class Extents {
     /** The offset of a change that failed belongs to another record, so its time places it. */
     private Optional<Extent> of(Reconfiguration change) throws IOException {
         long offset = change.offset().orElse(-1);
-        boolean isOnMain = holds(offset) && held.epochAt(offset).equals(change.epoch());
+        boolean isOnMain = change.source() != Reconfiguration.Source.TEXT_LOG && holds(offset)
+            && held.epochAt(offset).equals(change.epoch());
         if (change.timestamp().isPresent() && !isOnMain) {
             long written = change.timestamp().getAsLong();
             return Optional.of(at(written).through(at(Math.max(written, lostAt(change)))));

@@ -23,6 +23,7 @@ import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
+import kraftaudit.audit.controllers.Rollback;
 import kraftaudit.audit.controllers.SuccessiveLogs;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
@@ -113,12 +114,23 @@ final class BranchRules {
                 .flatMap(cluster -> SuccessiveLogs.of(input.analysis(cluster)).restartWithoutConflict().stream())
                 .forEach(restart -> verdict.broken(NOTE, Where.copy(restart.later().copy().id().name()), "cluster id " + id,
                     "one history", restart.evidence(), List.of(begunAgain(restart))));
+            clusters.stream().filter(cluster -> clusters.size() == 1)
+                .flatMap(cluster -> Rollback.all(input.analysis(cluster)).stream())
+                .forEach(rollback -> verdict.broken(NOTE, Where.nowhere().atOffset(rollback.offset()), "cluster id " + id,
+                    "one history", rollback.evidence(), List.of(rolledBack(rollback))));
             if (clusters.size() > 1 && joints.isEmpty()) {
                 verdict.broken(Where.nowhere(), "cluster id " + id, "one history",
                     clusters.size() + " histories that share no record: "
                     + String.join(" versus ", clusters.stream().map(BranchRules::labels).toList()));
             }
         });
+    }
+
+    private static Assessment rolledBack(Rollback rollback) {
+        return Assessment.of(Urgency.OVER, Rollback.class, rollback.sentence()).at(rollback.time())
+            .because("The line " + rollback.evidence() + ".")
+            .needs(Action.of(Action.Type.CHECK, "Add the brokers' log directories and any earlier copies to the audit. They may "
+                + "still have the lost records."));
     }
 
     private static Assessment begunAgain(SuccessiveLogs.Restart restart) {

@@ -1,10 +1,9 @@
-package kraftaudit.audit.compliance;
+package kraftaudit.audit.controllers;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.quorum.Extent;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.traces.RaftMessage;
 
@@ -14,11 +13,11 @@ import kraftaudit.replay.traces.RaftMessage;
  *
  * @param passed the highest commit that the node had seen before
  */
-record RepeatedElection(NodeLog node, Commit passed, int epoch, boolean leads, NodeLog.RaftLine line) {
-    record Commit(int epoch, long time) {
+public record RepeatedElection(NodeLog node, Commit passed, int epoch, boolean leads, NodeLog.RaftLine line) {
+    public record Commit(int epoch, long time) {
     }
 
-    static List<RepeatedElection> all(Analysis analysis) {
+    public static List<RepeatedElection> all(Analysis analysis) {
         record Found(List<RepeatedElection> all) {
         }
 
@@ -44,10 +43,5 @@ record RepeatedElection(NodeLog node, Commit passed, int epoch, boolean leads, N
             }
         }
         return all;
-    }
-
-    Ruling shows(Judgement judgement, Extent extent) {
-        return judgement.shownBy(line.line() + " shows the election for an epoch that this node had already passed")
-            .during(extent);
     }
 }
