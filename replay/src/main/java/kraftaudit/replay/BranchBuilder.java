@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.StaticList;
 
 /** Builds the history of a cluster: its branches, each with its proofs and voters. */
@@ -36,7 +38,8 @@ final class BranchBuilder {
         bare.sort(Comparator.<Branch>comparingInt(b -> b.proofs().stream().mapToInt(p -> p.epoch().orElse(-1)).max().orElse(-1))
             .reversed()
             .thenComparing(Comparator.comparingLong(Branch::provenEnd).reversed()));
-        if (!conflict && bare.size() > 1 && (series.hasSeveralTimes() || series.hasSeveralDates())) {
+        if (!conflict && bare.size() > 1 && (series.hasSeveralTimes() || series.hasSeveralDates()
+            || bare.stream().skip(1).anyMatch(BranchBuilder::hasMajority))) {
             joinAcrossGaps(bare, copies, options);
         }
         CaptureHistory half = new CaptureHistory(clusterIds, copies, bare, others, conflict, tiedByIdOnly, options);
@@ -62,6 +65,14 @@ final class BranchBuilder {
         List<String> on = records.on().stream().map(r -> r.id().name()).toList();
         return new Branch(records.held(), records.state(), on, on, OptionalLong.empty(), false, ProofReach.needed(proofs),
             List.of(), fixed, records.contradictions(), parts, series, Map.of());
+    }
+
+    /** Old copies of a majority are an earlier capture. One old copy may only be that of a node which has been down since. */
+    private static boolean hasMajority(Branch branch) {
+        Set<Integer> voters = branch.state().voters().at(branch.held().endOffset() - 1).value().<Set<Integer>>map(VoterSet::ids)
+            .orElseGet(() -> Set.copyOf(branch.staticVoters().ids()));
+        return branch.parts().get(0).on().stream().flatMapToInt(copy -> copy.id().nodeId().stream()).filter(voters::contains)
+            .distinct().count() > voters.size() / 2;
     }
 
     /** Makes the captures before a gap a part of the main branch. Each record keeps the status that it has without that. */

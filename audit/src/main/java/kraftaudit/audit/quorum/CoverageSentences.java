@@ -81,6 +81,9 @@ public final class CoverageSentences {
         if (rows.isEmpty()) {
             return Optional.empty();
         }
+        if (rows.stream().allMatch(row -> row.facts().isEmpty())) {
+            return Optional.of("The period leaves out the oldest copied records, which the later ones do not continue.");
+        }
         boolean hasVoters = rows.stream().flatMap(row -> row.facts().stream()).allMatch(QuorumRow.Facts::namesVoters);
         long duration = HistoryCoverage.duration(rows);
         return Optional.of("The period leaves out the first " + (duration > 0 ? TimeWords.lasted(duration) : "records")

@@ -272,7 +272,7 @@ public final class QuorumWords {
             case BEFORE_CLUSTER -> "before the cluster's first record";
             case BEFORE_LOG -> "before the oldest copied record";
             case AFTER_LOG -> "after the newest copied record";
-            case DIVERGED -> "only a copy that diverged holds these records";
+            case DIVERGED -> "only a diverged or much older copy holds these records";
             case NO_LOG -> "no copy holds a log";
             case GAP, IN_LOG -> "no copy holds these records";
         };
