@@ -79,6 +79,9 @@ final class RuleControls {
         } else if (RuleId.R03.is(finding.ruleId())) {
             step = NextStep.of("If the cluster was formatted again on purpose, check the copies from before and after that "
                 + "separately. Otherwise, follow the steps of `kraft-audit audit`.");
+        } else if (RuleId.R04.is(finding.ruleId())) {
+            step = NextStep.of("If one of the two copies is of a replaced disk, put it in a folder that is named after its date, "
+                + "or leave it out. Otherwise, follow the steps of `kraft-audit audit`.");
         } else if ((subject == Subject.FILES || subject == Subject.CHECKPOINTS || lacksPart(finding)) && !copy.isEmpty()) {
             step = FilesIntact.copyAgain(copy);
         }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
@@ -150,21 +151,25 @@ public final class QuorumSigns {
         Function<VoterSet, Optional<Boolean>> hasThisDisk = set -> set.voters().stream()
             .filter(voter -> copy.id().nodeId().equals(OptionalInt.of(voter.id()))).findFirst()
             .map(voter -> voter.directoryId().equals(copy.id().directoryId().get()));
-        boolean votedThen = copy.state().voters().at(copy.held().endOffset()).value().flatMap(hasThisDisk).orElse(false);
+        boolean votedLast = copy.state().voters().steps().stream().flatMap(step -> step.value().flatMap(hasThisDisk).stream())
+            .reduce(false, (earlier, later) -> later);
         Branch main = cluster.main().get();
-        return !main.lastVoters().flatMap(hasThisDisk).orElse(true) && (votedThen || precedesListedDisk(main, copy));
+        return !main.lastVoters().flatMap(hasThisDisk).orElse(true) && (votedLast || precedesListedDisk(main, copy));
     }
 
     /** A new disk that is still catching up also ends before the voter was added, but was formatted after that. */
     private static boolean precedesListedDisk(Branch main, CopyHistory copy) {
         List<DirectoryId> listed = main.lastVoters().orElseThrow().voters().stream()
             .filter(voter -> copy.id().nodeId().equals(OptionalInt.of(voter.id()))).map(voter -> voter.directoryId()).toList();
+        Predicate<Step<VoterSet>> listsIt = step -> step.value().stream().flatMap(set -> set.voters().stream())
+            .anyMatch(voter -> listed.contains(voter.directoryId()));
+        Optional<Cause> added = main.state().voters().steps().stream().filter(listsIt).findFirst()
+            .filter(step -> step.offset() >= copy.held().endOffset()).map(Step::cause);
+        if (added.isEmpty() || copy.state().voters().steps().stream().anyMatch(listsIt)) {
+            return false;
+        }
         long formatted = EmptiedVoters.formatted(copy);
-        return formatted >= 0 && main.state().voters().steps().stream()
-            .filter(step -> step.value().stream().flatMap(set -> set.voters().stream())
-                .anyMatch(voter -> listed.contains(voter.directoryId())))
-            .findFirst().map(Step::cause).filter(added -> added.kind() == Cause.Kind.RECORD
-                && added.offset() >= copy.held().endOffset() && added.timestamp() > formatted).isPresent();
+        return formatted >= 0 && formatted < added.get().timestamp();
     }
 
     private static Optional<QuorumState> state(CopyHistory copy) {

@@ -28,6 +28,7 @@ import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
@@ -44,7 +45,9 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.EmptiedVoters;
 
 /** R04 to R08: how copies relate to each other and to the quorum. */
 final class CopyRules {
@@ -78,7 +81,8 @@ final class CopyRules {
                 boolean oneDirectory = copies.stream().map(r -> r.id().directoryId()).distinct().count() == 1
                     && copies.get(0).id().directoryId().isPresent();
                 CopyHistory second = copies.get(1);
-                verdict.broken(oneDirectory ? NOTE : IRREGULAR,
+                boolean oneInUse = copies.stream().filter(copy -> !wasReplaced(input.cluster(), copy, copies)).count() <= 1;
+                verdict.broken(oneDirectory || oneInUse ? NOTE : IRREGULAR,
                     second.scan().metaProperties().map(r -> Where.file(second.id().name(), r.file()))
                     .orElse(Where.copy(second.id().name())), "node id " + id, "one copy", copies.stream().map(r -> r.id().label()
                         + r.id().directoryId().map(d -> " (directory " + d + ")").orElse("")).collect(Collectors.joining(" and "))
@@ -86,6 +90,14 @@ final class CopyRules {
             }
         });
         verdict.otherwise("no copy names its node");
+    }
+
+    /** Whether its log ends before another disk took its place among the voters, or was formatted and went on from there. */
+    private static boolean wasReplaced(CaptureHistory cluster, CopyHistory copy, List<CopyHistory> sameId) {
+        long lastWritten = copy.epochs().stream().mapToLong(EpochSpan::lastTimestamp).max().orElse(Long.MAX_VALUE);
+        return QuorumSigns.isOfFormerDisk(cluster, copy) || sameId.stream()
+            .filter(other -> EmptiedVoters.formatted(other) > lastWritten)
+            .anyMatch(other -> other.held().endOffset() > copy.held().endOffset());
     }
 
     // ---- R06 ----
