@@ -141,9 +141,16 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
             }
             fold.reportTo(progress, Long.MAX_VALUE);
             ClusterWalk.Result result = ClusterWalk.along(analysis.cluster(), branch, fold, observers, checkpoint ->
-                !compared.contains(checkpoint));
+                !compared.contains(checkpoint) && !isOfOtherSide(checkpoint, branch, analysis.cluster()));
             checkpoints.addAll(result.checkpoints());
             return result;
         }
+    }
+
+    /** If two sides of a split use the same epoch, the name of a checkpoint fits both. */
+    private static boolean isOfOtherSide(CheckpointFacts checkpoint, Branch branch, CaptureHistory cluster) {
+        return cluster.conflict() && cluster.copy(checkpoint.copy()).stream()
+            .flatMapToLong(copy -> copy.held().forkWithinEpoch(branch.held()).stream())
+            .anyMatch(fork -> fork < checkpoint.id().endOffset());
     }
 }
