@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.compliance.Majorities.Majority;
 import kraftaudit.audit.quorum.Extent;
@@ -54,11 +56,31 @@ final class OneHistory implements PeriodControl {
             return Judgement.supportedBy(logs[0]).shownBy(logs).during(Extent.of(stretch));
         }
         long first = Math.max(stretch.first().orElseThrow(), accepted + 1);
+        return withoutMajority(majority, answer.get(), last, period.last()).during(Extent.of(first, last));
+    }
+
+    private Judgement withoutMajority(Majority majority, VoterAnswer answer, long last, QuorumRow end) throws IOException {
         List<Integer> missing = majorities.votersWithout(majority.voters(), last);
         int voters = majority.voters().voters().size();
+        String tooFew = (voters - missing.size()) + " of " + Names.count(voters, "voter") + ", which is not a majority.";
+        Optional<Reconfiguration> open = whole.changes().stream()
+            .filter(change -> change.outcome() == Reconfiguration.Outcome.UNDECIDED)
+            .filter(change -> change.offset().equals(OptionalLong.of(answer.span().from() - 1))).findFirst();
+        if (open.isPresent() && majorities.votersWithout(majority.voters(), 0).isEmpty()) {
+            return OpenChanges.undecided(open.get(), whole.cluster().analysis());
+        }
         return Judgement.incomplete("The log" + When.text(" after ", log.timeOf(majority.reach() - 1)) + " was copied from "
-            + (voters - missing.size()) + " of " + Names.count(voters, "voter") + ", which is not a majority.",
-            NextStep.of("Add a current copy of " + QuorumWords.controllers(missing) + ".")).during(Extent.of(first, last));
+            + tooFew, NextStep.of("Add a current copy of " + QuorumWords.controllers(toCopy(missing, end)) + "."));
+    }
+
+    /** The voters at the end come first: they can stand for the earlier ones, which may no longer exist. */
+    private List<Integer> toCopy(List<Integer> missing, QuorumRow end) {
+        if (MissingEvidence.votersOf(end, whole).isEmpty()) {
+            return missing;
+        }
+        Majority latest = majorities.in(end);
+        boolean lacksMajority = latest.reach() < end.first().orElseThrow() && !latest.voters().voters().isEmpty();
+        return lacksMajority ? majorities.votersWithout(latest.voters(), end.last().orElseThrow()) : missing;
     }
 
     /** The tolerance never covers a voter change, so the majority must have the record that set these voters. */

@@ -116,6 +116,8 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
         notes.addAll(limited(rulings.outside().stream().map(Ruling::judgement).sorted(Comparator.comparing(Judgement::result))
             .map(judgement -> "Outside the period: " + judgement.details()).distinct().toList(), MOST_LISTED));
         CaptureHistory cluster = rulings.period().cluster().cluster();
+        QuorumSigns.withOtherDisk(rulings.period().cluster().analysis()).forEach(node -> notes.add("The newest copy of "
+            + "controller " + node + " has a disk with which it cannot vote. `kraft-audit audit` prints the safe steps."));
         boolean asksForDynamic = cluster.main().stream().flatMap(main -> main.state().events().only(Event.FeatureLevel.class))
             .anyMatch(feature -> feature.name().equals("kraft.version") && feature.level() > 0);
         if (asksForDynamic && QuorumSigns.isStatic(cluster)) {
