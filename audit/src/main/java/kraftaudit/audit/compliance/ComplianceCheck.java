@@ -36,10 +36,13 @@ public final class ComplianceCheck {
     private final Extents log;
     private final Majorities majorities;
     private final ChangesCompleted changes;
+    private final FilesIntact intact;
     private final Map<Control, PeriodControl> controls = new EnumMap<>(Control.class);
     private final Map<Control, List<Ruling>> objections = new EnumMap<>(Control.class);
     /** What rules out an answer for expected-voters if it lasts until the end of the period. */
     private final List<Ruling> doubts;
+    /** The same for files that may have lost records. They do not excuse a failure that an intact copy shows. */
+    private final List<Ruling> damage;
     /** The wipes after this log, whose copies were left out. */
     private final List<Ruling> wipes;
 
@@ -52,12 +55,13 @@ public final class ComplianceCheck {
         log = new Extents(cluster);
         majorities = new Majorities(whole);
         changes = new ChangesCompleted(whole, request, log);
+        intact = new FilesIntact(cluster, files, log);
         controls.put(Control.ONE_HISTORY, new OneHistory(whole, majorities, log, wipes));
         controls.put(Control.VOTERS_KNOWN, new VotersKnown(whole));
         controls.put(Control.CHANGES_COMPLETED, changes);
         controls.put(Control.CLUSTER_ID_RECORDED, new ClusterIdRecorded(whole));
         controls.put(Control.CLUSTER_ID_SAME, new ClusterIdSame(report, files));
-        controls.put(Control.FILES_INTACT, new FilesIntact(cluster, files, log));
+        controls.put(Control.FILES_INTACT, intact);
         Map<Control, List<Ruling>> own = new EnumMap<>(Control.class);
         for (Control control : controls.keySet()) {
             own.put(control, controls.get(control).objections());
@@ -66,8 +70,8 @@ public final class ComplianceCheck {
                 : RuleControls.objections(control, report, whole.cluster(), new FindingExtents(cluster, files));
             objections.put(control, Stream.concat(own.get(control).stream(), ofRules.stream()).toList());
         }
-        doubts = Stream.of(own.get(Control.VOTERS_KNOWN), changes.open(), own.get(Control.FILES_INTACT)).flatMap(List::stream)
-            .toList();
+        doubts = Stream.concat(own.get(Control.VOTERS_KNOWN).stream(), changes.open().stream()).toList();
+        damage = own.get(Control.FILES_INTACT);
     }
 
     /** Applies the rules that the controls need. A full audit of the whole history includes them. */
@@ -143,9 +147,13 @@ public final class ComplianceCheck {
     }
 
     private Judgement expectedVoters(QuorumTable period, List<Integer> expected) throws IOException {
-        PeriodControl voters = controls.get(Control.VOTERS_KNOWN);
-        HistoryCoverage coverage = period.coverage();
-        return new ExpectedVoters(period, majorities, log).judge(expected, voters.judge(coverage.last(), coverage).judgement(),
-            doubts);
+        QuorumRow end = period.coverage().last();
+        Judgement known = controls.get(Control.VOTERS_KNOWN).judge(end, period.coverage()).judgement();
+        ExpectedVoters control = new ExpectedVoters(period, majorities, log);
+        Judgement ofRecords = control.judge(expected, known, doubts);
+        if (damage.isEmpty() || ofRecords.result() == Result.FAIL && intact.hasIntactCopyWith(end.last().orElseThrow())) {
+            return ofRecords;
+        }
+        return control.judge(expected, known, Stream.concat(doubts.stream(), damage.stream()).toList());
     }
 }

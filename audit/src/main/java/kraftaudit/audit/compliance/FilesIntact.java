@@ -53,25 +53,41 @@ final class FilesIntact implements PeriodControl {
     public List<Ruling> objections() throws IOException {
         List<Ruling> objections = new ArrayList<>();
         for (CopyHistory copy : cluster.copies()) {
-            List<Scan> segments = copy.scan().segments();
-            for (Scan segment : segments) {
-                if (hadRecords(segment, segments) && segment.regions().stream().noneMatch(Run.class::isInstance)) {
-                    String name = segment.file().name();
-                    objections.add(Judgement.fail("A segment of " + copy.id().name() + " has lost all its records.",
-                        copyAgain(copy.id().name())).shownBy(name).during(files.ofFile(name).orElseThrow()));
-                } else if (isBlank(segment)) {
-                    objections.add(objection(copy, segment, "has zeros or other bytes in place of its records", ""));
-                }
-            }
+            objections.addAll(ofSegments(copy));
             copy.scan().leaderEpochs().map(FileReading::file).filter(file -> file.length() == 0 && !copy.held().isEmpty())
                 .ifPresent(file -> objections.add(Judgement.incomplete("The leader-epoch-checkpoint of " + copy.id().name()
                     + " is empty.", copyAgain(copy.id().name())).shownBy(file.name()).during(files.ofCopy(copy.id().name()))));
-            List<Scan> kept = copy.scan().keptSegments();
-            if (kept.size() > 1 && kept.get(kept.size() - 1).length() == 0 && !log.holds(copy.held().endOffset())) {
-                objections.add(objection(copy, kept.get(kept.size() - 1), "ends with an empty segment", ""));
-            } else if (!segments.isEmpty() && !isBlank(segments.get(segments.size() - 1))) {
-                signOfLostEnd(copy).ifPresent(sign -> objections.add(lostEnd(copy, segments.get(segments.size() - 1), sign)));
+        }
+        return objections;
+    }
+
+    /** Whether a copy that has lost no records reaches a high watermark. */
+    boolean hasIntactCopyWith(long highWatermark) throws IOException {
+        for (CopyHistory copy : cluster.copies()) {
+            if (copy.held().endOffset() >= highWatermark && ofSegments(copy).isEmpty()) {
+                return true;
             }
+        }
+        return false;
+    }
+
+    private List<Ruling> ofSegments(CopyHistory copy) throws IOException {
+        List<Ruling> objections = new ArrayList<>();
+        List<Scan> segments = copy.scan().segments();
+        for (Scan segment : segments) {
+            if (hadRecords(segment, segments) && segment.regions().stream().noneMatch(Run.class::isInstance)) {
+                String name = segment.file().name();
+                objections.add(Judgement.fail("A segment of " + copy.id().name() + " has lost all its records.",
+                    copyAgain(copy.id().name())).shownBy(name).during(files.ofFile(name).orElseThrow()));
+            } else if (isBlank(segment)) {
+                objections.add(objection(copy, segment, "has zeros or other bytes in place of its records", ""));
+            }
+        }
+        List<Scan> kept = copy.scan().keptSegments();
+        if (kept.size() > 1 && kept.get(kept.size() - 1).length() == 0 && !log.holds(copy.held().endOffset())) {
+            objections.add(objection(copy, kept.get(kept.size() - 1), "ends with an empty segment", ""));
+        } else if (!segments.isEmpty() && !isBlank(segments.get(segments.size() - 1))) {
+            signOfLostEnd(copy).ifPresent(sign -> objections.add(lostEnd(copy, segments.get(segments.size() - 1), sign)));
         }
         return objections;
     }

@@ -183,6 +183,13 @@ class VerdictCasesTest {
     }
 
     @Test
+    void aDestroyedFileDoesNotExcuseAVoterThatCannotVote() throws Exception {
+        Samples.copy(capture("new-disk-without-leader"), folder);
+        Files.writeString(folder.resolve("node2/data/" + LOG + "leader-epoch-checkpoint"), "");
+        assertEquals("FAIL", result("expected-voters", "--expect-voters 1,2,3", folder));
+    }
+
+    @Test
     void aMissingLastSegmentDoesNotCountBeforeItsFirstRecord() throws Exception {
         Samples.copy(capture("before-oldest-checkpoint"), folder);
         Files.delete(folder.resolve("node3/data/" + LOG + "00000000000000000645.log"));
