@@ -37,12 +37,12 @@ class PeriodEndCasesTest {
     @TempDir
     private Path folder;
 
-    private static void assertVerdict(String verdict, String words, Ran ran) {
+    static void assertVerdict(String verdict, String words, Ran ran) {
         assertEquals(verdict, ran.out().split(" ")[0], ran.out() + ran.err());
         assertTrue(ran.flat().contains(words), ran.out());
     }
 
-    private static Ran check(String series, String glob, String options) throws IOException {
+    static Ran check(String series, String glob, String options) throws IOException {
         Path root = VerdictCasesTest.capture(series + "-series");
         PathMatcher wanted = root.getFileSystem().getPathMatcher("glob:{" + glob + "}");
         try (Stream<Path> all = Files.walk(root, 3)) {

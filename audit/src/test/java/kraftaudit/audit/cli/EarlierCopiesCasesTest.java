@@ -1,0 +1,56 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Verdicts on real clusters whose earlier state only an old copy or a text log shows.
+ *
+ * <p>Restored, Kafka 4.4: controller 1 was properly replaced from 14:48:41 to 14:49:14. All nodes were killed during the addition
+ * of controller 4 at 14:50:35, and controller 1 got a new disk at 14:51:42. Both faults were repaired by 14:53:29. After a backup
+ * at 14:54:01, controller 4 was removed at 14:54:45. All nodes were restored from that backup at 14:55:09.
+ *
+ * <p>Upgraded, Kafka 3.9 to 4.4: between the two captures, controller 2 got a new disk, the quorum became dynamic, and controller
+ * 4 replaced controller 3. There was no fault.
+ */
+class EarlierCopiesCasesTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        restored | 5*                       | --since 14:54:00 --until 14:55:00 | FAIL       | Committed metadata was lost
+        restored | 5*/node[124]             | --since 14:54:00 --until 14:54:40 | FAIL       | Committed metadata was lost
+        restored | 5*                       | ''                                | FAIL       | --since 2027-01-01T14:55:18Z
+        restored | 5*                       | --since 14:55:18                  | PASS       | Outside the period: Committed
+        restored | 5*/node[124]             | --since 14:55:18                  | PASS       | Outside the period: Committed
+        restored | 5*                       | --until 14:53:50                  | PASS       | Outside the period: Committed
+        restored | 1*                       | --expect-voters 1,2,3             | PASS       | no change in progress
+        restored | 2*                       | ''                                | INCOMPLETE | INCOMPLETE The copies do not show
+        restored | 3*                       | ''                                | PASS       | with which it cannot vote
+        upgraded | 1*                       | --since 14:40:10 --until 14:41:00 | PASS       | the whole period
+        upgraded | 1*,2*/node4              | --since 14:40:10 --until 14:41:00 | PASS       | the whole period
+        upgraded | 1*/node3,2*/node[124]    | ''                                | PASS       | the oldest copied records
+        upgraded | 1*/node[23],2*/node[124] | --since 14:46:30                  | PASS       | the whole period
+        upgraded | 1*,2*/node[14]       | --since 14:46:30 --expect-voters 1,2,4 | INCOMPLETE | a current copy of the leader
+        upgraded | 2*/node2                 | ''                                | INCOMPLETE | copy of controllers 1 and 4.
+        """)
+    void theVerdictIsAboutItsPeriod(String series, String glob, String options, String verdict, String words) throws IOException {
+        PeriodEndCasesTest.assertVerdict(verdict, words, PeriodEndCasesTest.check(series, glob, options));
+    }
+
+    @Test
+    void theAuditReportsTheRestoreToo() {
+        Ran ran = Ran.run("audit", VerdictCasesTest.capture("restored-series").resolve("5-restored").toString());
+        assertTrue(ran.flat().contains("Committed metadata was lost"), ran.out());
+        assertFalse(ran.flat().contains("No action is needed"), ran.out());
+    }
+
+    @Test
+    void theOnlyCopyOfTheLostRecordsIsNotCalledDamaged() throws IOException {
+        Ran ran = PeriodEndCasesTest.check("restored", "5*/node[123]/data,4*/node4", "");
+        PeriodEndCasesTest.assertVerdict("FAIL", "PASS The metadata files are intact", ran);
+    }
+}
