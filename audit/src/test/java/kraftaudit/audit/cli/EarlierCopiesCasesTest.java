@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,6 +49,18 @@ class EarlierCopiesCasesTest {
         Ran ran = Ran.run("audit", VerdictCasesTest.capture("restored-series").resolve("5-restored").toString());
         assertTrue(ran.flat().contains("Committed metadata was lost"), ran.out());
         assertFalse(ran.flat().contains("No action is needed"), ran.out());
+    }
+
+    /** The restored quorum used epoch 6 again. This is one follower's log as if the lost records had been of epoch 5. */
+    @Test
+    void aCommitThatALaterLeaderLacksIsEnough(@TempDir Path folder) throws IOException {
+        Path restored = VerdictCasesTest.capture("restored-series").resolve("5-restored");
+        TrialCopies all = new TrialCopies(restored, folder);
+        Path copies = all.without(all.textLogs());
+        PeriodEndCasesTest.assertVerdict("PASS", "No server.log covers", Ran.run("check", copies.toString()));
+        Files.writeString(copies.resolve("node1/server.log"), Files
+            .readString(restored.resolve("node1/logs/server.log.2027-01-01-14-54")).replace("-0000000006 ", "-0000000005 "));
+        PeriodEndCasesTest.assertVerdict("FAIL", "went back to offset 704", Ran.run("check", copies.toString()));
     }
 
     @Test
