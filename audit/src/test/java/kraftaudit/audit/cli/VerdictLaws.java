@@ -68,6 +68,7 @@ final class VerdictLaws {
         agreesWithAudit(whole, audit, cluster);
         if (!period.isEmpty() && isHealthy(whole, audit)) {
             moreCopies(whole, both(period, strict));
+            oneMoreCopy();
         }
         Map<String, String> asked = new TreeMap<>(period);
         asked.keySet().removeIf(bound -> random.nextInt(3) == 0);
@@ -201,6 +202,27 @@ final class VerdictLaws {
             if (passes(copies.without(List.of(added)), period)) {
                 expect(Law.MORE_COPIES, passes(whole, period), () -> added + " " + period + run("check", whole, period).out());
             }
+        }
+    }
+
+    /** Begins with a subset, and with a period that it covers. */
+    private void oneMoreCopy() throws Exception {
+        List<Path> shuffled = new ArrayList<>(copies.directories());
+        if (shuffled.size() < 2) {
+            return;
+        }
+        Collections.shuffle(shuffled, random);
+        List<Path> leftOut = shuffled.subList(0, 1 + random.nextInt(shuffled.size() / 2));
+        Path fewer = copies.without(leftOut);
+        Ran plain = run("check", fewer, Map.of(), "--format", "json");
+        List<String> points = plain.code() > ExitCode.FINDINGS ? List.of() : points(plain.json().get("clusters").get(0));
+        if (points.isEmpty()) {
+            return;
+        }
+        Map<String, String> period = Map.of("--since", points.get(2), "--until", points.get(3));
+        if (passes(fewer, period)) {
+            Path more = copies.without(leftOut.subList(1, leftOut.size()));
+            expect(Law.MORE_COPIES, passes(more, period), () -> fewer + " " + more + period + run("check", more, period).out());
         }
     }
 
