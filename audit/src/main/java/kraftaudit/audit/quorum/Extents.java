@@ -63,11 +63,28 @@ public final class Extents {
         }
         long before = next.orElse(held.endOffset());
         if (followsGap(before) && time < timeOf(before)) {
-            long gap = held.endBelow(before - 1) + 1;
-            return new Extent(gap, Math.max(gap, before - 1), then);
+            return inGap(held.endBelow(before - 1), before, time);
         }
         long after = time >= end ? held.endOffset() : clock.get().firstAfter(time, before).orElse(held.endOffset());
         return new Extent(before, followsGap(after) ? held.endBelow(after - 1) : after, then);
+    }
+
+    /**
+     * Each side of a gap covers the whole second of its nearest record, as it would without the other side. That does not apply
+     * to a gap so short that it would vanish.
+     */
+    private Extent inGap(long from, long to, long time) throws IOException {
+        Interval then = new Interval(time, time);
+        long lastCovered = endOfSecond(timeOf(from - 1));
+        long nextCovered = startOfSecond(timeOf(to));
+        boolean remains = nextCovered - lastCovered > 1;
+        if (remains && time <= lastCovered) {
+            return new Extent(from, from, then);
+        }
+        if (remains && time >= nextCovered) {
+            return new Extent(to, to, then);
+        }
+        return new Extent(from + 1, Math.max(from + 1, to - 1), then);
     }
 
     private boolean followsGap(long offset) {

@@ -35,6 +35,10 @@ class EarlierCopiesCasesTest {
         restored | 3*                       | ''                                | PASS       | with which it cannot vote
         upgraded | 1*                       | --since 14:40:10 --until 14:41:00 | PASS       | the whole period
         upgraded | 1*,2*/node4              | --since 14:40:10 --until 14:41:00 | PASS       | the whole period
+        upgraded | 1*,2*                    | --until 14:41:11                  | PASS       | the whole period
+        upgraded | 1*,2*                    | --until 14:41:12                  | INCOMPLETE | No copy has the metadata log
+        upgraded | 1*,2*                    | --since 14:43:46                  | INCOMPLETE | No copy has the metadata log
+        upgraded | 1*,2*                    | --since 14:43:47                  | PASS       | the whole period
         upgraded | 1*/node3,2*/node[124]    | ''                                | PASS       | the oldest copied records
         upgraded | 1*/node[23],2*/node[124] | --since 14:46:30                  | PASS       | the whole period
         upgraded | 1*,2*/node[14]       | --since 14:46:30 --expect-voters 1,2,4 | INCOMPLETE | a current copy of the leader
