@@ -77,7 +77,8 @@ final class OpenChanges {
     /** A text log can reach further back than the metadata log, and then does not decide every old change. */
     private Optional<Ruling> undecided(Reconfiguration change, Extent written) {
         long start = whole.coverage().rows().get(0).first().orElse(0);
-        boolean isBeforeLog = change.source() == Reconfiguration.Source.TEXT_LOG && change.offset().orElse(start) + 1 < start;
+        boolean isBeforeLog = change.source() == Reconfiguration.Source.TEXT_LOG
+            && (change.offset().orElse(start) + 1 < start || isReplacedBeforeLog(change, written));
         if (change.outcome() != Reconfiguration.Outcome.UNDECIDED || isBeforeLog || isOfEarlierLog(change)) {
             return Optional.empty();
         }
@@ -86,6 +87,13 @@ final class OpenChanges {
             .mapToLong(Rollback::offset)
             .reduce(superseded.isPresent() ? superseded.getAsLong() - 1 : Long.MAX_VALUE, Math::min);
         return Optional.of(undecided(change, analysis).during(written.through(Extent.of(last, last))));
+    }
+
+    /** After a restore, the log has committed another record at the offset of an older change. */
+    private boolean isReplacedBeforeLog(Reconfiguration change, Extent written) {
+        Branch main = cluster.main().orElseThrow();
+        return written.last() < main.held().startOffset()
+            && change.offset().stream().anyMatch(offset -> log.holds(offset) && main.isProven(offset));
     }
 
     private boolean isOfEarlierLog(Reconfiguration change) {
@@ -105,7 +113,7 @@ final class OpenChanges {
         Branch main = analysis.cluster().main().orElseThrow();
         if (Watermarks.supersededAt(analysis.cluster(), change.offset().orElseThrow()).isPresent()
             || Rollback.all(analysis).stream().anyMatch(rollback -> rollback.undid(change, main))) {
-            return NextStep.of("Add a copy of a controller that was taken soon after that change.");
+            return NextStep.of("Add a copy of a controller that was taken soon after " + describe(change) + ".");
         }
         return MissingEvidence.proof(analysis, stopped -> analysis
             .derived(IfStopped.class, self -> new IfStopped(Reconfigurations.of(stopped, self.textLogs()))).changes().all()

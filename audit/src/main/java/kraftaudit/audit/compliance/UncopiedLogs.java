@@ -26,6 +26,8 @@ import kraftaudit.replay.traces.StaticList;
 /** Finds a second metadata log that was not copied, from the brokers' partitions and the elections in the text logs. */
 final class UncopiedLogs {
     private static final String WIPED = "The cluster had an earlier metadata log, which was wiped.";
+    /** A node logs a commit at most this long after the record was written. */
+    private static final long COMMIT_MS = 2000;
     private static final NextStep COPY_AND_AUDIT = NextStep.of("Run `kraft-audit audit` on current copies of all controllers. If "
         + "that controller has rejoined the quorum, begin the period after that.");
 
@@ -105,8 +107,24 @@ final class UncopiedLogs {
         if (time > end) {
             return Optional.of(laterLog(election));
         }
+        if (!election.leads()) {
+            return restoreInGap(election);
+        }
         boolean isRollback = Rollback.all(analysis).stream().anyMatch(one -> Rollback.isSame(election, one.election()));
-        return election.leads() && !isRollback ? Optional.of(parallelLog(election)) : Optional.empty();
+        return isRollback ? Optional.empty() : Optional.of(parallelLog(election));
+    }
+
+    /** Without the records of that time, nothing shows that only this node went back. */
+    private Optional<Ruling> restoreInGap(RepeatedElection election) {
+        long time = election.line().time().millis();
+        Extent then = extent(time, time);
+        if (main.held().epochAt(then.first() - 1).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(shownBy(election, Judgement.incomplete(name(election.node()) + " went back to an earlier epoch"
+            + When.text(" at ", time) + ", so the quorum may have been restored from a backup.",
+            NextStep.of("Add copies of the controllers that were taken soon after that.")),
+            Extent.of(then.first(), then.last())));
     }
 
     private static Ruling undatedWipe(RepeatedElection election) {
@@ -132,9 +150,10 @@ final class UncopiedLogs {
     }
 
     private Ruling parallelLog(RepeatedElection election) {
+        Extent led = untilRejoined(election.node(), election.line());
         String since = When.text(" from ", election.line().time().millis());
         return shownBy(election, Judgement.fail(name(election.node()) + " led a second metadata log" + since + " on.",
-            COPY_AND_AUDIT), untilRejoined(election.node(), election.line()));
+            COPY_AND_AUDIT), Extent.of(led.first(), led.last()));
     }
 
     private static Ruling shownBy(RepeatedElection election, Judgement judgement, Extent extent) {
@@ -147,12 +166,20 @@ final class UncopiedLogs {
             && election.node().nodeId().equals(OptionalInt.of(own.leaderId())));
     }
 
-    /** From a line until the node, after a restart, follows in the epoch that this log had then. */
+    /** From a line until the node commits a current record of this log, or after a restart follows in its epoch. */
     private Extent untilRejoined(NodeLog node, RaftLine first) {
-        long rejoined = node.raftLines().stream().dropWhile(line -> line != first)
-            .dropWhile(line -> line.message() != RaftMessage.Break.START).filter(this::followsThisLog)
-            .mapToLong(line -> line.time().millis()).findFirst().orElse(Long.MAX_VALUE);
+        List<RaftLine> later = node.raftLines().stream().dropWhile(line -> line != first).toList();
+        long rejoined = Stream.concat(later.stream().filter(this::commitsThisLog).limit(1),
+            later.stream().dropWhile(line -> line.message() != RaftMessage.Break.START).filter(this::followsThisLog).limit(1))
+            .mapToLong(line -> line.time().millis()).min().orElse(Long.MAX_VALUE);
         return extent(first.time().millis(), rejoined);
+    }
+
+    private boolean commitsThisLog(RaftLine line) {
+        long time = line.time().millis();
+        return line.message() instanceof RaftMessage.Committed commit && !line.mayBeForged() && time <= end
+            && main.held().epochAt(commit.endOffset() - 1).equals(OptionalInt.of(commit.epoch()))
+            && extent(time - COMMIT_MS, time).overlaps(Extent.of(commit.endOffset(), commit.endOffset()));
     }
 
     private boolean followsThisLog(RaftLine line) {

@@ -33,13 +33,15 @@ public record RepeatedElection(NodeLog node, Commit passed, int epoch, boolean l
             if (line.message() == RaftMessage.Break.START) {
                 beforeStart = committed;
             } else if (line.message() instanceof RaftMessage.Committed commit) {
+                beforeStart = committed.isEmpty() ? Optional.empty() : beforeStart;
                 committed = committed.filter(highest -> highest.epoch() > commit.epoch())
                     .or(() -> Optional.of(new Commit(commit.epoch(), line.time().millis())));
             } else if (line.message() instanceof RaftMessage.Entered now
                 && now.epoch() + (now.leads() ? 0 : 1) <= beforeStart.map(Commit::epoch).orElse(-1)) {
                 all.add(new RepeatedElection(log, beforeStart.orElseThrow(), now.epoch(), now.leads(), line));
                 committed = Optional.empty();
-                beforeStart = Optional.empty();
+                // A restored node first follows the leader that it had stored, and can be elected before it sees a commit.
+                beforeStart = now.leads() ? Optional.empty() : beforeStart;
             }
         }
         return all;
