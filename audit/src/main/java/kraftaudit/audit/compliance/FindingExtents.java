@@ -1,12 +1,16 @@
 package kraftaudit.audit.compliance;
 
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.meaning.Subject;
 import kraftaudit.audit.quorum.Extent;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
 
 /** Decides which part of the history a finding affects. One that cannot be placed affects every period. */
@@ -27,6 +31,12 @@ record FindingExtents(CaptureHistory cluster, FileExtents files) {
         if (rule == RuleId.F01 && where.place().isEmpty()) {
             return cluster.copy(where.copy()).map(copy -> files.ofUncopied(copy, finding.subject())).orElse(Extent.ALWAYS);
         }
+        if (rule == RuleId.E02 && where.offset().isEmpty()) {
+            return ofSecondLeader(where);
+        }
+        if (rule == RuleId.O01 && where.offset().isPresent()) {
+            return ofGap(where);
+        }
         if (where.offset().isEmpty() || where.byPlace()) {
             return ofFile(where);
         }
@@ -35,8 +45,8 @@ record FindingExtents(CaptureHistory cluster, FileExtents files) {
         if (rule == RuleId.F14 && offset < files.ofCopy(where.copy()).first()) {
             return Extent.of(offset, files.ofCopy(where.copy()).first() - 1);
         }
-        if (rule == RuleId.O01 || rule == RuleId.C01) {
-            return rule == RuleId.O01 ? ofGap(where) : Extent.of(offset, offset);
+        if (rule == RuleId.C01) {
+            return Extent.of(offset, offset);
         }
         if (subject == Subject.FILES || subject == Subject.CHECKPOINTS) {
             return ofFile(where);
@@ -53,6 +63,22 @@ record FindingExtents(CaptureHistory cluster, FileExtents files) {
 
     private Extent ofFile(Where where) {
         return where.place().flatMap(place -> files.ofFile(place.file())).orElseGet(() -> files.ofCopy(where.copy()));
+    }
+
+    /** A quorum-state does not date its leader. If the copy continues the epoch after a gap, that leader was elected by then. */
+    private Extent ofSecondLeader(Where where) {
+        Branch main = cluster.main().orElseThrow();
+        Extent copy = files.ofCopy(where.copy());
+        List<EpochRange> parts = main.held().ranges().stream().filter(range -> range.epoch() == where.epoch().orElse(-1))
+            .toList();
+        if (parts.isEmpty()) {
+            return copy;
+        }
+        long first = parts.get(0).baseOffset();
+        OptionalLong afterGap = main.held().gaps().stream().mapToLong(EpochRange::endOffset).filter(end -> end > first
+            && end <= copy.first() && main.held().epochAt(end).equals(where.epoch()) && main.copies().contains(where.copy()))
+            .max();
+        return Extent.of(first, afterGap.orElse(copy.last()));
     }
 
     private Extent ofGap(Where where) {
