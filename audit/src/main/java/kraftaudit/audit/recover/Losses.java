@@ -69,14 +69,18 @@ final class Losses {
         // Records that the source holds, but that the operator cut off.
         long cut = Math.max(0, ranked.endOffset() - kept.endOffset());
         long provenCut = Math.min(cut, Math.max(0, recovery.provenEnd() - ranked.lacksProven() - kept.endOffset()));
-        boolean complete = majorities && beyond == 0 && minority.isEmpty() && !cluster.conflict() && ranked.lacksProven() == 0
+        // After a restore, a later epoch can replace proven records, and the offsets alone do not show that loss.
+        boolean conflict = cluster.conflict() || cluster.branches().stream().anyMatch(other -> !other.isMain()
+            && other.provenHeldEnd() > other.held().divergence(source.held()).orElse(Long.MAX_VALUE)
+            && ranked.lacksProven() == 0);
+        boolean complete = majorities && beyond == 0 && minority.isEmpty() && !conflict && ranked.lacksProven() == 0
             && cut == 0 && !abandons
             && recovery.ranking().stream().noneMatch(other -> other.role() != Recovery.Role.OBSERVER && isAhead(other));
         if (complete) {
             return new Loss(true, false, 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), List.of());
         }
         LostChanges lost = LostChanges.read(whole, cluster, source, kept.endOffset(), state.state());
-        return new Loss(false, cluster.conflict(), ranked.lacksProven() + provenCut, beyond,
+        return new Loss(false, conflict, ranked.lacksProven() + provenCut, beyond,
             ranked.lacksUnproven() + cut - provenCut,
             List.copyOf(unseen.values()), lost.changes(), lost.more(), lost.replicas(), minority, lost.topics(),
             lost.partitions(change -> change.has(Partitions.LEADER)),
