@@ -20,6 +20,8 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Interval;
@@ -64,14 +66,22 @@ final class OtherHistories {
         long fork = other.forkOffset().orElseThrow();
         long end = other.holders().stream().flatMap(name -> cluster.copy(name).stream())
             .mapToLong(holder -> FileExtents.laterCopies(holder, cluster).filter(later -> onMain.contains(later.id().name()))
+                .filter(later -> lastWritten(later) >= lastWritten(holder))
                 .mapToLong(later -> later.held().endOffset()).filter(last -> last > fork).findFirst().orElse(Long.MAX_VALUE))
             .max().orElse(Long.MAX_VALUE);
         return Extent.of(fork == 0 ? Long.MIN_VALUE : fork, end);
     }
 
+    /** Without dates, the copies are sorted by their epochs, and a restore turns those back. */
+    private static long lastWritten(CopyHistory copy) {
+        return copy.epochs().stream().mapToLong(EpochSpan::lastTimestamp).max().orElse(-1);
+    }
+
     private Ruling split(Split split) {
+        NextStep step = split.isBetweenCaptures(cluster) ? NextStep.of("If the controllers were restored from a backup, check "
+            + "the copies from before and after that separately.") : AUDIT;
         return Judgement.fail(split.sentence() + " Both sides committed different records from offset "
-            + Names.number(split.offset()) + " on.", AUDIT).during(extentOf(split.other().branch(), cluster));
+            + Names.number(split.offset()) + " on.", step).during(extentOf(split.other().branch(), cluster));
     }
 
     private boolean isWipe(Split split) {

@@ -13,6 +13,7 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CopyHistory;
 
 /**
  * Two quorums that committed different records.
@@ -69,6 +70,21 @@ public record Split(long offset, Side main, Side other) {
     private static Stream<Integer> votersEver(Branch branch) {
         return Stream.concat(elections(branch).flatMap(election -> election.voters().stream()).map(VoterKey::id),
             branch.spans().stream().flatMap(span -> span.voters().stream()).flatMap(voters -> voters.ids().stream()));
+    }
+
+    /** Whether the sides are two captures of the same nodes, so that no copied node still has the earlier one. */
+    public boolean isBetweenCaptures(CaptureHistory cluster) {
+        return isCopiedAgain(cluster, main, other) && isCopiedAgain(cluster, other, main);
+    }
+
+    private boolean isCopiedAgain(CaptureHistory cluster, Side one, Side opposite) {
+        return copiesOf(cluster, one).allMatch(copy -> copiesOf(cluster, opposite).anyMatch(again -> again != copy
+            && again.id().nodeId().equals(copy.id().nodeId()) && cluster.series().areOfTwoTimes(copy, again)));
+    }
+
+    private Stream<CopyHistory> copiesOf(CaptureHistory cluster, Side side) {
+        return side.branch().holders().stream().flatMap(name -> cluster.copy(name).stream())
+            .filter(copy -> copy.held().endOffset() > offset || side.branch().held().endOffset() <= offset);
     }
 
     /** It is not so if one controller wrote both histories, as it does when it is restored from an older disk. */
