@@ -79,6 +79,9 @@ final class RuleControls {
         } else if (RuleId.R03.is(finding.ruleId())) {
             step = NextStep.of("If the cluster was formatted again on purpose, check the copies from before and after that "
                 + "separately. Otherwise, follow the steps of `kraft-audit audit`.");
+        } else if (RuleId.V22.is(finding.ruleId())) {
+            step = NextStep.of("If this was a recovery, keep its manifest as evidence, and begin the period after the quorum "
+                + "came back. Otherwise, follow the steps of `kraft-audit audit`.");
         } else if (RuleId.R04.is(finding.ruleId())) {
             step = NextStep.of("If one of the two copies is of a replaced disk, put it in a folder that is named after its date, "
                 + "or leave it out. Otherwise, follow the steps of `kraft-audit audit`.");
