@@ -190,6 +190,14 @@ class VerdictCasesTest {
     }
 
     @Test
+    void anEmptiedSegmentDoesNotCountInTheNextOne() throws Exception {
+        Samples.copy(capture("backup-series").resolve("1-before"), folder);
+        Files.writeString(folder.resolve("node2/data/" + LOG + "00000000000000000399.log"), "");
+        assertEquals("FAIL", result("files-intact", "--since 440", folder));
+        assertEquals("PASS", result("files-intact", "--since 460", folder));
+    }
+
+    @Test
     void aMissingLastSegmentDoesNotCountBeforeItsFirstRecord() throws Exception {
         Samples.copy(capture("before-oldest-checkpoint"), folder);
         Files.delete(folder.resolve("node3/data/" + LOG + "00000000000000000645.log"));
