@@ -126,7 +126,12 @@ final class FilesIntact implements PeriodControl {
         boolean isTorn = MissingRecords.torn(copy).isPresent();
         List<Trace> signs = new ArrayList<>(missing.after());
         signs.removeIf(sign -> sign.weight() == Weight.LIKELY && !isTorn);
-        copy.checkpoints().stream().filter(one -> one.scan().isPresent() && one.id().endOffset() > missing.end())
+        // A new node downloads a checkpoint before it moves its empty log there. With a record, it would have stored an epoch.
+        boolean neverHadRecord = copy.held().isEmpty()
+            && copy.scan().leaderEpochs().filter(file -> file.file().length() > 0).flatMap(FileReading::value)
+                .filter(epochs -> epochs.starts().isEmpty()).isPresent();
+        copy.checkpoints().stream()
+            .filter(one -> !neverHadRecord && one.scan().isPresent() && one.id().endOffset() > missing.end())
             .forEach(one -> signs.add(new Trace(one.file(), one.file().ownName(), one.id().endOffset(), Weight.CERTAIN)));
         boolean wasStopped = cluster.options().stopped() && cluster.series().isCurrent(copy.id().name());
         for (Trace sign : signs) {

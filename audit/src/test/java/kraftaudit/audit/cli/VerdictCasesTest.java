@@ -197,6 +197,20 @@ class VerdictCasesTest {
         assertEquals("PASS", result("files-intact", "--since 460", folder));
     }
 
+    /** KafkaRaftClient completes a fetched snapshot first, and then truncates the log to it. */
+    @ParameterizedTest
+    @CsvSource({"'0;0;', PASS", "'0;1;1 0;', INCOMPLETE"})
+    void anEmptyLogBeforeACheckpointIsWholeIfItNeverHadAnEpoch(String epochs, String expected) throws Exception {
+        Samples.copy(capture("before-oldest-checkpoint"), folder);
+        Path log = folder.resolve("node3/data/" + LOG);
+        for (String name : log.toFile().list((parent, file) -> file.startsWith("0") && !file.contains("720-"))) {
+            Files.delete(log.resolve(name));
+        }
+        Files.createFile(log.resolve("00000000000000000000.log"));
+        Files.writeString(log.resolve("leader-epoch-checkpoint"), epochs.replace(';', '\n'));
+        assertEquals(expected, result("files-intact", "", folder));
+    }
+
     @Test
     void aMissingLastSegmentDoesNotCountBeforeItsFirstRecord() throws Exception {
         Samples.copy(capture("before-oldest-checkpoint"), folder);
