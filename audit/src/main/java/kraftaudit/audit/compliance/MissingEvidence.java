@@ -65,7 +65,8 @@ final class MissingEvidence {
         String statement = cluster.options().staticVoters().isEmpty()
             ? " If that does not help, you can state the voters with --static-voters." : "";
         return Judgement.incomplete(unknown + why + ".",
-            NextStep.of("Add the server.log of " + leader + directory + "." + statement)).during(Extent.of(stretch));
+            NextStep.of("Add the server.log of " + leader + directory + ". Include the rotated text logs." + statement))
+            .during(Extent.of(stretch));
     }
 
     /** The history also has a new row where only the proof changes. A reason names the whole time for which it holds. */

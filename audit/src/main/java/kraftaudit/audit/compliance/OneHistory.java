@@ -56,11 +56,12 @@ final class OneHistory implements PeriodControl {
             return Judgement.supportedBy(logs[0]).shownBy(logs).during(Extent.of(stretch));
         }
         long first = Math.max(stretch.first().orElseThrow(), accepted + 1);
-        return withoutMajority(majority, answer.get(), last, period.last()).during(Extent.of(first, last));
+        return withoutMajority(majority, answer.get(), recent(majority, answer.get(), last), period.last())
+            .during(Extent.of(first, last));
     }
 
-    private Judgement withoutMajority(Majority majority, VoterAnswer answer, long last, QuorumRow end) throws IOException {
-        List<Integer> missing = majorities.votersWithout(majority.voters(), last);
+    private Judgement withoutMajority(Majority majority, VoterAnswer answer, long needed, QuorumRow end) throws IOException {
+        List<Integer> missing = majorities.votersWithout(majority.voters(), needed);
         int voters = majority.voters().voters().size();
         String tooFew = (voters - missing.size()) + " of " + Names.count(voters, "voter") + ", which is not a majority.";
         Optional<Reconfiguration> open = whole.changes().stream()
@@ -74,13 +75,22 @@ final class OneHistory implements PeriodControl {
     }
 
     /** The voters at the end come first: they can stand for the earlier ones, which may no longer exist. */
-    private List<Integer> toCopy(List<Integer> missing, QuorumRow end) {
-        if (MissingEvidence.votersOf(end, whole).isEmpty()) {
+    private List<Integer> toCopy(List<Integer> missing, QuorumRow end) throws IOException {
+        Optional<VoterAnswer> answer = MissingEvidence.votersOf(end, whole);
+        if (answer.isEmpty()) {
             return missing;
         }
         Majority latest = majorities.in(end);
         boolean lacksMajority = latest.reach() < end.first().orElseThrow() && !latest.voters().voters().isEmpty();
-        return lacksMajority ? majorities.votersWithout(latest.voters(), end.last().orElseThrow()) : missing;
+        long needed = recent(latest, answer.get(), end.last().orElseThrow());
+        return lacksMajority ? majorities.votersWithout(latest.voters(), needed) : missing;
+    }
+
+    /** The high watermark from which a copy is within the tolerance, and so need not be taken again. */
+    private long recent(Majority majority, VoterAnswer answer, long last) throws IOException {
+        long first = Math.max(majority.reach() + 1, answer.span().from());
+        long time = log.timeOf(last - 1);
+        return time < 0 ? last : Math.min(last, Math.max(first, log.at(time - TOLERANCE.toMillis()).last()));
     }
 
     /** The tolerance never covers a voter change, so the majority must have the record that set these voters. */

@@ -80,8 +80,10 @@ final class OtherHistories {
     private Ruling split(Split split) {
         NextStep step = split.isBetweenCaptures(cluster) ? NextStep.of("If the controllers were restored from a backup, check "
             + "the copies from before and after that separately.") : AUDIT;
-        return Judgement.fail(split.sentence() + " Both sides committed different records from offset "
-            + Names.number(split.offset()) + " on.", step).during(extentOf(split.other().branch(), cluster));
+        String where = split.other().branch().apart() ? ", and the copies do not show where they parted."
+            : " from offset " + Names.number(split.offset()) + " on.";
+        return Judgement.fail(split.sentence() + " Both sides committed different records" + where, step)
+            .during(extentOf(split.other().branch(), cluster));
     }
 
     private boolean isWipe(Split split) {
