@@ -131,6 +131,7 @@ final class OpenChanges {
             return true;
         }
         return RuleId.E08.is(finding.ruleId()) && finding.severity() == Severity.IRREGULAR && QuorumSigns.isStatic(cluster)
+            && cluster.main().orElseThrow().copies().contains(finding.where().copy())
             && finding.where().epoch().equals(cluster.main().orElseThrow().held().epochAt(finding.where().offset().orElse(-1)));
     }
 
@@ -147,8 +148,10 @@ final class OpenChanges {
         }
         String who = nodes.isEmpty() ? "the nodes and the last leader do not all have the same list"
             : Names.nodes("node", nodes) + Names.verb(nodes.size(), "has", "have") + " another list than the one in force";
-        return Optional.of(Judgement.incomplete("A change of " + VOTERS + " is not finished: " + who + ".",
-            NextStep.of("Finish the change, and copy the controllers again. `kraft-audit audit` prints the safe steps."))
+        // If the logs differ, the other list may be the mistake that caused that.
+        NextStep step = cluster.branches().size() > 1 ? RuleControls.AUDIT
+            : NextStep.of("Finish the change, and copy the controllers again. `kraft-audit audit` prints the safe steps.");
+        return Optional.of(Judgement.incomplete("A change of " + VOTERS + " is not finished: " + who + ".", step)
             .shownBy(evidence.toArray(String[]::new)).during(sinceLastAgreement(nodes)));
     }
 

@@ -1,6 +1,7 @@
 package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -104,6 +105,20 @@ class PeriodEndCasesTest {
     void aSecondLogCountsWithoutACopyOfIt(String series, String glob, String options, String verdict, String words)
         throws IOException {
         assertVerdict(verdict, words, check(series, glob, options));
+    }
+
+    /** Kafka 4.0: controller 3 ran with only itself in its static list from 15:55:56 to 15:56:13, and led an epoch of its own. */
+    @Test
+    void aMistakenListIsNoChangeToFinish() throws IOException {
+        assertVerdict("PASS", "Outside the period", check("reverted", "2*", "--until 15:55:50"));
+        assertVerdict("FAIL", "kraft-audit audit", check("reverted", "2*", "--since 15:56:05"));
+        assertVerdict("FAIL", "is not finished", check("reverted", "1*", ""));
+        assertFalse(check("reverted", "1*", "").flat().contains("Finish the change"));
+    }
+
+    @Test
+    void aCopyThatIsMomentsBehindNeedNotBeTakenAgain() throws IOException {
+        assertVerdict("INCOMPLETE", "copy of controllers 2 and 3.", check("reverted", "2*/node[15]", ""));
     }
 
     @Test
