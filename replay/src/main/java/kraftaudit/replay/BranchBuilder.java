@@ -81,7 +81,10 @@ final class BranchBuilder {
         for (Branch branch : ranked) {
             HeldOffsets before = branch.held();
             HeldOffsets after = chain.get(chain.size() - 1).held();
-            if (!before.isEmpty() && before.endOffset() < after.startOffset()
+            // Without a gap between them, the later proofs would cover the earlier records, so both must be proven there.
+            boolean adjoins = before.endOffset() == after.startOffset() && branch.isProven(before.endOffset() - 1)
+                && chain.get(chain.size() - 1).isProven(after.startOffset());
+            if (!before.isEmpty() && (before.endOffset() < after.startOffset() || adjoins && !after.isEmpty())
                 && before.lastEpoch().getAsInt() < after.ranges().get(0).epoch()
                 && ranked.stream().noneMatch(other -> other.excludes(before.endOffset() - 1, before.lastEpoch().getAsInt()))) {
                 chain.add(branch);

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.simulation.SimulatedCapture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +49,18 @@ class EarlierCopiesCasesTest {
         """)
     void theVerdictIsAboutItsPeriod(String series, String glob, String options, String verdict, String words) throws IOException {
         PeriodEndCasesTest.assertVerdict(verdict, words, PeriodEndCasesTest.check(series, glob, options));
+    }
+
+    /** In this simulated history, one copy ends with epoch 1 at offset 6, and a later one begins there with epoch 2. */
+    @Test
+    void aCopyThatBeginsWhereAnotherEndsContinuesIt() {
+        List<Ran> checks = new ArrayList<>();
+        SimulatedCapture.eachAged(31204, 1, capture -> {
+            if (capture.toString().contains("capture 7 ")) {
+                checks.add(Ran.run("check", capture.folder().toString(), "--since", "1", "--until", "6"));
+            }
+        });
+        PeriodEndCasesTest.assertVerdict("PASS", "the whole period", checks.get(0));
     }
 
     @Test
