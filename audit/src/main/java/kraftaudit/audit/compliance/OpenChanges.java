@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
@@ -82,11 +83,18 @@ final class OpenChanges {
         if (change.outcome() != Reconfiguration.Outcome.UNDECIDED || isBeforeLog || isOfEarlierLog(change)) {
             return Optional.empty();
         }
-        OptionalLong superseded = Watermarks.supersededAt(cluster, change.offset().orElseThrow());
-        long last = Rollback.all(analysis).stream().filter(rollback -> rollback.undid(change, cluster.main().orElseThrow()))
-            .mapToLong(Rollback::offset)
-            .reduce(superseded.isPresent() ? superseded.getAsLong() - 1 : Long.MAX_VALUE, Math::min);
+        long last = lastOpen(change, analysis).orElse(Long.MAX_VALUE);
         return Optional.of(undecided(change, analysis).during(written.through(Extent.of(last, last))));
+    }
+
+    /** The high watermark after which later voters or a rollback have replaced a change; empty if it is still open. */
+    private static OptionalLong lastOpen(Reconfiguration change, Analysis analysis) {
+        Branch main = analysis.cluster().main().orElseThrow();
+        LongStream superseded = Watermarks.supersededAt(analysis.cluster(), change.offset().orElseThrow()).stream()
+            .map(first -> first - 1);
+        LongStream undone = Rollback.all(analysis).stream().filter(rollback -> rollback.undid(change, main))
+            .mapToLong(Rollback::offset);
+        return LongStream.concat(superseded, undone).min();
     }
 
     /** After a restore, the log has committed another record at the offset of an older change. */
@@ -110,9 +118,7 @@ final class OpenChanges {
         record IfStopped(Reconfigurations changes) {
         }
 
-        Branch main = analysis.cluster().main().orElseThrow();
-        if (Watermarks.supersededAt(analysis.cluster(), change.offset().orElseThrow()).isPresent()
-            || Rollback.all(analysis).stream().anyMatch(rollback -> rollback.undid(change, main))) {
+        if (lastOpen(change, analysis).isPresent()) {
             return NextStep.of("Add a copy of a controller that was taken soon after " + describe(change) + ".");
         }
         return MissingEvidence.proof(analysis, stopped -> analysis
