@@ -11,6 +11,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.controllers.Rollback;
 import kraftaudit.audit.controllers.SuccessiveLogs;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.DuplicateControllers;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
@@ -20,8 +21,6 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Interval;
@@ -66,15 +65,11 @@ final class OtherHistories {
         long fork = other.forkOffset().orElseThrow();
         long end = other.holders().stream().flatMap(name -> cluster.copy(name).stream())
             .mapToLong(holder -> FileExtents.laterCopies(holder, cluster).filter(later -> onMain.contains(later.id().name()))
-                .filter(later -> lastWritten(later) >= lastWritten(holder))
+                // Without dates, the copies are sorted by their epochs, and a restore turns those back.
+                .filter(later -> QuorumSigns.lastWritten(later).orElse(-1) >= QuorumSigns.lastWritten(holder).orElse(-1))
                 .mapToLong(later -> later.held().endOffset()).filter(last -> last > fork).findFirst().orElse(Long.MAX_VALUE))
             .max().orElse(Long.MAX_VALUE);
         return Extent.of(fork == 0 ? Long.MIN_VALUE : fork, end);
-    }
-
-    /** Without dates, the copies are sorted by their epochs, and a restore turns those back. */
-    private static long lastWritten(CopyHistory copy) {
-        return copy.epochs().stream().mapToLong(EpochSpan::lastTimestamp).max().orElse(-1);
     }
 
     private Ruling split(Split split) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -52,7 +53,7 @@ public final class QuorumSigns {
         List<CopyHistory> copies = analysis.cluster().series().current();
         List<Ballot> ballots = copies.stream().flatMap(copy -> state(copy).stream()
             .map(state -> new Ballot(copy.id().nodeId().orElse(-1), state.leaderEpoch(), state.leaderId().isPresent(),
-                copy.epochs().stream().mapToLong(EpochSpan::lastTimestamp).max().orElse(-1)))).toList();
+                lastWritten(copy).orElse(-1)))).toList();
         List<Integer> behind = analysis.whole().unplanned().stream()
             .flatMap(incident -> incident.nodes(Episode.Type.VOTER_DOWN).stream()).toList();
         List<Integer> ids = voters(analysis, copies);
@@ -195,5 +196,10 @@ public final class QuorumSigns {
         return Stream.of(elected, logged, noted, formatted, configured).flatMap(sets -> sets).filter(ids -> !ids.isEmpty())
             .findFirst()
             .map(ids -> ids.stream().distinct().sorted().toList()).orElse(List.of());
+    }
+
+    /** The time of the newest record of a copy; empty if it has none. */
+    public static OptionalLong lastWritten(CopyHistory copy) {
+        return copy.epochs().stream().mapToLong(EpochSpan::lastTimestamp).max();
     }
 }

@@ -45,7 +45,6 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
-import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.EmptiedVoters;
 
@@ -94,7 +93,7 @@ final class CopyRules {
 
     /** Whether its log ends before another disk took its place among the voters, or was formatted and went on from there. */
     private static boolean wasReplaced(CaptureHistory cluster, CopyHistory copy, List<CopyHistory> sameId) {
-        long lastWritten = copy.epochs().stream().mapToLong(EpochSpan::lastTimestamp).max().orElse(Long.MAX_VALUE);
+        long lastWritten = QuorumSigns.lastWritten(copy).orElse(Long.MAX_VALUE);
         return QuorumSigns.isOfFormerDisk(cluster, copy) || sameId.stream()
             .filter(other -> EmptiedVoters.formatted(other) > lastWritten)
             .anyMatch(other -> other.held().endOffset() > copy.held().endOffset());
