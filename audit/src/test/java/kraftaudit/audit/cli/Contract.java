@@ -59,6 +59,9 @@ final class Contract {
         columns("audit --each", Ran.run("audit", "--each", "--format", "csv", sample).out());
         columns("check --history", Ran.run("check", "--history", "--format", "csv", sample).out());
         columns("check --each", Ran.run("check", "--each", "--format", "csv", sample).out());
+        columns("voters --changes", Ran.run("voters", "--changes", "--format", "csv", sample).out());
+        columns("voters --table", Ran.run("voters", "--table", "--format", "csv", sample).out());
+        Ran.run("check", "--output", folder.resolve("verdict").toString(), sample);
         Ran.run("audit", "--output", folder.resolve("case").toString(), sample);
         Ran.run("audit", "--each", "--output", folder.resolve("each").toString(), sample);
         try (Stream<Path> files = Files.walk(folder, 2)) {

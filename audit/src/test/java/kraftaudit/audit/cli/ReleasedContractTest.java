@@ -53,6 +53,7 @@ class ReleasedContractTest {
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-e2f7e2ac.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-4046bc51.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-9c173a3f.txt")));
+        released.addAll(Files.readAllLines(RELEASED.resolve("contract-d0d7610f.txt")));
         Set<String> today = Contract.today(folder);
         assertFalse(released.isEmpty());
         assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
@@ -116,7 +117,7 @@ class ReleasedContractTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
-        "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz"})
+        "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz", "case-d0d7610f.tar.gz", "verdict-d0d7610f.tar.gz"})
     void aStoredCaseFolderIsVerifiedAgainstItsEvidence(String archive) throws Exception {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             String stored = archives.unpack(RELEASED.resolve(archive)).path().toString();
@@ -124,6 +125,19 @@ class ReleasedContractTest {
             assertEquals(0, same.code(), same.out() + same.err());
             assertEquals(1, Ran.run("verify", stored, SAMPLE.resolve("node3").toString()).code());
         }
+    }
+
+    /** The folders were collected from this sample. Its lost and aborted changes are only in the text logs. */
+    @Test
+    void theFoldersOfTheCollectorOpen() throws Exception {
+        List<List<String>> outcomes = new ArrayList<>();
+        for (String copies : List.of(stored("collected-d0d7610f.tar.xz"), "../samples/voter-changes.tar.xz")) {
+            assertEquals(0, Ran.run("check", "--expect-voters", "1,2,4", copies).code());
+            outcomes.add(Ran.run("voters", "--changes", "--format", "csv", copies).csv().stream()
+                .map(row -> row.get("outcome")).toList());
+        }
+        assertEquals(List.of("ABORTED", "LOST", "COMMITTED", "COMMITTED"), outcomes.get(0));
+        assertEquals(outcomes.get(1), outcomes.get(0));
     }
 
     @Test
@@ -136,10 +150,10 @@ class ReleasedContractTest {
     /** A program that reads the stored case folder finds the same files, columns and fields in one of today. */
     @ParameterizedTest
     @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
-        "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz"})
+        "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz", "case-d0d7610f.tar.gz", "verdict-d0d7610f.tar.gz"})
     void aCaseFolderKeepsItsNames(String archive) throws Exception {
         Path today = folder.resolve("case");
-        Ran.run("audit", "--output", today.toString(), SAMPLE.toString());
+        Ran.run(archive.startsWith("verdict") ? "check" : "audit", "--output", today.toString(), SAMPLE.toString());
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             Path stored = archives.unpack(RELEASED.resolve(archive)).path();
             for (String line : Files.readAllLines(stored.resolve("manifest.sha256"))) {
