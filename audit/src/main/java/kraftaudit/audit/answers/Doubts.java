@@ -63,7 +63,12 @@ final class Doubts {
             IncidentWords.sentence(Nodes.of(report.analysis()).name(List.of(leader.id())) + " led epoch " + leader.epoch()
                 + ", but the files contain no record of that epoch"))
             .about(List.of(leader.id()))));
-        if (recovery.provenEnd() == 0) {
+        List<Integer> uncopied = history.main().isEmpty() ? ranWithoutCopiedLog(report.analysis()) : List.of();
+        if (!uncopied.isEmpty()) {
+            doubts.add(Assessment.of(Urgency.UNCERTAIN, Doubts.class, "The metadata log is not among the copied files.")
+                .because("The text logs show that the cluster has had a leader, so its nodes had a metadata log.")
+                .about(uncopied).needs(Action.collect(uncopied)));
+        } else if (recovery.provenEnd() == 0) {
             doubts.add(Assessment.of(Urgency.UNCERTAIN, Doubts.class, history.main().isEmpty()
                 ? withoutRecords(report.analysis()) : "The files do not prove that any metadata record was committed."));
         }
@@ -122,6 +127,13 @@ final class Doubts {
         return Optional.of(Assessment.of(Urgency.UNCERTAIN, RootCause.Shared.PERIOD_NOT_EXAMINED,
             "This period was not examined, because the copies contain no metadata records from it.")
             .because(Overview.period(all).map(times -> "Their first and last records span " + times + ".").stream().toList()));
+    }
+
+    private static List<Integer> ranWithoutCopiedLog(Analysis analysis) {
+        return analysis.nodes().stream().filter(node -> !node.disks().get(0).hasMetadataLog() && !node.hasFolders()
+                && node.disks().get(0).notes().isEmpty()).map(NodeCopy::id)
+            .filter(id -> analysis.textLogs().ofNode(id).stream().flatMap(log -> log.current().stream())
+                .anyMatch(process -> process.ready().isPresent())).toList();
     }
 
     private static String withoutRecords(Analysis analysis) {

@@ -79,6 +79,10 @@ final class Planner {
             .flatMap(action -> possible(action).stream()).toList()));
         Optional<Action> verification = verification(plan);
         plan.removeIf(action -> action.type() == Type.VERIFY);
+        if (has(Type.RECOVER_QUORUM) && plan.stream().anyMatch(Planner::holdsAllNodes)) {
+            // The recovery sets the voters itself.
+            plan.removeIf(action -> action.purpose() == Purpose.Simple.REFERRAL && action.nodes().isEmpty());
+        }
         verification.ifPresent(plan::add);
         List<Integer> scripted = plan.stream().filter(action -> !action.tasks().isEmpty())
             .flatMap(action -> action.nodes().stream()).toList();
@@ -88,6 +92,10 @@ final class Planner {
         plan.sort(Comparator.comparing(Action::type));
         restartForSettings(plan).ifPresent(restart -> plan.add(placeOf(restart, plan), restart));
         return route.into(plan, held);
+    }
+
+    private static boolean holdsAllNodes(Action action) {
+        return action.type() == Type.HOLD && action.nodes().isEmpty() && action.purpose() != Purpose.Simple.REFERRAL;
     }
 
     /** A changed setting only applies from the next start on. */

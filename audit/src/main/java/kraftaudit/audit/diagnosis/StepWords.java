@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.nodes.Nodes;
@@ -49,7 +50,7 @@ final class StepWords {
         folder = commands.folder();
         lossAccepted = commands.lossAccepted();
         // Only pods that the plan stops need the script. A recovery has its own way of stopping and starting nodes.
-        pods = commands.pods().filter(any -> plan.stream().anyMatch(StepWords::keepsStopped));
+        pods = commands.pods().filter(any -> plan.stream().anyMatch(action -> !podsToStop(action).isEmpty()));
         recovering = plan.stream().anyMatch(action -> action.type() == Type.PLACE_RECOVERED_LOG);
     }
 
@@ -86,11 +87,31 @@ final class StepWords {
         return action.type() == Type.KEEP_DOWN || action.type().holdsBack();
     }
 
+    /** A hold leaves the nodes as they are, so it only keeps Kubernetes from restarting those that are down. */
+    private List<Integer> podsToStop(Action action) {
+        if (!keepsStopped(action) || action.purpose() == Purpose.Simple.REFERRAL) {
+            return List.of();
+        }
+        List<Integer> named = action.nodes().isEmpty() ? nodes.all() : action.nodes();
+        if (action.type() != Type.HOLD) {
+            return named;
+        }
+        List<Integer> stopped = plan.stream().filter(other -> other.type() == Type.STOP).flatMap(other -> other.nodes().stream())
+            .toList();
+        return named.stream().filter(id -> nodes.liveness(id).mayBeDown() || nodes.shutDown().contains(id))
+            .filter(id -> !stopped.contains(id)).toList();
+    }
+
+    private String keptDown(Action hold) {
+        return pods.isEmpty() || podsToStop(hold).isEmpty() ? ""
+            : " The command keeps Kubernetes from running Kafka on " + nodes.name(podsToStop(hold)) + ".";
+    }
+
     /** Kubernetes starts a pod again by itself, so keeping it stopped and starting it take commands. */
     private List<String> onKubernetes(Pods known, Action action) {
-        if (keepsStopped(action)) {
-            String stop = known.command("stop", action.nodes().isEmpty() ? nodes.all() : action.nodes());
-            boolean first = plan.stream().filter(StepWords::keepsStopped).findFirst().orElseThrow() == action;
+        if (!podsToStop(action).isEmpty()) {
+            String stop = known.command("stop", podsToStop(action));
+            boolean first = plan.stream().filter(other -> !podsToStop(other).isEmpty()).findFirst().orElseThrow() == action;
             return first ? List.of(Action.PROGRAM + " collect --kubernetes > " + Script.PODS, stop) : List.of(stop);
         }
         // The script starts all pods that it has stopped, so it is no use while one is held back or has to wait.
@@ -144,7 +165,8 @@ final class StepWords {
             case VERIFY -> (who.isEmpty() ? "Verify the repair. Join the verified.txt files of all nodes into one. This command"
                 : "On " + who + ": Verify the repair. Run the first command on each node, and join the verified.txt files of "
                 + "all nodes into one. The second command") + " then says whether the repair is complete.";
-            case STOP, HOLD, CHECK, CHANGE_SETTING, RECOVER_QUORUM, PLACE_RECOVERED_LOG, WAIT, ADMINISTER,
+            case HOLD -> on(who, action) + keptDown(action);
+            case STOP, CHECK, CHANGE_SETTING, RECOVER_QUORUM, PLACE_RECOVERED_LOG, WAIT, ADMINISTER,
                 RESTART_WITH_SETTING, FOLLOW_UP, RELEASE_CONTROLLERS, REPAIR_IN_TURN, REFETCH_METADATA -> on(who, action);
         };
     }

@@ -22,11 +22,18 @@ final class FirstFormat {
         }
         List<VoterSet> lists = all.stream().flatMap(machine -> machine.initialVoters().stream()).toList();
         if (lists.isEmpty()) {
-            return all.stream().allMatch(machine -> asksOnlyThese(machine, all));
+            return all.stream().allMatch(machine -> showsEmptyLog(machine) && asksOnlyThese(machine, all));
         }
         return lists.stream().allMatch(list -> controllers.containsAll(list.ids()) && list.voters().stream()
             .filter(voter -> machines.of(voter.id()).flatMap(Machine::directoryId).equals(Optional.of(voter.directoryId())))
             .count() < list.majority());
+    }
+
+    /** A metadata log that is not among the copies can still be on the node. */
+    private static boolean showsEmptyLog(Machine machine) {
+        boolean hasEmptySegment = machine.log().filter(log -> !log.scan().segments().isEmpty()).isPresent();
+        boolean wasCollected = machine.copy().disks().get(0).notes().isPresent();
+        return hasEmptySegment || wasCollected;
     }
 
     /** A controller that names any other address may be about to join a quorum there. */

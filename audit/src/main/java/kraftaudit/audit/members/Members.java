@@ -8,6 +8,7 @@ import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.repair.Traces;
+import kraftaudit.audit.settings.BorrowedDirectory;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.settings.Releases;
@@ -45,7 +46,10 @@ public final class Members {
         // In the first moments of a cluster, an empty log has forgotten nothing.
         boolean isJustForming = analysis.last().offset() >= 0 && analysis.cluster().provenEnd() == 0;
         impostors = machines.impostors().stream().flatMap(machine -> machine.log().stream()).toList();
-        concerns = isForeign() || isBeingRecovered() || isJustForming ? List.of() : quorum.map(Concern::of).orElse(List.of());
+        // The model takes each disk to be on its own node.
+        boolean hasMovedDisk = !BorrowedDirectory.of(analysis).isEmpty();
+        concerns = isForeign() || isBeingRecovered() || isJustForming || hasMovedDisk ? List.of()
+            : quorum.map(Concern::of).orElse(List.of());
     }
 
     /** Worked out once for each analysis. */

@@ -17,6 +17,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.KafkaCommand;
 import kraftaudit.audit.advice.KafkaCommand.Variable;
 import kraftaudit.audit.advice.Purpose;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.tools.KafkaTools;
@@ -185,8 +186,7 @@ final class RouteSteps {
             case UNREGISTER -> one(Action.of(Type.ADMINISTER, "Unregister controller " + member.id() + ", so that it cannot "
                 + "block an upgrade." + (member.role() == Role.CONTROLLER ? "" : " Its broker stays registered.")),
                 tools.viaQuorum("kafka-cluster.sh unregister-controller", via(move)).with("--id", member.id()));
-            case LEAVE_OUT -> one(Action.of(Type.SHUT_DOWN, move.nodes(), "Leave " + who + " stopped, and out of later audits. "
-                + "If you want to use it again, get the steps from `kraft-audit plan --voters` first."));
+            case LEAVE_OUT -> one(Action.of(Type.SHUT_DOWN, move.nodes(), leaveOut(move, who)));
             case MAKE_DYNAMIC -> makeDynamic(move);
             case RECOVER -> one(recover(move));
         };
@@ -455,6 +455,16 @@ final class RouteSteps {
     private static boolean outdatesCopies(Move move) {
         boolean anyRan = move.nodes().stream().anyMatch(id -> move.before().member(id).process() != Process.DOWN);
         return move.kind() == Kind.STOP_TWIN || move.kind() == Kind.STOP && anyRan;
+    }
+
+    private String leaveOut(Move move, String who) {
+        List<Integer> brokers = Ids.common(move.nodes(), Nodes.of(members.analysis()).brokers());
+        if (brokers.isEmpty()) {
+            return "Leave " + who + " stopped, and out of later audits. If you want to use it again, get the steps from "
+                + "`kraft-audit plan --voters` first.";
+        }
+        return "Do not start " + who + " as a controller. To get the partitions of " + Names.nodes("broker", brokers)
+            + " back, set process.roles=broker there, remove the controller listener, and repeat the audit.";
     }
 
     private Action recover(Move move) {

@@ -20,6 +20,7 @@ import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.settings.BorrowedDirectory;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.upgrades.Migration;
@@ -263,6 +264,18 @@ final class IdentityChecks {
             }
         }
         ignoredClusterId(settings);
+        BorrowedDirectory.of(analysis).stream().filter(directory -> directory.borrower() == node.id()).findFirst()
+            .ifPresentOrElse(this::borrowed, this::misplacedLog);
+    }
+
+    private void borrowed(BorrowedDirectory directory) {
+        refuses("it was given " + directory.path() + ", which has the node id " + directory.owner() + " instead of " + node.id(),
+            Action.of(Type.HOLD, List.of(node.id(), directory.owner()), "Give that directory back to node " + directory.owner()
+                + ", and restore the earlier settings of node " + node.id() + ". Do not edit meta.properties. Then repeat the "
+                + "audit, which says how to start both."));
+    }
+
+    private void misplacedLog() {
         List<String> configured = node.node().configured();
         node.node().path(disks.get(0)).filter(path -> disks.get(0).hasMetadataLog() && configured.indexOf(path) > 0)
             .ifPresent(path -> refuses("its metadata log is in " + path + ", but its settings expect it in " + configured.get(0),

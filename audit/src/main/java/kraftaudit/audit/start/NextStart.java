@@ -21,6 +21,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Fate;
+import kraftaudit.audit.settings.BorrowedDirectory;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.upgrades.Migration;
@@ -73,12 +74,16 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         List<NodeStart> nodes = new ArrayList<>();
         List<Problem> betweenNodes = new ArrayList<>(ConnectionChecks.of(analysis));
         betweenNodes.addAll(MembershipChecks.of(analysis));
+        // Such a node fails before it looks at its voters.
+        List<Integer> borrowers = BorrowedDirectory.of(analysis).stream().map(BorrowedDirectory::borrower).toList();
         Map<BrokerCopy, List<Problem>> byNode = new IdentityHashMap<>();
         Map<BrokerCopy, Map<Fate, Long>> fatesByNode = new IdentityHashMap<>();
         for (BrokerCopy node : analysis.replicas().nodes()) {
             Optional<CopyHistory> copy = BrokerCopy.history(node.node(), analysis.cluster());
             List<Problem> own = new ArrayList<>(IdentityChecks.of(analysis, node));
-            node.node().settings().flatMap(settings -> QuorumChecks.settings(analysis, node, settings)).ifPresent(own::add);
+            if (!borrowers.contains(node.id())) {
+                node.node().settings().flatMap(settings -> QuorumChecks.settings(analysis, node, settings)).ifPresent(own::add);
+            }
             own.addAll(SettingsChecks.of(analysis, node));
             own.addAll(AdmissionChecks.of(analysis, node));
             betweenNodes.stream().filter(problem -> problem.node() >= 0 && problem.node() == node.id()).forEach(own::add);

@@ -72,7 +72,10 @@ final class QuorumChecks {
         });
         // A lone controller that names another address is about to join a quorum elsewhere.
         boolean asksOnlyThese = controllers.size() > 1 || controllers.stream().allMatch(QuorumChecks::asksItself);
-        if (!allHere || !asksOnlyThese || analysis.last().offset() >= 0 || !QuorumSigns.atEnd(analysis).voters().isEmpty()) {
+        boolean hasRun = analysis.textLogs().nodes().stream().flatMap(log -> log.events().stream())
+            .anyMatch(event -> event.is("FOUND_LEADER"));
+        if (!allHere || !asksOnlyThese || hasRun
+            || analysis.last().offset() >= 0 || !QuorumSigns.atEnd(analysis).voters().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(Problem.ofNodes("N02", Effect.BROKEN, WorkChecks.ids(controllers), "no leader can be elected, because "

@@ -78,6 +78,16 @@ final class OpenProcess {
             && lastOf(OpenProcess::isFailedStart).isPresent();
     }
 
+    /**
+     * Whether a failed start follows the end of this process, which had started well. A container formats its disk before Kafka
+     * logs a first line, so the exception of that step can be all that is left of a start.
+     *
+     * @param endsLog whether nothing was logged at a later time
+     */
+    boolean wasOverBefore(LogEvent event, boolean endsLog) {
+        return isFailedStart(event) && has(Life.READY) && (has(Life.STOPPED) || endsLog && event.exception().isPresent());
+    }
+
     private static boolean isFailedStart(LogEvent event) {
         return event.role() == Role.FAILED_START && !event.mayBeForged();
     }

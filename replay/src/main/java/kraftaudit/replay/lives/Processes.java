@@ -13,6 +13,7 @@ final class Processes {
     static final long GIVING_UP_TAKES = 30_000;
 
     private final List<KafkaProcess> closed = new ArrayList<>();
+    private final LogTime end;
     private OpenProcess current;
     /** The process before the current one, as long as it may still be running. */
     private OpenProcess previous;
@@ -22,7 +23,8 @@ final class Processes {
     /** The last process that was still running when another one started. */
     private OpenProcess survivor;
 
-    private Processes() {
+    private Processes(LogTime end) {
+        this.end = end;
     }
 
     /**
@@ -30,7 +32,7 @@ final class Processes {
      * @param isContinued whether a process of another cluster follows in the same log
      */
     static List<KafkaProcess> of(List<Mark> marks, boolean isContinued) {
-        Processes processes = new Processes();
+        Processes processes = new Processes(marks.isEmpty() ? LogTime.UNKNOWN : marks.get(marks.size() - 1).time());
         marks.forEach(processes::accept);
         processes.closeOthers();
         if (processes.current != null) {
@@ -67,7 +69,7 @@ final class Processes {
         boolean partStarts = event.is(Life.CONTROLLER_STARTS) || event.is(Life.BROKER_STARTS);
         boolean followsOtherLines = !current.startSeen() && !current.beginsAt(event.line());
         return event.is(Life.START) || partStarts && (current.has(event.kind()) || followsOtherLines)
-            || current.hadFailedBefore(event);
+            || current.hadFailedBefore(event) || current.wasOverBefore(event, event.first().compareTo(end) >= 0);
     }
 
     /** A start that finds its port or its directory taken is no sign that the process before it has ended. */

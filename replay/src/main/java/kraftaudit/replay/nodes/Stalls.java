@@ -184,7 +184,9 @@ final class Stalls {
         long fenced = open.notice().time();
         long back = open.notice().back().orElse(fenced);
         Optional<LogEvent> stated = around(open.notice(), log, STOOD_STILL);
-        boolean loggedOnWaking = log.failedCalls().stream().map(calls -> calls.first().millis())
+        // A leader that fences its own broker is running at that moment.
+        boolean fencedItself = terms.at(fenced).filter(term -> term.leader() == open.node()).isPresent();
+        boolean loggedOnWaking = !fencedItself && log.failedCalls().stream().map(calls -> calls.first().millis())
             .anyMatch(first -> first >= fenced && first <= back + WAKING_MS);
         if (contacts.complains(open.node(), fenced) || stated.isEmpty() && !loggedOnWaking) {
             return Optional.empty();
