@@ -17,5 +17,6 @@ module kraftaudit.replay {
     exports kraftaudit.replay.lives to kraftaudit.audit;
     exports kraftaudit.replay.members to kraftaudit.audit;
     exports kraftaudit.replay.nodes to kraftaudit.audit, kraftaudit.gui;
+    exports kraftaudit.replay.order to kraftaudit.audit;
     exports kraftaudit.replay.traces to kraftaudit.audit, kraftaudit.gui;
 }

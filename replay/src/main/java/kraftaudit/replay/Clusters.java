@@ -28,6 +28,7 @@ import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogReading;
+import kraftaudit.replay.order.Labels;
 import kraftaudit.replay.traces.StrayElection;
 
 /** Groups log directories into clusters and names them. */

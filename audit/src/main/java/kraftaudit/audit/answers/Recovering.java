@@ -23,6 +23,7 @@ import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.order.CopyDates;
 
 /** Ranks copies by what recovering from them would lose. */
 public final class Recovering {
@@ -110,14 +111,18 @@ public final class Recovering {
         List<CopyHistory> filled = byTip.stream().filter(copy -> Copies.tip(copy).endOffset() > 0).toList();
         List<CopyHistory> complete = filled.stream().filter(this::holdsProven).toList();
         Optional<CopyHistory> voter = complete.stream().filter(copy -> majorityHere() && role(copy) != Recovery.Role.OBSERVER)
-            .findFirst();
+            .filter(CopyDates::isDisk).findFirst();
         return voter.or(() -> complete.stream().findFirst()).or(() -> filled.stream().findFirst());
     }
 
     private boolean majorityHere() {
         return lastProven.flatMap(VoterSpan::voters)
-            .map(set -> set.voters().stream().filter(voter -> !Copies.of(history, voter).isEmpty()).map(Voter::id)
+            .map(set -> set.voters().stream().filter(this::hasDisk).map(Voter::id)
             .distinct().count() >= set.majority()).orElse(false);
+    }
+
+    private boolean hasDisk(Voter voter) {
+        return Copies.of(history, voter).stream().anyMatch(CopyDates::isDisk);
     }
 
     private Recovery.Role role(CopyHistory copy) {

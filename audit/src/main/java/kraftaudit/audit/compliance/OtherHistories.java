@@ -11,7 +11,6 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.controllers.Rollback;
 import kraftaudit.audit.controllers.SuccessiveLogs;
 import kraftaudit.audit.history.Histories;
-import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.DuplicateControllers;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
@@ -25,6 +24,7 @@ import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.NodeHistory;
+import kraftaudit.replay.order.CopyDates;
 
 /** The signs of a second history: a split, a log that may be one, a log that was wiped, and two machines with one node id. */
 final class OtherHistories {
@@ -66,7 +66,7 @@ final class OtherHistories {
         long end = other.holders().stream().flatMap(name -> cluster.copy(name).stream())
             .mapToLong(holder -> FileExtents.laterCopies(holder, cluster).filter(later -> onMain.contains(later.id().name()))
                 // Without dates, the copies are sorted by their epochs, and a restore turns those back.
-                .filter(later -> QuorumSigns.lastWritten(later).orElse(-1) >= QuorumSigns.lastWritten(holder).orElse(-1))
+                .filter(later -> CopyDates.lastWritten(later).orElse(-1) >= CopyDates.lastWritten(holder).orElse(-1))
                 .mapToLong(later -> later.held().endOffset()).filter(last -> last > fork).findFirst().orElse(Long.MAX_VALUE))
             .max().orElse(Long.MAX_VALUE);
         return Extent.of(fork == 0 ? Long.MIN_VALUE : fork, end);

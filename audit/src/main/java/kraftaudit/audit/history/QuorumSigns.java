@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,7 +22,6 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.health.Episode;
@@ -33,6 +31,7 @@ import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.QuorumAtEnd.Ballot;
 import kraftaudit.replay.nodes.QuorumAtEnd.Voter;
 import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.traces.EmptiedVoters;
 import kraftaudit.replay.traces.StaticList;
 
@@ -53,7 +52,7 @@ public final class QuorumSigns {
         List<CopyHistory> copies = analysis.cluster().series().current();
         List<Ballot> ballots = copies.stream().flatMap(copy -> state(copy).stream()
             .map(state -> new Ballot(copy.id().nodeId().orElse(-1), state.leaderEpoch(), state.leaderId().isPresent(),
-                lastWritten(copy).orElse(-1)))).toList();
+                CopyDates.lastWritten(copy).orElse(-1)))).toList();
         List<Integer> behind = analysis.whole().unplanned().stream()
             .flatMap(incident -> incident.nodes(Episode.Type.VOTER_DOWN).stream()).toList();
         List<Integer> ids = voters(analysis, copies);
@@ -196,10 +195,5 @@ public final class QuorumSigns {
         return Stream.of(elected, logged, noted, formatted, configured).flatMap(sets -> sets).filter(ids -> !ids.isEmpty())
             .findFirst()
             .map(ids -> ids.stream().distinct().sorted().toList()).orElse(List.of());
-    }
-
-    /** The time of the newest record of a copy; empty if it has none. */
-    public static OptionalLong lastWritten(CopyHistory copy) {
-        return copy.epochs().stream().mapToLong(EpochSpan::lastTimestamp).max();
     }
 }

@@ -19,6 +19,7 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.state.Partitions;
 
 /**
@@ -117,7 +118,7 @@ final class Losses {
     private boolean isSound(CopyHistory copy) {
         long end = copy.held().endOffset();
         return copy.endOffset() > 0 && copy.scan().readWholeLog() && !MissingRecords.of(copy, cluster.copies()).atEnd()
-            && !isOlderThanItsNode(copy)
+            && CopyDates.isDisk(copy) && !isOlderThanItsNode(copy)
             && copy.held().firstBreak().stream().allMatch(offset -> offset == end && MissingRecords.torn(copy).isPresent());
     }
 

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
@@ -48,6 +49,7 @@ import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.crash.AssumedRecovery;
 import kraftaudit.replay.crash.Choice;
 import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.state.CheckpointCheck;
 
 /** Makes the plan for bringing back a quorum. Reads; never writes. */
@@ -157,14 +159,19 @@ public final class Planner {
                 .filter(one -> one.withLog().checkpoint().id().endOffset() <= end).toList(), copy.id().name()));
         Analysis before = whole.analysis(cluster);
         GoneBrokers.check(before, request);
-        List<CopyHistory> own = copies.stream().filter(one -> !Members.of(before).isImpostor(one)).toList();
-        List<NewVoter> voters = new NewVoters(own, before.nodes(), known, dynamic, request.newIds()).of(request.voters());
+        List<CopyHistory> disks = copies.stream().filter(CopyDates::isDisk).filter(one -> !Members.of(before).isImpostor(one))
+            .toList();
+        List<NewVoter> voters = new NewVoters(disks, before.nodes(), known, dynamic, request.newIds()).of(request.voters());
         Loss loss = Losses.of(whole, cluster, recovery, copy, kept, state, !abandoned.isEmpty());
         Corrections corrections = Corrections.of(before, state.state(), source.openFrom().isPresent(), request.now());
         // Leader epochs on the disks can show that the metadata has gone back already.
         boolean wentBack = !loss.none() || !corrections.raises().isEmpty();
-        Analysis after = before.after(new AssumedRecovery(state.state(),
-            voters.stream().map(voter -> voter.voter().id()).toList(), wentBack, request.gone()));
+        boolean lostLeaders = loss.leaders() + loss.isrs() > 0 || loss.conflict() || !corrections.raises().isEmpty()
+            || !abandoned.isEmpty();
+        List<Integer> voterIds = voters.stream().map(voter -> voter.voter().id()).toList();
+        RunningBrokers running = new RunningBrokers(before, request.gone(), lostLeaders);
+        Analysis after = before.after(new AssumedRecovery(state.state(), voterIds, wentBack && !running.keepReplicasInSync(),
+            request.gone()));
         Obstacles found = Preparation.obstacles(whole, after);
         Repairs repairs = Repairs.of(after, GoneBrokers.leftOutOf(found.actions(), request.gone()));
         Optional<String> notOffered = ChoiceWords.notOffered(after.lossAccepted(),
@@ -187,18 +194,22 @@ public final class Planner {
             .filter(id -> !request.gone().contains(id))
             .filter(id -> after.replicas().node(id).filter(node -> node.blank() || node.isUnformatted()).isEmpty()).toList();
         List<Action> needed = new ArrayList<>(repairs.actions());
-        MemberAdvice.holdClones(before, voters.stream().map(voter -> voter.voter().id()).toList()).ifPresent(needed::add);
+        running.check(repairs.actions()).ifPresent(needed::add);
+        MemberAdvice.holdClones(before, voterIds).ifPresent(needed::add);
         Preparation preparation = new Preparation(new Obstacles(found.diagnoses(), needed), corrections,
             Preparation.topicNames(List.of(before, after)), Preparation.addresses(known, before.settings().values()),
             unexamined, isNeeded, RepairActions.isUntried(before), Nodes.model(after).cluster(), batch,
-            OffsetTable.of(after, repairs.repair().rescues()), Preparation.segments(voters, copies));
+            OffsetTable.of(after, repairs.repair().rescues()), Preparation.segments(voters, copies),
+            cluster.series().current().stream().anyMatch(one -> !CopyDates.isDisk(one)));
+        boolean hasNoVoterDisk = recovery.present().stream().flatMap(voter -> Copies.of(cluster, voter).stream())
+            .noneMatch(CopyDates::isDisk);
         return new RecoveryPlan(clusterId(), dynamic, source, addition,
             known.voters().stream().map(Voter::id).distinct().sorted().toList(),
             recovery.lastProven().flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of()), voters,
             known.others(voters, copies, end, dynamic ? addition.votersOffset() : Long.MAX_VALUE), metadataVersion(end),
             loss,
             new RecoveryPlan.Circumstances(state.migrating(), nodeIds(abandoned),
-                !abandoned.isEmpty() || recovery.present().isEmpty() || showsStrays(state), state.topicIds(),
+                !abandoned.isEmpty() || hasNoVoterDisk || showsStrays(state), state.topicIds(),
                 end < ranked.endOffset() ? request.before() : OptionalLong.empty()), preparation);
     }
 

@@ -38,13 +38,15 @@ import kraftaudit.replay.state.Kind;
  * @param repair       the part of the corrections that lets only complete replicas lead
  * @param offsets      those that the plan saves, and the committed ones that are on no disk
  * @param segments     those that the new voters had when they were copied, by node
+ * @param hasCollected whether a collected folder is all that there is of some node
  */
 record Preparation(Obstacles obstacles, Corrections corrections, SortedMap<String, String> topicNames,
     SortedMap<Integer, String> addresses, List<Integer> notExamined, boolean isNeeded, boolean isUntried,
-    ClusterAtEnd cluster, RepairBatch repair, List<OffsetTable.Row> offsets, Map<Integer, List<Content>> segments) {
+    ClusterAtEnd cluster, RepairBatch repair, List<OffsetTable.Row> offsets, Map<Integer, List<Content>> segments,
+    boolean hasCollected) {
 
     static final Preparation NONE = new Preparation(Obstacles.NONE, Corrections.NONE, new TreeMap<>(), new TreeMap<>(), List.of(),
-        true, false, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of(), Map.of());
+        true, false, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of(), Map.of(), false);
 
     /** Audits the cluster as it will be when the new quorum starts. */
     static Obstacles obstacles(CaptureInput whole, Analysis after) {

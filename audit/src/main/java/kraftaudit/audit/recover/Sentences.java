@@ -101,6 +101,11 @@ public final class Sentences {
             lines.add("No metadata that was committed before the copies were taken is lost.");
         } else {
             losses(loss, source, circumstances.before().isPresent() ? "the kept log" : copy, lines);
+            if (plan.preparation().hasCollected()) {
+                lines.add("""
+                    A collected folder is not a copy of a disk: it ends when its collector last ran. If the cluster went on after
+                    that, the later metadata is lost. The plan expects a new, empty disk on each of those nodes.""");
+            }
         }
         return lines.stream().map(line -> line.replace('\n', ' ')).toList();
     }

@@ -25,6 +25,7 @@ import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -55,7 +56,7 @@ public final class BestLog {
         withOlderDisks = quorum.forgetful();
         kept = whole(source);
         analysis.replicas().nodes().forEach(node -> BrokerCopy.history(node.node(), analysis.cluster())
-            .ifPresent(copy -> copies.put(node.id(), copy)));
+            .filter(CopyDates::isDisk).ifPresent(copy -> copies.put(node.id(), copy)));
         if (hasStateAtEnd()) {
             voters.stream().filter(id -> copies.containsKey(id) && isVoter(id)).forEach(this::admit);
         }

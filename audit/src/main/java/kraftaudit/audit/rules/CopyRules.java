@@ -46,6 +46,7 @@ import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.traces.EmptiedVoters;
 
 /** R04 to R08: how copies relate to each other and to the quorum. */
@@ -93,7 +94,7 @@ final class CopyRules {
 
     /** Whether its log ends before another disk took its place among the voters, or was formatted and went on from there. */
     private static boolean wasReplaced(CaptureHistory cluster, CopyHistory copy, List<CopyHistory> sameId) {
-        long lastWritten = QuorumSigns.lastWritten(copy).orElse(Long.MAX_VALUE);
+        long lastWritten = CopyDates.lastWritten(copy).orElse(Long.MAX_VALUE);
         return QuorumSigns.isOfFormerDisk(cluster, copy) || sameId.stream()
             .filter(other -> EmptiedVoters.formatted(other) > lastWritten)
             .anyMatch(other -> other.held().endOffset() > copy.held().endOffset());

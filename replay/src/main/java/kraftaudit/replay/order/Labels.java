@@ -1,4 +1,4 @@
-package kraftaudit.replay;
+package kraftaudit.replay.order;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads from the folder names of copies which capture they belong to. */
-final class Labels {
+public final class Labels {
     private static final Pattern STAMP = Pattern.compile("(?<!\\d)(20\\d\\d)[-_./]?(0[1-9]|1[0-2])[-_./]?([0-2]\\d|3[01])"
         + "(?:[-T_ ]?([01]\\d|2[0-3])(?:[-:_]?([0-5]\\d)(?:[-:_]?([0-5]\\d))?))?(?!\\d)");
     private static final int DATE_LENGTH = "2026-10-01".length();
@@ -19,13 +19,13 @@ final class Labels {
     }
 
     /** The last date in a label, with its time if it has one: {@code 2026-10-01T0200}. These sort by time. */
-    static Optional<String> stamp(String label) {
+    public static Optional<String> stamp(String label) {
         return STAMP.matcher(label).results().reduce((first, last) -> last).map(found -> found.group(1) + "-" + found.group(2)
             + "-" + found.group(3) + (found.group(4) == null ? ""
                 : "T" + found.group(4) + found.group(5) + Objects.toString(found.group(6), "")));
     }
 
-    static Optional<String> date(String label) {
+    public static Optional<String> date(String label) {
         return stamp(label).map(stamp -> stamp.substring(0, DATE_LENGTH));
     }
 
@@ -36,7 +36,7 @@ final class Labels {
     }
 
     /** For each of several labels, a short text that tells it from the others: its date, or one of its folders. */
-    static List<String> shortened(List<String> labels) {
+    public static List<String> shortened(List<String> labels) {
         List<Function<String, Optional<String>>> forms = new ArrayList<>(List.of(Labels::date, Labels::stamp));
         IntStream.rangeClosed(0, folders(labels.get(0)).size())
             .forEach(depth -> forms.add(label -> Stream.of(label.split("/")).skip(depth).findFirst()));

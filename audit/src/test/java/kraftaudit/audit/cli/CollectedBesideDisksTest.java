@@ -1,0 +1,61 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.written.Captures;
+import org.junit.jupiter.api.Test;
+
+/** A collected folder is evidence, and never a node's disk. The notes in the captures say what Kafka did. */
+class CollectedBesideDisksTest {
+    static String history(String name) {
+        return Captures.unpacked(Path.of("src/test/histories", name.split("/")[0] + ".tar.xz")).resolveSibling(name).toString();
+    }
+
+    private static List<String> steps(String... copies) throws Exception {
+        String[] command = Stream.concat(Stream.of("plan", "--format", "csv"), Stream.of(copies)).toArray(String[]::new);
+        return Ran.run(command).csv().stream().map(row -> row.get("action") + " " + row.get("nodes")).toList();
+    }
+
+    @Test
+    void collectedFoldersDoNotChangeThePlanAfterACrash() throws Exception {
+        String archives = history("collected-hides-crash/copies");
+        String collected = history("collected-hides-crash/evidence");
+        assertTrue(Ran.run("plan", archives, collected).flat().contains("can destroy acknowledged messages in 8 partitions"));
+        assertEquals(steps(archives), steps(archives, collected));
+    }
+
+    @Test
+    void aRecoveryStartsFromTheLongestLogAndExpectsNewDisks() {
+        String plan = Ran.run("recover", history("recovery-prefers-collected"), "--voters", "7,8,9", "--plan").flat();
+        assertTrue(plan.contains("from the log of node1 up to offset 112"), plan);
+        assertTrue(plan.contains("MAY BE LOST") && plan.contains("create an empty one"), plan);
+        assertFalse(plan.contains("NEEDS NO RECOVERY"), plan);
+    }
+
+    @Test
+    void aRecoveryFromCollectedFoldersSaysWhenTheyEnd() {
+        String plan = Ran.run("recover", history("recovery-prefers-collected/evidence"), "--voters", "7", "--plan").flat();
+        assertTrue(plan.contains("any metadata change after 2027-01-01T20:13:58") && plan.contains("collector last ran"), plan);
+    }
+
+    @Test
+    void aRecoveryLetsRunningBrokersRun() {
+        String copies = history("recovery-stops-running-brokers");
+        String plan = Ran.run("recover", copies, "--voters", "7", "--plan", "--running").flat();
+        assertTrue(plan.contains("Stop nodes 7, 8 and 9.") && plan.contains("brokers can keep running"), plan);
+        assertFalse(plan.contains("ACT NOW"), plan);
+        assertTrue(Ran.run("recover", copies, "--voters", "7", "--plan", "--stopped").flat().contains("ACT NOW"));
+    }
+
+    @Test
+    void aRecoveryAsksBeforeItStopsBrokersThatMayBeRunning() {
+        Ran asked = Ran.run("recover", history("recovery-stops-running-brokers"), "--voters", "7", "--plan");
+        assertEquals("", asked.out());
+        assertTrue(asked.err().contains("add --running"), asked.err());
+    }
+}
