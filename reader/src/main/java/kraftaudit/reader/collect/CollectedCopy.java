@@ -26,8 +26,7 @@ import kraftaudit.reader.identity.IdentityFiles;
  */
 final class CollectedCopy {
     /** Kafka does not change these after it has created them. */
-    static final List<String> FIXED_FILES = List.of(NodeState.META_PROPERTIES, "bootstrap.checkpoint",
-        FileNames.METADATA_FOLDER + "/partition.metadata");
+    static final List<String> FIXED_FILES = List.of(NodeState.META_PROPERTIES, FileNames.METADATA_FOLDER + "/partition.metadata");
     private static final String EARLIER_STATES = "earlier-quorum-states.txt";
 
     private final Destination destination;
@@ -39,6 +38,7 @@ final class CollectedCopy {
     /** The last batch, or the damage with which the copy ends. */
     private byte[] tail = {};
     private Optional<CheckpointId> lastRecord = Optional.empty();
+    private Optional<NewestRecord> newest = Optional.empty();
 
     /** A place in Kafka's log: the base offset of a segment, and a number of bytes from its start. */
     record Position(long segment, long bytes) {
@@ -79,8 +79,24 @@ final class CollectedCopy {
         }
     }
 
-    private void noteLastRecord(Chunk chunk) {
-        chunk.last().ifPresent(batch -> lastRecord = Optional.of(new CheckpointId(batch.end(), batch.epoch())));
+    private void noteLastRecord(Chunk chunk) throws IOException {
+        if (chunk.last().isPresent()) {
+            Batch batch = chunk.last().get();
+            lastRecord = Optional.of(new CheckpointId(batch.end(), batch.epoch()));
+            newest = Optional.of(NewestRecord.of(files.segments().lastEntry().getValue(), batch));
+        }
+    }
+
+    Optional<NewestRecord> newest() {
+        return newest;
+    }
+
+    long startOffset() {
+        return files.segments().firstKey();
+    }
+
+    boolean hasCheckpoint() {
+        return !files.checkpoints().isEmpty();
     }
 
     Path directory() {
@@ -149,6 +165,13 @@ final class CollectedCopy {
             Files.deleteIfExists(file);
         }
         state = next;
+    }
+
+    /** Kafka's {@code quorum-state} equals ours. The older time counts, since moving our folder can have reset its times. */
+    void confirmState(NodeState same) {
+        if (same.quorumStateTime().filter(time -> time.compareTo(state.quorumStateTime().orElseThrow()) < 0).isPresent()) {
+            state = same;
+        }
     }
 
     /** Whether the node leads a static quorum since before this copy begins. Then only its quorum-state shows the voters. */
@@ -241,8 +264,8 @@ final class CollectedCopy {
 
         List<Path> whole = new ArrayList<>(files.segments().tailMap(segment, false).values());
         whole.addAll(files.checkpoints().tailMap(offset).values());
-        Stream.concat(FIXED_FILES.stream(), Stream.of(NodeState.QUORUM_STATE, CollectedNotes.FILE)).map(directory::resolve)
-            .filter(Files::exists).forEach(whole::add);
+        Stream.concat(FIXED_FILES.stream(), Stream.of(CheckpointKeeper.BOOTSTRAP, NodeState.QUORUM_STATE, CollectedNotes.FILE))
+            .map(directory::resolve).filter(Files::exists).forEach(whole::add);
         for (Path file : whole) {
             destination.copy(file, 0, to.resolve(directory.relativize(file)));
         }
@@ -251,6 +274,10 @@ final class CollectedCopy {
 
     /** Removes everything after a batch. An excerpt has to have it first. */
     void truncateAfter(Located kept) throws IOException {
+        Path notes = directory.resolve(CollectedNotes.FILE);
+        if (Files.exists(notes)) {
+            destination.record(notes, CollectedNotes.withoutNewestRecord(notes));
+        }
         while (files.segments().lastKey() > kept.segment()) {
             Files.delete(files.segments().pollLastEntry().getValue());
         }

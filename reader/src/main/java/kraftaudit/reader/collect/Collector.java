@@ -5,22 +5,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.FileNames;
+import kraftaudit.reader.collect.LastRound.Node;
 import kraftaudit.reader.collect.Notice.Kind;
 
 /** Adds what is new in a node's files to a folder, one round at a time. It only reads Kafka's files, and locks none of them. */
 public final class Collector implements AutoCloseable {
-    /** How far below a PATH a log directory can be. */
-    private static final int DEPTH = 2;
+    /** Hashing this takes about a second, so sealing does not hold up the next round. */
+    private static final long HASHED_PER_ROUND = 1L << 26;
     /** Kafka can rename or truncate a file while it is read. */
     private static final int ATTEMPTS = 3;
     /** Rotation keeps a text log for much longer than this. */
@@ -30,9 +34,16 @@ public final class Collector implements AutoCloseable {
     private final Optional<Path> logs;
     private final Destination destination;
     private final Map<Path, DirectoryFollower> followers = new HashMap<>();
-    private final Set<Notice> notices = new LinkedHashSet<>();
+    private final List<Notice> notices = new ArrayList<>();
     private final Optional<TextLogFollower> textLogs;
+    private final Sources sources;
+    private final Sealer sealer;
+    private final SortedMap<String, Node> nodes = new TreeMap<>();
     private Instant textLogsRead = Instant.EPOCH;
+    /** It lasts until the text logs are read again. */
+    private Optional<Notice> textLogFailure = Optional.empty();
+    private boolean hasWarned;
+    private boolean follows;
 
     /** The folder cannot be used, and nothing was collected. */
     public static final class Refused extends Exception {
@@ -45,16 +56,35 @@ public final class Collector implements AutoCloseable {
 
     /** @param logs the folder with Kafka's text logs, if they are wanted */
     public Collector(Path into, List<Path> paths, Optional<Path> logs) throws IOException, Refused {
+        this(into, paths, logs, Optional.empty());
+    }
+
+    /** @param keepFree the bytes to leave free on the file system of the evidence; empty for the default */
+    public Collector(Path into, List<Path> paths, Optional<Path> logs, Optional<Long> keepFree) throws IOException, Refused {
+        this(into, paths, logs, new Space(resolved(into), keepFree));
+    }
+
+    Collector(Path into, List<Path> paths, Optional<Path> logs, Space space) throws IOException, Refused {
         this.paths = paths.stream().map(path -> path.toAbsolutePath().normalize())
             .map(path -> path.endsWith(FileNames.METADATA_FOLDER) ? path.getParent() : path).toList();
         this.logs = logs;
         Path root = resolved(into);
         refuseAmongInput(into, root);
-        destination = new Destination(root);
-        textLogs = logs.map(folder -> new TextLogFollower(destination, folder, notices::add));
-        if (!destination.tryLock()) {
+        destination = new Destination(root, space);
+        sources = new Sources(this.paths, notices::add);
+        try {
+            if (!destination.tryLock()) {
+                throw new Refused("another collector is writing to " + into + "; give each node a folder of its own");
+            }
+            textLogs = logs.isEmpty() ? Optional.empty()
+                : Optional.of(new TextLogFollower(destination, logs.get(), notices::add));
+            sealer = new Sealer(destination, notices::add);
+            Optional<LastRound> before = LastRound.of(destination.load(LastRound.FILE));
+            before.ifPresent(round -> round.nodes().forEach(node -> nodes.put(node.name(), node)));
+            hasWarned = before.flatMap(LastRound::disk).filter(LastRound.Disk::isShared).isPresent();
+        } catch (IOException | Refused failure) {
             destination.close();
-            throw new Refused("another collector is writing to " + into + "; give each node a folder of its own");
+            throw failure;
         }
     }
 
@@ -64,7 +94,7 @@ public final class Collector implements AutoCloseable {
             throw new Refused(into + " is a file; give a folder");
         }
         for (Path above = root; above != null; above = above.getParent()) {
-            if (isLogDirectory(above)) {
+            if (Sources.isLogDirectory(above)) {
                 throw new Refused(into + " is inside the log directory " + above + "; choose a folder outside of it");
             }
         }
@@ -84,73 +114,147 @@ public final class Collector implements AutoCloseable {
         return resolved(absolute.getParent()).resolve(absolute.getFileName()).normalize();
     }
 
-    private static boolean isLogDirectory(Path folder) {
-        return Files.exists(folder.resolve(NodeState.META_PROPERTIES)) || Files.exists(folder.resolve(FileNames.METADATA_FOLDER));
+    /** A single run. A failure is among the notices, and does not keep the other directories or later rounds from working. */
+    public List<Notice> collect(Instant now) {
+        return round(Long.MAX_VALUE, now);
     }
 
-    /** One round. A failure is among the notices, and does not keep the other directories or later rounds from working. */
-    public List<Notice> collect(Instant now) {
-        notices.clear();
-        SortedSet<Path> directories = new TreeSet<>();
-        for (Path path : paths) {
-            try {
-                find(path, DEPTH, directories);
-            } catch (IOException failure) {
-                notices.add(Notice.failure(path, failure));
-            }
+    /** One of many rounds. The first one repeats the hash of the last seal, in case a kill kept it from being printed. */
+    public List<Notice> follow(Instant now) {
+        if (!follows) {
+            sealer.announce();
         }
-        if (directories.isEmpty() && notices.isEmpty()) {
-            notices.add(new Notice(Kind.FAILURE, "no PATH has a folder " + FileNames.METADATA_FOLDER
-                + "; give metadata.log.dir, or else the first folder of log.dirs"));
-        }
-        directories.forEach(directory -> collect(directory, now));
-        if (logs.isPresent() && Duration.between(textLogsRead, now).abs().compareTo(TEXT_LOG_INTERVAL) >= 0
-            && !followers.isEmpty()) {
-            collectTextLogs(logs.get());
-            textLogsRead = now;
-        }
-        return List.copyOf(notices);
+        follows = true;
+        return round(HASHED_PER_ROUND, now);
     }
 
     /** A round that includes the text logs, however recently they were read. */
     public List<Notice> collectLast(Instant now) {
         textLogsRead = Instant.EPOCH;
-        return collect(now);
+        return round(0, now);
     }
 
-    private static void find(Path folder, int depth, Set<Path> found) throws IOException {
-        if (Files.isDirectory(folder.resolve(FileNames.METADATA_FOLDER))) {
-            found.add(folder);
-        } else if (depth > 0 && !isLogDirectory(folder)) {
-            try (Stream<Path> entries = Files.list(folder)) {
-                for (Path entry : entries.filter(Files::isDirectory).filter(Files::isReadable).toList()) {
-                    find(entry, depth - 1, found);
-                }
+    private List<Notice> round(long hashBudget, Instant now) {
+        SortedMap<String, Path> directories = sources.find(nodes);
+        Optional<Notice> ofSearch = failureFrom(0);
+        Map<String, Optional<Notice>> failures = trackNodes(directories, ofSearch);
+        compareFileSystems(directories.values());
+        Map<String, YearMonth> months = new HashMap<>();
+        directories.forEach((name, directory) -> {
+            int first = notices.size();
+            collect(name, directory, now).ifPresent(month -> months.put(name, month));
+            failures.put(name, failureFrom(first));
+        });
+        int first = notices.size();
+        if (logs.isPresent() && !nodes.containsKey("") && areTextLogsDue(now)) {
+            collectTextLogs(directories.isEmpty() ? failures.keySet() : directories.keySet(), now);
+            textLogFailure = failureFrom(first);
+        }
+        if (!months.isEmpty() && months.size() == directories.size()) {
+            seal(months, hashBudget, now);
+        }
+        Optional<Notice> common = ofSearch.or(() -> failureFrom(first)).or(() -> textLogFailure);
+        failures.forEach((name, own) -> nodes.put(name, nodes.get(name).after(own.or(() -> common), now)));
+        saveStatus(now);
+        List<Notice> all = notices.stream().distinct().toList();
+        notices.clear();
+        return all;
+    }
+
+    private Optional<Notice> failureFrom(int index) {
+        return notices.stream().skip(index).filter(notice -> notice.kind() == Kind.FAILURE).findFirst();
+    }
+
+    /** Adds the nodes that were found, and returns a failure for each one that should have been found too. */
+    private Map<String, Optional<Notice>> trackNodes(Map<String, Path> directories, Optional<Notice> ofSearch) {
+        directories.forEach((name, directory) -> {
+            Node node = nodes.getOrDefault(name, Node.unseen(name, "")).at(directory);
+            nodes.values().removeIf(old -> old.name().isEmpty() || old.source().equals(node.source()));
+            nodes.put(name, node);
+        });
+        if (nodes.isEmpty()) {
+            nodes.put("", Node.unseen("", ""));
+        }
+        Map<String, Optional<Notice>> failures = new HashMap<>();
+        for (Node node : nodes.values()) {
+            if (directories.isEmpty() || sources.includes(node) && !directories.containsKey(node.name())) {
+                Notice failure = ofSearch.orElse(new Notice(Kind.FAILURE, sources.includes(node)
+                    ? node.source() + " no longer has a metadata log" : "no PATH has a folder " + FileNames.METADATA_FOLDER
+                        + "; give metadata.log.dir, or else the first folder of log.dirs"));
+                notices.add(failure);
+                failures.put(node.name(), Optional.of(failure));
             }
+        }
+        return failures;
+    }
+
+    private void compareFileSystems(Collection<Path> directories) {
+        Stream.of(paths.stream(), directories.stream(), logs.stream()).flatMap(folders -> folders)
+            .forEach(destination.space()::compareWith);
+        if (destination.space().isShared() && !hasWarned) {
+            hasWarned = true;
+            notices.add(new Notice(Kind.EVENT, "warning: " + destination.root() + " shares a file system with Kafka, which halts "
+                + "if that fills up. The collector leaves a reserve (--keep-free), but a separate volume is safer"));
         }
     }
 
-    private void collect(Path directory, Instant now) {
+    /** Returns the month of the node's copy, if that has caught up. */
+    private Optional<YearMonth> collect(String name, Path directory, Instant now) {
         DirectoryFollower follower =
             followers.computeIfAbsent(directory, source -> new DirectoryFollower(destination, source, notices::add));
-        for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+        for (int attempt = 1; true; attempt++) {
             try {
-                follower.collect(now);
-                return;
+                CollectedCopy copy = follower.collect(nodes.get(name).newest(), now);
+                nodes.put(name, nodes.get(name).caughtUp(copy.newest(), now));
+                return destination.monthOf(copy.directory());
             } catch (IOException failure) {
-                if (attempt == ATTEMPTS) {
+                if (attempt == ATTEMPTS || failure instanceof Space.NoRoom) {
                     notices.add(Notice.failure(directory, failure));
+                    return Optional.empty();
                 }
             }
         }
+    }
+
+    /** Around the end of a month they are read in every round, so that the month gets its last lines. */
+    private boolean areTextLogsDue(Instant now) {
+        return Duration.between(textLogsRead, now).abs().compareTo(TEXT_LOG_INTERVAL) >= 0
+            || !Months.of(textLogsRead).equals(Months.of(now.plus(TEXT_LOG_INTERVAL)));
     }
 
     /** The logs of a single node lie beside its copies, which tells a reader whose they are. */
-    private void collectTextLogs(Path folder) {
+    private void collectTextLogs(Set<String> names, Instant now) {
+        textLogsRead = now;
         try {
-            textLogs.get().collect(followers.size() == 1 ? followers.values().iterator().next().nodeFolder() + "/logs" : "logs");
+            textLogs.orElseThrow().collect(names.size() == 1 ? names.iterator().next() + "/logs" : "logs", now);
         } catch (IOException failure) {
-            notices.add(Notice.failure(folder, failure));
+            notices.add(Notice.failure(logs.orElseThrow(), failure));
+        }
+    }
+
+    /** The last month also waits a while for its text logs, and for a node that this round did not see. */
+    private void seal(Map<String, YearMonth> months, long hashBudget, Instant now) {
+        YearMonth inUse = Collections.min(months.values());
+        YearMonth last = inUse.minusMonths(1);
+        boolean lacksNode = nodes.values().stream().filter(node -> !months.containsKey(node.name()))
+            .flatMap(node -> node.newest().stream()).anyMatch(record -> record.time().isBefore(Months.end(last)));
+        boolean waits = (lacksNode || textLogFailure.isPresent()) && !Months.isOverdue(last, now);
+        try {
+            sealer.sealBefore(waits ? last : inUse, hashBudget, now);
+        } catch (IOException failure) {
+            notices.add(Notice.failure(destination.root(), failure));
+        }
+    }
+
+    private void saveStatus(Instant now) {
+        Space space = destination.space();
+        LastRound.Disk disk = new LastRound.Disk(space.free(), space.reserve(), space.isShared());
+        try {
+            destination.saveStatus(new LastRound(now, follows, Optional.of(disk), List.copyOf(nodes.values())));
+        } catch (IOException failure) {
+            if (failureFrom(0).isEmpty()) {
+                notices.add(Notice.failure(destination.root(), failure));
+            }
         }
     }
 

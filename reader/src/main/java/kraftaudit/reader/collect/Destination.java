@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -17,14 +18,16 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.stored.StoredFiles;
@@ -34,7 +37,7 @@ import kraftaudit.reader.stored.StoredFiles;
  * are prepared in a work folder that readers do not enter, and then renamed.
  */
 final class Destination implements AutoCloseable {
-    private static final DateTimeFormatter MONTH = DateTimeFormatter.ofPattern("uuuu-MM", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final int STATUS_BYTES = 1 << 12;
     private static final DateTimeFormatter STAMP =
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -42,8 +45,11 @@ final class Destination implements AutoCloseable {
     private final Path work;
     private final boolean posix;
     private final FileChannel lock;
+    private final Space space;
+    private YearMonth firstUnsealed = YearMonth.of(0, 1);
 
-    Destination(Path root) throws IOException {
+    Destination(Path root, Space space) throws IOException {
+        this.space = space;
         this.root = root;
         work = root.resolve(StoredFiles.COLLECTOR_WORK_FOLDER);
         posix = root.getFileSystem().supportedFileAttributeViews().contains("posix");
@@ -63,8 +69,36 @@ final class Destination implements AutoCloseable {
         return root;
     }
 
-    Path month(Instant time) {
-        return root.resolve(MONTH.format(time));
+    Space space() {
+        return space;
+    }
+
+    Path folder(YearMonth month) {
+        return root.resolve(month.toString());
+    }
+
+    /** Empty for a path that is in none of the months. */
+    Optional<YearMonth> monthOf(Path file) {
+        return file.startsWith(root) ? Months.named(root.relativize(file).getName(0)) : Optional.empty();
+    }
+
+    /** The month for new files. A clock that is set back does not reopen a sealed one. */
+    YearMonth openMonth(Instant now) {
+        return isSealed(Months.of(now)) ? firstUnsealed : Months.of(now);
+    }
+
+    boolean isSealed(YearMonth month) {
+        return month.isBefore(firstUnsealed);
+    }
+
+    NavigableSet<YearMonth> unsealedMonths() throws IOException {
+        NavigableSet<YearMonth> months = Months.in(root);
+        months.removeIf(this::isSealed);
+        return months;
+    }
+
+    void closeUpTo(YearMonth sealed) {
+        firstUnsealed = sealed.plusMonths(1);
     }
 
     static String stamp(Instant time) {
@@ -82,8 +116,12 @@ final class Destination implements AutoCloseable {
 
     /** What a follower saved about its progress; empty if there is nothing. */
     Properties load(String name) throws IOException {
+        return properties(work.resolve(name));
+    }
+
+    static Properties properties(Path file) throws IOException {
         Properties saved = new Properties();
-        try (InputStream in = Files.newInputStream(work.resolve(name))) {
+        try (InputStream in = Files.newInputStream(file)) {
             saved.load(in);
         } catch (NoSuchFileException | IllegalArgumentException unusable) {
             saved.clear();
@@ -92,18 +130,37 @@ final class Destination implements AutoCloseable {
     }
 
     void save(String name, Properties progress) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        progress.store(bytes, null);
-        replace(work.resolve(name), bytes.toByteArray(), Optional.empty());
+        record(work.resolve(name), bytes(progress, 0));
     }
 
-    /** Deletes the saved progress with these names. */
-    void forget(Predicate<String> names) throws IOException {
-        try (Stream<Path> files = Files.list(work)) {
-            for (Path file : files.filter(any -> names.test(any.getFileName().toString())).toList()) {
-                Files.delete(file);
+    /** The status has spare room, so that it can be overwritten in place when others have filled the disk. */
+    void saveStatus(LastRound round) throws IOException {
+        Path file = work.resolve(LastRound.FILE);
+        try {
+            record(file, bytes(round.saved(), STATUS_BYTES));
+        } catch (IOException full) {
+            try (FileChannel out = open(file)) {
+                Channels.newOutputStream(out).write(bytes(round.saved(), (int) out.size()));
             }
         }
+    }
+
+    private static byte[] bytes(Properties values, int atLeast) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        values.store(bytes, null);
+        bytes.write(" ".repeat(Math.max(0, atLeast - bytes.size())).getBytes(StandardCharsets.US_ASCII));
+        return bytes.toByteArray();
+    }
+
+    /** The names of the saved progress that begin with a prefix. */
+    List<String> saved(String prefix) throws IOException {
+        try (Stream<Path> files = Files.list(work)) {
+            return files.map(file -> file.getFileName().toString()).filter(name -> name.startsWith(prefix)).toList();
+        }
+    }
+
+    void forget(String name) throws IOException {
+        Files.deleteIfExists(work.resolve(name));
     }
 
     boolean caused(IOException failure) {
@@ -113,6 +170,18 @@ final class Destination implements AutoCloseable {
 
     /** Appends all of the bytes, or none if the disk is full. */
     void append(Path file, byte[] bytes) throws IOException {
+        space.require(bytes.length);
+        write(file, bytes);
+    }
+
+    /** Replaces a small file that describes what was written. It may use the reserve, so that no step is left half done. */
+    void record(Path file, byte[] bytes) throws IOException {
+        Path unfinished = cleared("file");
+        write(unfinished, bytes);
+        publish(unfinished, file);
+    }
+
+    private void write(Path file, byte[] bytes) throws IOException {
         try (FileChannel out = open(file)) {
             long length = out.size();
             try {
@@ -146,6 +215,7 @@ final class Destination implements AutoCloseable {
     /** Copies a file from a position on, with its time of modification. */
     void copy(Path from, long position, Path to) throws IOException {
         Path unfinished = cleared("file");
+        space.require(Files.size(from) - position);
         FileTime modified = Files.getLastModifiedTime(from);
         try (InputStream in = Files.newInputStream(from); FileChannel out = open(unfinished)) {
             in.skipNBytes(position);
@@ -154,6 +224,13 @@ final class Destination implements AutoCloseable {
         }
         Files.setLastModifiedTime(unfinished, modified);
         publish(unfinished, to);
+    }
+
+    /** Gives back the space of a step that failed. */
+    void clearUnfinished() throws IOException {
+        for (String name : List.of("file", "copy", "excerpt")) {
+            cleared(name);
+        }
     }
 
     /** A path in the work folder, without what an interrupted run left there. */

@@ -6,8 +6,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import kraftaudit.reader.collect.CollectedCopy.Located;
 import kraftaudit.reader.collect.CollectedCopy.Position;
+import kraftaudit.reader.collect.Journal.Reason;
 import kraftaudit.reader.collect.Notice.Kind;
 import kraftaudit.reader.folder.SegmentHeaders;
 
@@ -35,15 +36,16 @@ import kraftaudit.reader.folder.SegmentHeaders;
  * the tail would otherwise take weeks of committed records with it. If the logs have nothing in common, a new copy begins.
  */
 final class DirectoryFollower {
-    /** Kafka writes one every hour, and a daily run should not miss the next one by a few minutes. */
-    private static final Duration CHECKPOINT_INTERVAL = Duration.ofHours(23);
-
     private final Destination destination;
     private final Path source;
     private final Consumer<Notice> notices;
+    private final JournalWriter journal;
+    private final CheckpointKeeper checkpoints;
     private final String progressFile;
     private Optional<CollectedCopy> current = Optional.empty();
     private Instant since = Instant.EPOCH;
+    /** The newest record that was collected from this node, for when its copy is gone. */
+    private Optional<NewestRecord> collected = Optional.empty();
 
     private enum Result {
         CAUGHT_UP,
@@ -61,32 +63,42 @@ final class DirectoryFollower {
         this.destination = destination;
         this.source = source;
         this.notices = notices;
+        journal = new JournalWriter(destination);
+        checkpoints = new CheckpointKeeper(destination, notices);
         progressFile = "directory-" + UUID.nameUUIDFromBytes(source.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    void collect(Instant now) throws IOException {
+    /** Returns the copy, which has caught up with Kafka. */
+    CollectedCopy collect(Optional<NewestRecord> before, Instant now) throws IOException {
+        collected = before;
+        destination.space().require(0);
         try {
-            if (current.isEmpty() || !current.get().isAsWritten()) {
-                resume();
+            if (current.isEmpty() || !current.get().isAsWritten() || destination.isSealed(monthOf(current.get()))) {
+                resume(now);
             }
             if (current.isPresent()) {
                 advance(now);
             } else {
                 begin(0, now);
             }
+            return current.orElseThrow();
         } catch (IOException failure) {
             // The next attempt reads from the files how far this one came.
             current = Optional.empty();
+            destination.clearUnfinished();
             throw failure;
         }
     }
 
-    /** The name of the node's folder within a month. */
-    String nodeFolder() throws IOException {
-        return (current.isPresent() ? current.get().state() : NodeState.of(source)).folderName();
+    private YearMonth monthOf(CollectedCopy copy) {
+        return destination.monthOf(copy.directory()).orElseThrow();
     }
 
-    private void resume() throws IOException {
+    private boolean coversItsMonth(CollectedCopy copy) {
+        return copy.newest().filter(record -> !record.time().isBefore(Months.end(monthOf(copy)))).isPresent();
+    }
+
+    private void resume(Instant now) throws IOException {
         current = Optional.empty();
         Properties saved = destination.load(progressFile);
         try {
@@ -94,8 +106,10 @@ final class DirectoryFollower {
             long segment = Long.parseLong(saved.getProperty("segment"));
             Position origin = new Position(segment, Long.parseLong(saved.getProperty("byte")));
             since = Instant.ofEpochMilli(Long.parseLong(saved.getProperty("since")));
-            if (directory.startsWith(destination.root()) && !LogListing.of(directory).segments().isEmpty()) {
+            boolean isOpen = destination.monthOf(directory).filter(month -> !destination.isSealed(month)).isPresent();
+            if (isOpen && !LogListing.of(directory).segments().isEmpty()) {
                 current = Optional.of(new CollectedCopy(destination, directory, origin));
+                journal.addUnlisted(directory, now);
             }
         } catch (NoSuchFileException | IllegalArgumentException nothingToContinue) {
             // This is the first run, or the month was deleted. A new copy begins.
@@ -115,19 +129,36 @@ final class DirectoryFollower {
             }
             log = LogListing.of(source);
         }
-        if (!copy.directory().startsWith(destination.month(now))) {
-            // The new month begins before the end of the old one, so it is complete when the old one is deleted.
-            keepCheckpoint(copy, copy.newerCheckpoint(log, copy.endOffset()));
-            Path unfinished = destination.cleared("copy");
-            copy = switchTo(unfinished, copy.writeExcerpt(unfinished), now);
+        // The next month begins at the last checkpoint of this one. To be complete by itself, it needs one from before midnight.
+        if (!monthOf(copy).equals(destination.openMonth(now)) && !coversItsMonth(copy)) {
+            checkpoints.keepNewest(copy, log, copy.endOffset());
         }
         switch (pull(copy, log, false, now)) {
             case CAUGHT_UP -> {
-                keepDailyCheckpoint(copy, log);
+                checkpoints.keepFirst(copy, log, copy.endOffset());
+                if (!coversItsMonth(copy)) {
+                    checkpoints.keepDaily(copy, log);
+                }
                 writeNotes(copy, now);
+                turnMonth(copy, now);
             }
             case RESTARTED -> begin(log.segments().higherKey(copy.end().segment()), now);
             default -> throw changed();
+        }
+    }
+
+    /** A month ends with the first record after midnight, because only that shows that no earlier one is missing. */
+    private void turnMonth(CollectedCopy copy, Instant now) throws IOException {
+        YearMonth month = monthOf(copy);
+        YearMonth open = destination.openMonth(now);
+        boolean isFinished = month.isBefore(open) && (coversItsMonth(copy) || Months.isOverdue(month, now));
+        boolean clockWasAhead = month.isAfter(open);
+        if (isFinished || clockWasAhead) {
+            Path unfinished = destination.cleared("copy");
+            Position origin = copy.writeExcerpt(unfinished);
+            // Readers order the copies of a node by the times in their notes.
+            writeNotes(new CollectedCopy(destination, unfinished, origin), now.plusMillis(1));
+            switchTo(publish(unfinished, open, Reason.NEW_MONTH, now), origin, now);
         }
     }
 
@@ -147,18 +178,20 @@ final class DirectoryFollower {
             return false;
         }
         long offset = common.get().batch().end();
-        keepCheckpoint(copy, copy.newerCheckpoint(log, offset));
-        Path kept = setAside(copy, "-truncated", now);
+        if (!coversItsMonth(copy)) {
+            checkpoints.keepNewest(copy, log, offset);
+        }
+        Path kept = setAside(copy, Reason.TRUNCATED, now);
         copy.truncateAfter(common.get());
         notices.accept(new Notice(Kind.EVENT,
             source + ": Kafka truncated its log at offset " + offset + "; the tail is in " + kept));
         return true;
     }
 
-    private Path setAside(CollectedCopy copy, String suffix, Instant now) throws IOException {
+    private Path setAside(CollectedCopy copy, Reason reason, Instant now) throws IOException {
         Path unfinished = destination.cleared("excerpt");
         copy.writeExcerpt(unfinished);
-        return publish(unfinished, suffix, now);
+        return publish(unfinished, destination.monthOf(copy.directory()).orElse(destination.openMonth(now)), reason, now);
     }
 
     /** Starts a new copy with Kafka's first segment at or above an offset. */
@@ -166,8 +199,7 @@ final class DirectoryFollower {
         LogListing log = LogListing.withCleaned(source);
         Long base = log.segments().ceilingKey(offset);
         if (base == null || log.segments().lastKey() == 0 && Chunk.at(log.segment(0), 0, 0, true).isEmpty()) {
-            notices.accept(new Notice(Kind.FAILURE, source + ": the metadata log has no records yet"));
-            return;
+            throw new FileSystemException(source.toString(), null, "the metadata log has no records yet");
         }
         Path unfinished = destination.cleared("copy");
         for (String name : CollectedCopy.FIXED_FILES) {
@@ -179,42 +211,58 @@ final class DirectoryFollower {
             new byte[0]);
         Position origin = new Position(base, 0);
         CollectedCopy copy = new CollectedCopy(destination, unfinished, origin);
-        // With the oldest checkpoint, the state is known for as much of the log as possible. A log from offset 0 needs none.
-        keepCheckpoint(copy, Optional.ofNullable(log.checkpoints().ceilingEntry(base))
-            .filter(oldest -> base > 0 || oldest.getKey() == 0).map(Map.Entry::getValue));
+        checkpoints.keepFirst(copy, log, Long.MAX_VALUE);
         Result result = pull(copy, log, false, now);
         if (result == Result.DIVERGED) {
             throw changed();
         }
-        Optional<CollectedCopy> before = current.filter(old -> isSameDisk(old, copy.state()));
         since = now;
         writeNotes(copy, now);
         if (result == Result.CAUGHT_UP) {
-            keepDailyCheckpoint(copy, log);
+            checkpoints.keepDaily(copy, log);
         }
-        switchTo(unfinished, origin, now);
-        before.filter(old -> old.endOffset() < base).ifPresent(old -> notices.accept(new Notice(Kind.FINDING, source
-            + ": offsets " + old.endOffset() + " to " + (base - 1) + " were missed; the node does not have them")));
+        Reason reason = reasonFor(copy);
+        Path directory = publish(unfinished, destination.openMonth(now), reason, now);
+        long end = current.map(CollectedCopy::endOffset).or(() -> collected.map(record -> record.offset() + 1)).orElse(base);
+        if (end < base && reason != Reason.NEW_DISK) {
+            journal.missed(directory, end, base - 1, now);
+            notices.accept(new Notice(Kind.FINDING,
+                source + ": offsets " + end + " to " + (base - 1) + " were missed; the node does not have them"));
+        }
+        switchTo(directory, origin, now);
         if (result == Result.RESTARTED) {
             begin(log.segments().higherKey(copy.end().segment()), now);
         }
     }
 
-    private CollectedCopy switchTo(Path unfinished, Position origin, Instant now) throws IOException {
-        Path directory = publish(unfinished, "", now);
+    private Reason reasonFor(CollectedCopy next) {
+        if (current.isEmpty()) {
+            return collected.isEmpty() ? Reason.FIRST_RUN : Reason.NOT_CONTINUED;
+        }
+        if (!isSameDisk(current.get(), next.state())) {
+            return Reason.NEW_DISK;
+        }
+        return current.get().endOffset() < next.startOffset() ? Reason.GAP : Reason.LOG_REPLACED;
+    }
+
+    private void switchTo(Path directory, Position origin, Instant now) throws IOException {
         Properties progress = new Properties();
         progress.putAll(Map.of("copy", destination.root().relativize(directory).toString(), "segment", "" + origin.segment(),
             "byte", "" + origin.bytes(), "since", "" + since.toEpochMilli()));
         destination.save(progressFile, progress);
+        if (current.isPresent()) {
+            journal.ended(current.get().directory(), now);
+        }
         notices.accept(new Notice(Kind.EVENT, source + ": collecting into " + directory));
         current = Optional.of(new CollectedCopy(destination, directory, origin));
-        return current.get();
     }
 
-    private Path publish(Path unfinished, String suffix, Instant now) throws IOException {
-        Path node = destination.month(now).resolve(NodeState.of(unfinished).folderName());
+    private Path publish(Path unfinished, YearMonth month, Reason reason, Instant now) throws IOException {
+        String suffix = reason == Reason.TRUNCATED || reason == Reason.LEADER ? "-" + reason.word() : "";
+        Path node = destination.folder(month).resolve(NodeState.of(unfinished).folderName());
         Path name = Destination.unused(node.resolve(Destination.stamp(now) + suffix));
         destination.publish(unfinished, name);
+        journal.began(name, reason, now);
         return name;
     }
 
@@ -273,40 +321,24 @@ final class DirectoryFollower {
     private void keep(CollectedCopy copy, Read read, Path file) throws IOException {
         copy.append(read.segment(), read.chunk(), read.bytes());
         if (read.chunk().last().isEmpty()) {
-            reportDamage(file, read.chunk().from());
+            notices.accept(Notice.damage(file, read.chunk().from()));
         }
     }
 
     private void keepState(CollectedCopy copy, NodeState state, Instant now) throws IOException {
         if (!state.quorumState().equals(copy.state().quorumState())) {
             if (copy.stateIsOnlyProofOfVoters()) {
-                setAside(copy, "-leader", now);
+                setAside(copy, Reason.LEADER, now);
             }
             copy.setState(state);
+        } else {
+            copy.confirmState(state);
         }
-    }
-
-    private void keepDailyCheckpoint(CollectedCopy copy, LogListing log) throws IOException {
-        Optional<Path> newer = copy.newerCheckpoint(log, copy.endOffset());
-        if (newer.isPresent()
-            && Files.getLastModifiedTime(newer.get()).toInstant().isAfter(copy.lastCheckpointTime().plus(CHECKPOINT_INTERVAL))) {
-            keepCheckpoint(copy, newer);
-        }
-    }
-
-    private void keepCheckpoint(CollectedCopy copy, Optional<Path> checkpoint) throws IOException {
-        if (checkpoint.isPresent()) {
-            Chunk.firstDamage(copy.addCheckpoint(checkpoint.get())).ifPresent(at -> reportDamage(checkpoint.get(), at));
-        }
-    }
-
-    private void reportDamage(Path file, long position) {
-        notices.accept(new Notice(Kind.FINDING, file + ": damaged at byte " + position + "; it was collected as it is"));
     }
 
     private void writeNotes(CollectedCopy copy, Instant now) throws IOException {
         Path file = copy.directory().resolve(CollectedNotes.FILE);
-        destination.replace(file, CollectedNotes.of(source, since, now), Optional.empty());
+        destination.record(file, CollectedNotes.of(source, since, now, copy.newest(), copy.state()));
     }
 
     private IOException changed() {

@@ -1,47 +1,45 @@
 package kraftaudit.reader.collect;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PushbackInputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
-import java.util.UUID;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import kraftaudit.reader.collect.Notice.Kind;
 
-/**
- * Appends the new lines of Kafka's text logs to files of our own. Rotation renames, copies or compresses a log, so a log is
- * recognised by its first line. Before anything is appended, the last bytes that we have are compared again.
- */
+/** Finds the text logs of Kafka that have changed, and passes them to a {@link TextLogStore}. */
 final class TextLogFollower {
     /** Never the request log, which can hold credentials. */
-    private static final Pattern NAME = Pattern.compile(
-        "((?:server|controller|sta[tg]e-change|log-cleaner|kafka-authorizer|kafkaServer-gc)\\.log|kafkaServer\\.out).*");
+    private static final Pattern NAME = Pattern.compile("(server|controller|sta[tg]e-change|log-cleaner|kafka-authorizer"
+        + "|kafkaServer-gc|kafkaServer)(?:[-_.][0-9][-_.0-9T]*)?(\\.log|(?<=kafkaServer)\\.out).*");
     private static final Pattern OTHER_COMPRESSION = Pattern.compile(".*\\.(zip|xz|bz2|zst|lz4)");
-    /** The start of each key. Under its key, the destination saves the newest {@link Part} of a log. */
-    private static final String PROGRESS = "text-log-";
-    private static final int COMPARED = 1 << 10;
-    private static final int BLOCK = 1 << 18;
+    /** A gzip file that ends too early and is younger than this is still being written. */
+    private static final Duration COMPRESSING = Duration.ofMinutes(1);
+    private static final int BLOCK = 1 << 13;
 
     private final Destination destination;
+    private final TextLogStore store;
     private final Path source;
     private final Consumer<Notice> notices;
     private final Map<Path, Seen> seen = new HashMap<>();
@@ -50,50 +48,58 @@ final class TextLogFollower {
     /** The logs that can grow without a change of the folder. Kafka can leave thousands of others. */
     private List<Path> active = List.of();
 
-    /** A file that need not be opened again until it changes. */
-    private record Seen(long length, FileTime modified, String key) {
+    /**
+     * A file that need not be opened again until it changes.
+     *
+     * @param hole the number of zeros with which it begins
+     */
+    private record Seen(long length, FileTime modified, long hole, Optional<String> key) {
     }
 
-    /** Our file with the bytes of a log from a position on. */
-    private record Part(long from, Path file) {
-    }
-
-    TextLogFollower(Destination destination, Path source, Consumer<Notice> notices) {
+    TextLogFollower(Destination destination, Path source, Consumer<Notice> notices) throws IOException {
+        store = new TextLogStore(destination);
         this.destination = destination;
         this.source = source;
         this.notices = notices;
     }
 
     /** @param folder where the logs belong within a month */
-    void collect(String folder) throws IOException {
+    void collect(String folder, Instant now) throws IOException {
+        destination.space().requireForTextLogs(0);
         FileTime modified = Files.getLastModifiedTime(source);
         if (listed.equals(Optional.of(modified))) {
-            collect(active, folder);
+            collect(active, folder, now);
             return;
         }
         List<Path> files = list();
         seen.keySet().retainAll(Set.copyOf(files));
-        if (collect(files, folder) && modified.equals(Files.getLastModifiedTime(source))) {
-            forgetDeletedLogs();
+        if (collect(files, folder, now) && modified.equals(Files.getLastModifiedTime(source))) {
+            // A rotation or a failure during the round could have hidden a log.
+            store.forgetAllBut(seen.values().stream().flatMap(log -> log.key().stream()).collect(Collectors.toSet()));
             listed = Optional.of(modified);
-            active = files.stream().filter(file -> file.endsWith(family(file))
+            Map<String, Path> newest = files.stream().collect(Collectors.toMap(TextLogFollower::family, file -> file,
+                BinaryOperator.maxBy(Comparator.comparing(file -> seen.get(file).modified()))));
+            active = files.stream().filter(file -> file.endsWith(family(file)) || newest.containsValue(file)
                 || seen.get(file).modified().compareTo(modified) >= 0).toList();
         }
     }
 
     /** Returns whether all could be read. If the destination fails, the round ends. */
-    private boolean collect(List<Path> files, String folder) throws IOException {
+    private boolean collect(List<Path> files, String folder, Instant now) throws IOException {
         boolean complete = true;
         for (Path file : files) {
             try {
-                seen.put(file, collect(file, folder));
+                seen.put(file, collect(file, folder, now));
             } catch (NoSuchFileException rotated) {
                 complete = false;
             } catch (IOException failure) {
                 if (destination.caused(failure)) {
                     throw failure;
                 }
-                notices.accept(Notice.failure(file, failure));
+                boolean isYoung = file.toFile().lastModified() > now.minus(COMPRESSING).toEpochMilli();
+                if (!(failure instanceof EOFException && isYoung)) {
+                    notices.accept(Notice.failure(file, failure));
+                }
                 complete = false;
             }
         }
@@ -101,7 +107,7 @@ final class TextLogFollower {
     }
 
     private static String family(Path log) {
-        return NAME.matcher(log.getFileName().toString()).replaceFirst("$1");
+        return NAME.matcher(log.getFileName().toString()).replaceFirst("$1$2");
     }
 
     private List<Path> list() throws IOException {
@@ -114,121 +120,51 @@ final class TextLogFollower {
         }
     }
 
-    /** Only after a round without a rotation or a failure, which could have hidden a log. */
-    private void forgetDeletedLogs() throws IOException {
-        Set<String> present = new HashSet<>();
-        seen.values().forEach(log -> present.add(log.key().replace("+", "")));
-        destination.forget(name -> name.startsWith(PROGRESS) && !present.contains(name.replace("+", "")));
-    }
-
-    private Seen collect(Path file, String folder) throws IOException {
-        BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+    private Seen collect(Path file, String folder, Instant now) throws IOException {
+        BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
         Seen before = seen.get(file);
-        if (before != null && before.length() == now.size() && before.modified().equals(now.lastModifiedTime())) {
+        if (before != null && before.length() == found.size() && before.modified().equals(found.lastModifiedTime())) {
             return before;
         }
         String name = file.getFileName().toString();
-        if (!now.isRegularFile() || OTHER_COMPRESSION.matcher(name).matches()) {
+        if (!found.isRegularFile() || OTHER_COMPRESSION.matcher(name).matches()) {
             notices.accept(new Notice(Kind.EVENT, file + ": skipped, because only plain and gzip files are collected"));
-            return new Seen(now.size(), now.lastModifiedTime(), "");
+            return new Seen(found.size(), found.lastModifiedTime(), 0, Optional.empty());
         }
-        Instant modified = now.lastModifiedTime().toInstant();
-        String family = family(file);
-        Path wanted = destination.month(modified).resolve(folder).resolve(family + "." + Destination.stamp(modified));
+        Instant modified = found.lastModifiedTime().toInstant();
+        YearMonth written = Months.of(modified);
+        YearMonth open = destination.openMonth(now);
+        YearMonth month = Optional.ofNullable(destination.unsealedMonths().ceiling(written)).filter(open::isAfter).orElse(open);
+        Path wanted = destination.folder(month).resolve(folder).resolve(family(file) + "." + Destination.stamp(modified));
         // One open file for all passes, since the name can pass to another log at any time.
         try (FileChannel channel = FileChannel.open(file)) {
-            Optional<String> firstLine = firstLine(fromStart(channel, name));
-            String key = "";
-            if (firstLine.isPresent()) {
-                key = PROGRESS + UUID.nameUUIDFromBytes((family + firstLine.get()).getBytes(StandardCharsets.ISO_8859_1));
-                // Different logs can begin with the same line, such as a warning of the JVM.
-                while (!continueLog(key, fromStart(channel, name), wanted)) {
-                    key += "+";
-                }
+            long hole = hole(channel, name, before == null ? 0 : before.hole());
+            return new Seen(found.size(), found.lastModifiedTime(), hole,
+                store.add(family(file), () -> from(hole, channel, name), written, wanted));
+        }
+    }
+
+    /**
+     * After logrotate's copytruncate, a process that does not append goes on at its old position, behind a hole of zeros.
+     *
+     * @param before the hole at the last look, which is not read again if it is still there
+     */
+    private static long hole(FileChannel channel, String name, long before) throws IOException {
+        long hole = before > 0 && from(before - 1, channel, name).read() == 0 ? before : 0;
+        InputStream in = from(hole, channel, name);
+        byte[] zeros = new byte[BLOCK];
+        while (true) {
+            int end = Arrays.mismatch(zeros, in.readNBytes(BLOCK));
+            if (end >= 0) {
+                return hole + end;
             }
-            return new Seen(now.size(), now.lastModifiedTime(), key);
+            hole += BLOCK;
         }
     }
 
-    private static InputStream fromStart(FileChannel channel, String name) throws IOException {
-        InputStream in = Channels.newInputStream(channel.position(0));
-        return name.endsWith(".gz") ? new GZIPInputStream(in) : in;
-    }
-
-    private static Optional<String> firstLine(InputStream in) throws IOException {
-        String start = new String(in.readNBytes(COMPARED), StandardCharsets.ISO_8859_1);
-        int end = start.indexOf('\n');
-        return end < 0 ? Optional.of(start).filter(text -> text.length() == COMPARED) : Optional.of(start.substring(0, end));
-    }
-
-    /** False if the stream is not the log that we have under this key. */
-    private boolean continueLog(String key, InputStream in, Path wanted) throws IOException {
-        Optional<Part> part = part(key);
-        boolean sameMonth = part.isPresent() && monthOf(part.get().file()).equals(monthOf(wanted));
-        boolean exists = part.isPresent() && Files.exists(part.get().file());
-        if (sameMonth && !exists && !Files.exists(destination.root().resolve(monthOf(wanted)))) {
-            // The operator has deleted that month, while Kafka still has the log.
-            return true;
-        }
-        long position = part.map(Part::from).orElse(0L);
-        byte[] known = {};
-        if (exists) {
-            long length = Files.size(part.get().file());
-            known = Chunk.read(part.get().file(), Math.max(0, length - COMPARED), COMPARED);
-            position += length;
-        }
-        long before = position - known.length;
-        if (in.skip(before) < before || !Arrays.equals(known, in.readNBytes(known.length))) {
-            return false;
-        }
-        Optional<Path> target = part.map(Part::file).filter(file -> sameMonth && exists);
-        PushbackInputStream rest = new PushbackInputStream(in, BLOCK);
-        for (byte[] lines = wholeLines(rest); lines.length > 0; lines = wholeLines(rest)) {
-            if (target.isEmpty()) {
-                target = Optional.of(beginPart(key, position, wanted));
-            }
-            destination.append(target.get(), lines);
-        }
-        return true;
-    }
-
-    private Path monthOf(Path file) {
-        return destination.root().relativize(file).getName(0);
-    }
-
-    private Optional<Part> part(String key) throws IOException {
-        return Optional.ofNullable(destination.load(key).getProperty("part"))
-            .filter(saved -> saved.matches("[0-9]{1,18} [\\w/\\\\.-]+"))
-            .map(saved -> saved.split(" "))
-            .map(saved -> new Part(Long.parseLong(saved[0]), destination.root().resolve(saved[1]).normalize()))
-            .filter(part -> part.file().startsWith(destination.root()));
-    }
-
-    private Path beginPart(String key, long from, Path wanted) throws IOException {
-        Path file = Destination.unused(wanted);
-        destination.append(file, new byte[0]);
-        Properties next = new Properties();
-        next.setProperty("part", from + " " + destination.root().relativize(file));
-        try {
-            destination.save(key, next);
-        } catch (IOException failure) {
-            Files.delete(file);
-            throw failure;
-        }
-        return file;
-    }
-
-    /** A line that is still being written is left for the next round, unless it fills a whole block. */
-    private static byte[] wholeLines(PushbackInputStream in) throws IOException {
-        byte[] block = in.readNBytes(BLOCK);
-        int end = block.length;
-        while (end > 0 && block[end - 1] != '\n') {
-            end--;
-        }
-        if (end == 0 && block.length == BLOCK) {
-            return block;
-        }
-        in.unread(block, end, block.length - end);
-        return Arrays.copyOf(block, end);
+    private static InputStream from(long position, FileChannel channel, String name) throws IOException {
+        InputStream raw = Channels.newInputStream(channel.position(0));
+        InputStream in = name.endsWith(".gz") ? new GZIPInputStream(raw) : raw;
+        return in.skip(position) == position ? in : InputStream.nullInputStream();
     }
 }

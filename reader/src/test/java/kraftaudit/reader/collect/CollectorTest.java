@@ -137,7 +137,7 @@ class CollectorTest {
         collect(node(LOG.upTo(20)));
         now = now.plus(Duration.ofDays(3));
         collect(node(LOG.upTo(25)).checkpoint(15, 1, CHECKPOINT).checkpoint(24, 1, CHECKPOINT));
-        assertLogs(LOG.bytes(0, 20), LOG.bytes(14, 25));
+        assertLogs(LOG.bytes(0, 25), LOG.bytes(14, 25));
         Utils.delete(folder.resolve("into/2026-10").toFile());
         assertEquals(List.of(), collect(node(LOG, 28)));
         assertLogs(LOG.bytes(14, 30));

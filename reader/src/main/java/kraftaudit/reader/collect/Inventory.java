@@ -1,0 +1,188 @@
+package kraftaudit.reader.collect;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.Hashes;
+import kraftaudit.reader.capture.Capture;
+import kraftaudit.reader.capture.CapturedFile;
+
+/** Compares the collected months of a capture with their journals and seals. */
+public final class Inventory {
+    private final Optional<Map<Path, String>> hashes;
+    private final List<CollectedMonth> months;
+    private final Map<String, Fault> faults = new LinkedHashMap<>();
+
+    public enum Kind {
+        COPY_GONE, FILE_GONE, SHORTER, CHANGED,
+        /** A journal or a seal cannot be parsed. */
+        DAMAGED,
+        /** A month is gone, although an earlier one of its collector is there. */
+        MONTH_GONE
+    }
+
+    /** In milliseconds since 1970. Both ends are inclusive. */
+    public record Span(long first, long last) {
+        static final Span ALWAYS = new Span(Long.MIN_VALUE, Long.MAX_VALUE);
+
+        static Span of(YearMonth month) {
+            return new Span(Months.start(month).toEpochMilli(), Months.end(month).toEpochMilli() - 1);
+        }
+
+        static Span at(Instant time) {
+            return new Span(time.toEpochMilli(), time.toEpochMilli());
+        }
+
+        Span with(Span other) {
+            return new Span(Math.min(first, other.first), Math.max(last, other.last));
+        }
+    }
+
+    /**
+     * @param shownBy the name of the file that says what should be there
+     * @param span    the time for which the evidence is incomplete
+     */
+    public record Fault(Kind kind, String name, String shownBy, Span span) {
+    }
+
+    /** @param hashes those that were computed while the capture was read; without them, only lengths are compared */
+    public Inventory(Capture capture, List<DirectoryScan> copies, Optional<Map<Path, String>> hashes) throws IOException {
+        this.hashes = hashes;
+        months = CollectedMonth.in(capture);
+        for (CollectedMonth month : months) {
+            compareJournal(month);
+            compareSeal(month);
+            compareChain(month);
+        }
+        for (DirectoryScan copy : copies) {
+            requireJournal(copy);
+        }
+    }
+
+    public List<Fault> faults() {
+        return List.copyOf(faults.values());
+    }
+
+    /** The seals of the months that overlap a time. */
+    public List<Seal> seals(long from, long until) {
+        return months.stream().flatMap(month -> month.seal().stream())
+            .filter(seal -> Span.of(seal.month()).first() <= until && Span.of(seal.month()).last() >= from).toList();
+    }
+
+    public boolean comparedHashes() {
+        return hashes.isPresent();
+    }
+
+    /** Whether a file is a journal, which grows while its collector runs. */
+    public static boolean isJournal(CapturedFile file) {
+        return file.ownName().equals(Journal.FILE);
+    }
+
+    private void compareJournal(CollectedMonth month) throws IOException {
+        Journal journal = month.journal();
+        if (journal.isDamaged()) {
+            add(Kind.DAMAGED, month, Journal.FILE, Journal.FILE);
+        }
+        for (Journal.Copy copy : journal.copies()) {
+            if (!isThere(month, copy.name())) {
+                add(Kind.COPY_GONE, month, copy.name(), Journal.FILE);
+            }
+        }
+        for (Map.Entry<String, Long> file : journal.lengths().entrySet()) {
+            hasAtLeast(month, file.getKey(), file.getValue(), Journal.FILE);
+        }
+    }
+
+    private void compareSeal(CollectedMonth month) throws IOException {
+        if (month.list().isPresent() && month.seal().isEmpty()) {
+            add(Kind.DAMAGED, month, Seal.FILE, Seal.FILE);
+        }
+        for (Seal.Entry entry : month.seal().map(Seal::files).orElse(List.of())) {
+            Path file = month.folder().resolve(entry.name());
+            if (hasAtLeast(month, entry.name(), entry.length(), Seal.FILE)
+                && (Files.size(file) > entry.length() || hashes.isPresent() && !hashOf(file).equals(entry.sha256()))) {
+                add(Kind.CHANGED, month, entry.name(), Seal.FILE);
+            }
+        }
+    }
+
+    private String hashOf(Path file) throws IOException {
+        String known = hashes.orElseThrow().get(file);
+        return known == null ? Hashes.sha256(file, bytes -> { }) : known;
+    }
+
+    /** The oldest months may be deleted, and those that were not given are not examined. */
+    private void compareChain(CollectedMonth month) {
+        NavigableMap<YearMonth, CollectedMonth> siblings = new TreeMap<>();
+        months.stream().filter(other -> Objects.equals(other.folder().getParent(), month.folder().getParent()))
+            .forEach(other -> Months.named(other.folder()).ifPresent(name -> siblings.put(name, other)));
+        for (Seal.Link link : month.links()) {
+            String shownBy = month.prefix() + (month.journal().seals().contains(link) ? Journal.FILE : Seal.FILE);
+            CollectedMonth earlier = siblings.get(link.month());
+            YearMonth before = siblings.lowerKey(link.month());
+            if (earlier != null && !earlier.list().map(Seal::hashOf).equals(Optional.of(link.sha256()))) {
+                Kind kind = earlier.list().isEmpty() ? Kind.FILE_GONE : Kind.CHANGED;
+                add(new Fault(kind, earlier.prefix() + Seal.FILE, shownBy, earlier.spanOf(Seal.FILE)));
+            } else if (earlier == null && before != null) {
+                Span hole = Span.of(before.plusMonths(1)).with(Span.of(link.month()));
+                add(new Fault(Kind.MONTH_GONE, month.nameOf(link.month()), shownBy, hole));
+            }
+        }
+    }
+
+    /** Every collector that notes a copy's newest record also keeps a journal. */
+    private void requireJournal(DirectoryScan copy) throws IOException {
+        if (CollectedNotes.newestRecord(copy).isEmpty()) {
+            return;
+        }
+        CapturedFile notes = copy.copyNotes().orElseThrow().file();
+        Path folder = notes.path().resolve("../../..").normalize();
+        Optional<YearMonth> month = Months.named(folder);
+        String inMonth = Months.nameIn(folder, notes.path());
+        if (month.isPresent() && notes.name().endsWith(inMonth) && folder.resolve(Journal.FILE).toFile().length() == 0) {
+            String prefix = notes.name().substring(0, notes.name().length() - inMonth.length());
+            add(new Fault(Kind.FILE_GONE, prefix + Journal.FILE, notes.name(),
+                new Span(Long.MIN_VALUE, Span.of(month.get()).last())));
+        }
+    }
+
+    /** Records a fault if not. Some ways of copying leave out an empty file, which loses nothing. */
+    private boolean hasAtLeast(CollectedMonth month, String name, long length, String list) throws IOException {
+        Path file = month.folder().resolve(name);
+        boolean isThere = isThere(month, name) && Files.isRegularFile(file);
+        if (isThere && Files.size(file) >= length) {
+            return true;
+        }
+        String copy = Stream.of(name.split("/")).limit(2).collect(Collectors.joining("/"));
+        if (length > 0 && !faults.containsKey(month.prefix() + copy)) {
+            add(isThere ? Kind.SHORTER : Kind.FILE_GONE, month, name, list);
+        }
+        return false;
+    }
+
+    /** What lies behind a symbolic link is not read, so it does not count. */
+    private static boolean isThere(CollectedMonth month, String name) throws IOException {
+        Path file = month.folder().resolve(name);
+        return Files.exists(file) && file.toRealPath().equals(month.folder().toRealPath().resolve(name));
+    }
+
+    private void add(Kind kind, CollectedMonth month, String name, String list) {
+        add(new Fault(kind, month.prefix() + name, month.prefix() + list, month.spanOf(name)));
+    }
+
+    private void add(Fault fault) {
+        faults.putIfAbsent(fault.name(), fault);
+    }
+}
