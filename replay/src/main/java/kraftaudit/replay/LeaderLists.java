@@ -2,6 +2,7 @@ package kraftaudit.replay;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.copy.CheckpointFacts;
@@ -142,6 +144,10 @@ final class LeaderLists {
         List<Scan> segments = leader.scan().segments();
         long lastRecord = leader.epochs().get(leader.epochs().size() - 1).lastTimestamp();
         try {
+            Optional<Instant> noted = CollectedNotes.quorumStateWritten(leader.scan());
+            if (noted.isPresent()) {
+                return noted.get().isBefore(Instant.ofEpochMilli(lastRecord).minusMillis(FILE_TIME_MS));
+            }
             long state = Files.getLastModifiedTime(leader.scan().quorumState().orElseThrow().file().path()).toMillis();
             long segment = Files.getLastModifiedTime(segments.get(segments.size() - 1).file().path()).toMillis();
             return state + FILE_TIME_MS < Math.min(lastRecord, segment);

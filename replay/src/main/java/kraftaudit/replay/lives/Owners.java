@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.reader.collect.Months;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Writer;
 import kraftaudit.replay.cluster.Field;
@@ -60,10 +61,12 @@ final class Owners {
             adoptRetriedStarts(ofFile, folders.nodeOf(ofFile.get(0).line.file()).map(NodeFolders.Node::id));
         }
         inherit(ofProcesses, run -> new Scope(run.line.file(), run.writer), false);
-        inherit(ofProcesses, run -> new Scope(folder(run) + family(run), run.writer), false);
-        inherit(ofProcesses, run -> new Scope(folder(run), run.writer), true);
+        inherit(ofProcesses, run -> new Scope(ownFolder(run) + family(run), run.writer), false);
+        inherit(ofProcesses, run -> new Scope(ownFolder(run), run.writer), true);
         ofProcesses.stream().collect(Collectors.groupingBy(run -> folders.nodeOf(run.line.file())))
             .forEach((node, inFolder) -> node.ifPresent(owner -> adoptFolder(inFolder, owner.id())));
+        inherit(ofProcesses.stream().filter(run -> !folder(run).equals(ownFolder(run))).toList(),
+            run -> new Scope(folder(run), run.writer), true);
         for (List<Run> timeline : timelines(ofProcesses)) {
             nameStarts(timeline);
             inheritCluster(timeline);
@@ -202,12 +205,17 @@ final class Owners {
         return folder(run) + (isOfServer(run) ? "" : family(run));
     }
 
+    /** The months of one collector count as one folder. */
     static String folder(Run run) {
+        return Months.commonFolder(run.line.file()).orElseGet(() -> ownFolder(run));
+    }
+
+    private static String ownFolder(Run run) {
         return run.line.file().substring(0, run.line.file().lastIndexOf('/') + 1);
     }
 
     /** The name of its file without the ending and what rotation adds. */
     static String family(Run run) {
-        return ROTATION.matcher(run.line.file().substring(folder(run).length())).replaceFirst("");
+        return ROTATION.matcher(run.line.file().substring(ownFolder(run).length())).replaceFirst("");
     }
 }
