@@ -352,6 +352,7 @@ final class AuditCommand extends CaptureCommand {
     private int exitCode(PeriodTables chosen, AuditReport report) throws IOException {
         List<String> unmet = evidence.unmet(chosen, report, period.request(), started);
         tellOfMissing(unmet);
+        tellOfMissing(evidence.warnings(report, started));
         int code = exitCode(report, failOn);
         return code == ExitCode.NOTHING && !unmet.isEmpty() ? ExitCode.FINDINGS : code;
     }

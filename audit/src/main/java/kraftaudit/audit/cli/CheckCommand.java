@@ -62,7 +62,8 @@ final class CheckCommand extends CaptureCommand {
     private boolean strict;
 
     @Option(names = "--max-age", paramLabel = "DURATION", converter = EvidenceOptions.AgeConverter.class,
-        description = "INCOMPLETE if the newest metadata record is older than this, such as 26h, by this machine's clock")
+        description = "INCOMPLETE if the newest metadata record, or that of half the voters, is older than this, such as 26h, "
+            + "by this machine's clock")
     private Optional<Duration> maxAge = Optional.empty();
 
     @Option(names = "--history", description = "print the history of the quorum instead of the controls; JSON always has both")

@@ -33,7 +33,8 @@ final class EvidenceOptions {
     private boolean strict;
 
     @Option(names = "--max-age", paramLabel = "DURATION", converter = AgeConverter.class,
-        description = "also exit 1 if the newest metadata record is older than this, such as 26h, by this machine's clock")
+        description = "also exit 1 if the newest metadata record, or that of half the voters, is older than this, such as 26h, "
+            + "by this machine's clock")
     private Optional<Duration> maxAge = Optional.empty();
 
     static final class AgeConverter implements ITypeConverter<Duration> {
@@ -73,6 +74,14 @@ final class EvidenceOptions {
                 .ifPresent(why -> unmet.add(name + " fails --max-age: " + why));
         }
         return unmet;
+    }
+
+    /** A sentence for each cluster that meets --max-age with only some of its voters. */
+    List<String> warnings(AuditReport report, Instant now) {
+        return report.clusters().stream().flatMap(cluster -> maxAge
+            .filter(age -> Age.objection(cluster.analysis(), age, now).isEmpty())
+            .flatMap(age -> Age.oldVoters(cluster.analysis(), age, now))
+            .map(old -> Words.cluster(cluster.cluster()) + " meets --max-age, but " + old).stream()).toList();
     }
 
     private static List<String> doubts(PeriodAccount account, ClusterReport cluster, ComplianceRequest request)

@@ -2,10 +2,14 @@ package kraftaudit.audit.compliance;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.Branch;
 
 /** Whether copies are recent enough, so that a scheduled job cannot keep passing on old ones. */
 public final class Age {
@@ -23,14 +27,36 @@ public final class Age {
         if (now.plus(maxAge).isBefore(Instant.ofEpochMilli(newest))) {
             return Optional.of("its newest record is dated " + TimeWords.second(newest) + ", so a clock is wrong");
         }
-        return Optional.empty();
+        List<Integer> voters = voters(cluster);
+        long recent = voters.stream().flatMap(id -> newestOf(id, cluster).stream())
+            .filter(time -> !time.isBefore(now.minus(maxAge))).count();
+        return oldVoters(cluster, maxAge, now).filter(any -> recent <= voters.size() / 2)
+            .map(old -> "there is no recent copy of a majority of the voters, because " + old);
+    }
+
+    /** A clause that names each current voter whose copies are all too old; empty if there is none. */
+    public static Optional<String> oldVoters(Analysis cluster, Duration maxAge, Instant now) {
+        List<String> clauses = voters(cluster).stream().flatMap(id -> newestOf(id, cluster).filter(now.minus(maxAge)::isAfter)
+            .map(time -> "the log of controller " + id + " ends at " + TimeWords.second(time.toEpochMilli())).stream()).toList();
+        return clauses.isEmpty() ? Optional.empty() : Optional.of(English.and(clauses));
+    }
+
+    private static List<Integer> voters(Analysis cluster) {
+        return cluster.cluster().main().flatMap(Branch::lastVoters).stream().flatMap(set -> set.ids().stream()).toList();
+    }
+
+    private static Optional<Instant> newestOf(int node, Analysis cluster) {
+        return cluster.cluster().series().of(node).stream().flatMapToLong(copy -> QuorumSigns.lastWritten(copy).stream())
+            .mapToObj(Instant::ofEpochMilli).max(Instant::compareTo);
     }
 
     static Judgement judge(Analysis cluster, Duration maxAge) {
-        return objection(cluster, maxAge, Instant.now())
+        Instant now = Instant.now();
+        String passed = "The newest record is from " + TimeWords.second(cluster.last().timestamp())
+            + oldVoters(cluster, maxAge, now).map(", but "::concat).orElse("") + ".";
+        return objection(cluster, maxAge, now)
             .map(why -> Judgement.incomplete("The copied log does not meet --max-age: " + why + ".",
                 NextStep.of("Copy the controllers again, and check their clocks and the job that takes the copies.")))
-            .orElseGet(() -> Judgement.pass("The newest record is from " + TimeWords.second(cluster.last().timestamp()) + ".",
-                "the record at offset " + Names.number(cluster.last().offset())));
+            .orElseGet(() -> Judgement.pass(passed, "the record at offset " + Names.number(cluster.last().offset())));
     }
 }
