@@ -55,7 +55,7 @@ public final class ComplianceCheck {
         log = new Extents(cluster);
         majorities = new Majorities(whole);
         changes = new ChangesCompleted(whole, request, log);
-        intact = new FilesIntact(cluster, files, log);
+        intact = new FilesIntact(cluster, files, log, new CollectedEvidence(report, cluster, files));
         controls.put(Control.ONE_HISTORY, new OneHistory(whole, majorities, log, wipes));
         controls.put(Control.VOTERS_KNOWN, new VotersKnown(whole));
         controls.put(Control.CHANGES_COMPLETED, changes);

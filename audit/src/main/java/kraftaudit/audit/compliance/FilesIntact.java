@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.Extent;
@@ -35,11 +36,13 @@ final class FilesIntact implements PeriodControl {
     private final CaptureHistory cluster;
     private final FileExtents files;
     private final Extents log;
+    private final CollectedEvidence collected;
 
-    FilesIntact(CaptureHistory cluster, FileExtents files, Extents log) {
+    FilesIntact(CaptureHistory cluster, FileExtents files, Extents log, CollectedEvidence collected) {
         this.cluster = cluster;
         this.files = files;
         this.log = log;
+        this.collected = collected;
     }
 
     /** Whether a finding is about the end of a log, which {@link #objections} decides. */
@@ -51,7 +54,7 @@ final class FilesIntact implements PeriodControl {
 
     @Override
     public List<Ruling> objections() throws IOException {
-        List<Ruling> objections = new ArrayList<>();
+        List<Ruling> objections = new ArrayList<>(collected.objections(log));
         for (CopyHistory copy : cluster.copies()) {
             objections.addAll(ofSegments(copy));
             copy.scan().leaderEpochs().map(FileReading::file).filter(file -> file.length() == 0 && !copy.held().isEmpty())
@@ -79,7 +82,7 @@ final class FilesIntact implements PeriodControl {
                 String name = segment.file().name();
                 objections.add(Judgement.fail("A segment of " + copy.id().name() + " has lost all its records.",
                     copyAgain(copy.id().name())).shownBy(name).during(files.ofFile(name).orElseThrow()));
-            } else if (isBlank(segment)) {
+            } else if (isBlank(segment) && !collected.hasZerosThatKafkaCut(copy)) {
                 objections.add(objection(copy, segment, "has zeros or other bytes in place of its records", ""));
             }
         }
@@ -184,6 +187,7 @@ final class FilesIntact implements PeriodControl {
     @Override
     public String passed(QuorumTable period) {
         long count = cluster.copies().stream().mapToLong(copy -> filesIn(copy, period.period().extent())).sum();
-        return "No record is damaged in " + Names.count(count, "file") + ".";
+        return "No record is damaged in " + Names.count(count, "file") + "."
+            + collected.remarks(period).stream().map(" "::concat).collect(Collectors.joining());
     }
 }

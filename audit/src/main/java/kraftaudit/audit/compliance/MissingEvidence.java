@@ -15,6 +15,7 @@ import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.collect.Months;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
@@ -87,7 +88,8 @@ final class MissingEvidence {
                 NextStep.of("If the cluster is older than this log, add the earlier copies."));
             case BEFORE_LOG -> Judgement.incomplete(missing, NextStep.of("Add copies of the controllers that were taken"
                 + (TimeWords.isTime(stretch.until()) ? " before " + When.text(stretch.until()) : " earlier") + "."));
-            case AFTER_LOG -> Judgement.incomplete(missing, NextStep.of("Copy the controllers after the end of the period."));
+            case AFTER_LOG -> Judgement.incomplete(missing, NextStep.of("Copy the controllers after the end of the period."
+                + (Months.isNearEnd(stretch.from()) ? " For folders of the collector, add the following month." : "")));
             case GAP, DIVERGED -> Judgement.incomplete(missing, NextStep.of("Add a copy of a controller that was taken"
                 + (TimeWords.isTime(stretch.until()) ? " around " + When.text(stretch.until()) : " at that time") + "."));
             case NO_LOG, IN_LOG -> Judgement.incomplete("The copies contain no metadata records.", COPY_ALL);

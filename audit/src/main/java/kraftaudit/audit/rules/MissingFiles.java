@@ -31,6 +31,7 @@ import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.collect.CollectedNotes;
+import kraftaudit.reader.collect.Inventory;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.FileReading;
@@ -279,7 +280,8 @@ public final class MissingFiles {
                 .map(CopyHistory::scan).toList();
             changed.keySet().removeIf(file -> {
                 long length = input.files().after().get(input.files().files().indexOf(file)).length();
-                return copies.stream().filter(copy -> file.kind() == FileKind.TEXT_LOG || copy.directory().files().contains(file))
+                boolean isBesideCopies = file.kind() == FileKind.TEXT_LOG || Inventory.isJournal(file);
+                return copies.stream().filter(copy -> isBesideCopies || copy.directory().files().contains(file))
                     .anyMatch(copy -> CollectedNotes.explainsChange(copy, file, file.length(), length));
             });
         }

@@ -1,0 +1,128 @@
+package kraftaudit.audit.compliance;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.Extents;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.batch.Region;
+import kraftaudit.reader.batch.Run;
+import kraftaudit.reader.batch.Zeros;
+import kraftaudit.reader.collect.CollectedNotes;
+import kraftaudit.reader.collect.Inventory;
+import kraftaudit.reader.collect.NewestRecord;
+import kraftaudit.reader.collect.Seal;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.MissingRecords;
+
+/** The part of {@code files-intact} that asks whether everything that the collectors stored is still there. */
+final class CollectedEvidence {
+    /** The notes of a growing copy can be copied this much later than its segments. */
+    private static final Duration COPYING = Duration.ofMinutes(10);
+    private static final NextStep RESTORE = NextStep.of("Copy the whole month again, from the collector's own folder or from a "
+        + "backup. What is missing may be the only record of a lost voter change.");
+
+    private final CaptureHistory cluster;
+    private final FileExtents files;
+    private final Inventory inventory;
+
+    CollectedEvidence(AuditReport report, CaptureHistory cluster, FileExtents files) throws IOException {
+        this.cluster = cluster;
+        this.files = files;
+        Map<Path, String> hashes = new HashMap<>();
+        for (int i = 0; i < report.files().files().size(); i++) {
+            Path file = report.files().files().get(i).path();
+            report.files().before().get(i).sha256().ifPresent(hash -> hashes.put(file, hash));
+        }
+        inventory = new Inventory(report.capture(), cluster.copies().stream().map(CopyHistory::scan).toList(),
+            hashes.isEmpty() ? Optional.empty() : Optional.of(hashes));
+    }
+
+    List<Ruling> objections(Extents log) throws IOException {
+        List<Ruling> objections = new ArrayList<>();
+        for (Inventory.Fault fault : inventory.faults()) {
+            Extent from = fault.span().first() == Long.MIN_VALUE ? Extent.ALWAYS : log.at(fault.span().first());
+            Extent until = fault.span().last() == Long.MAX_VALUE ? Extent.ALWAYS : log.at(fault.span().last());
+            objections.add(Judgement.incomplete(sentence(fault), RESTORE)
+                .shownBy(fault.kind() == Inventory.Kind.DAMAGED ? fault.name() : fault.name() + ", by " + fault.shownBy())
+                .during(from.through(until)));
+        }
+        for (CopyHistory copy : cluster.copies()) {
+            String label = copy.id().label();
+            if (inventory.faults().stream().noneMatch(fault -> fault.name().startsWith(label + "/")) && isCutShort(copy)) {
+                objections.add(Judgement.incomplete("The copy " + label + " has lost its last records.", RESTORE)
+                    .shownBy(label + " ends at offset " + Names.number(copy.held().endOffset()) + ", but more was collected")
+                    .during(files.ofCopy(copy.id().name())));
+            }
+        }
+        return objections;
+    }
+
+    private static String sentence(Inventory.Fault fault) {
+        return switch (fault.kind()) {
+            case COPY_GONE -> "The collected copy " + fault.name() + " is missing.";
+            case FILE_GONE -> "The collected file " + fault.name() + " is missing.";
+            case SHORTER -> "The file " + fault.name() + " is shorter than when it was collected.";
+            case CHANGED -> "The file " + fault.name() + " has changed since its month was sealed.";
+            case DAMAGED -> "The collector's list " + fault.name() + " is damaged.";
+            case MONTH_GONE -> "The month " + fault.name() + " is missing between two others.";
+        };
+    }
+
+    /** Release 0.3.0 did not note where a copy ends, but it never stored half a batch in an excerpt. */
+    private static boolean isCutShort(CopyHistory copy) throws IOException {
+        Optional<NewestRecord> noted = CollectedNotes.newestRecord(copy.scan());
+        Optional<NewestRecord> lacking = noted.filter(record -> record.offset() >= copy.held().endOffset());
+        if (isExcerpt(copy)) {
+            return noted.isPresent() ? lacking.isPresent() : MissingRecords.torn(copy).isPresent() && !endsWithZeros(copy);
+        }
+        Instant lastWritten = Instant.ofEpochMilli(QuorumSigns.lastWritten(copy).orElse(0));
+        return lacking.filter(record -> record.time().isAfter(lastWritten.plus(COPYING))).isPresent();
+    }
+
+    private static boolean isExcerpt(CopyHistory copy) {
+        return CollectedNotes.followedSince(copy.scan()).isPresent() && CollectedNotes.isExcerpt(copy.id().label());
+    }
+
+    private static boolean endsWithZeros(CopyHistory copy) {
+        List<Region> rest = copy.scan().segments().stream().flatMap(segment -> segment.regions().stream())
+            .dropWhile(Run.class::isInstance).toList();
+        return !rest.isEmpty() && rest.stream().allMatch(Zeros.class::isInstance);
+    }
+
+    /** Whether the copy ends with zeros that Kafka cut off, as it does after a power loss, and the node's log went on. */
+    boolean hasZerosThatKafkaCut(CopyHistory copy) {
+        return isExcerpt(copy) && !copy.held().isEmpty() && endsWithZeros(copy)
+            && FileExtents.laterCopies(copy, cluster).anyMatch(later -> later.held().endOffset() >= copy.held().endOffset());
+    }
+
+    /** Sentences for a period that has passed. */
+    List<String> remarks(QuorumTable period) {
+        List<String> sentences = new ArrayList<>();
+        List<Seal> seals = inventory.seals(period.coverage().from(), period.coverage().inclusive(period.coverage().until()));
+        if (!seals.isEmpty()) {
+            sentences.add("The " + (inventory.comparedHashes() ? "hashes" : "lengths") + " of the sealed files match "
+                + Names.count(seals.size(), "seal") + ".");
+        }
+        List<String> late = seals.stream().filter(Seal::isLate).map(seal -> seal.month().toString()).distinct().sorted().toList();
+        if (!late.isEmpty()) {
+            sentences.add(Names.some(late.stream()) + (late.size() == 1 ? " was" : " were")
+                + " sealed late, and a seal shows no change from before it was made.");
+        }
+        cluster.copies().stream().filter(this::hasZerosThatKafkaCut).map(copy -> copy.id().name())
+            .filter(name -> files.ofCopy(name).overlaps(period.period().extent()))
+            .forEach(name -> sentences.add("Kafka cut off the zeros at the end of " + name + ", as it does after a power loss."));
+        return sentences;
+    }
+}
