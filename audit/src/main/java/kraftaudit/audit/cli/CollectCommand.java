@@ -7,15 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.bundled.Bundled;
 import kraftaudit.audit.process.StandardOutput;
+import kraftaudit.audit.shell.Formats;
+import kraftaudit.audit.status.StatusDocument;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Shape;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,11 +28,13 @@ import picocli.CommandLine.Spec;
 
 /** Copies a node's files in the right order, or prints the script that does. */
 @Command(addMethodSubcommands = false, name = "collect", header = "copies the files of a node, without its messages",
-    synopsisHeading = "Usage: ", customSynopsis = "kraft-audit collect [--into FOLDER [--follow]] [--logs FOLDER] [PATH...]",
+    synopsisHeading = "Usage: ", customSynopsis = {"kraft-audit collect [--into FOLDER [--follow]] [--logs FOLDER] [PATH...]",
+        "       kraft-audit collect --status FOLDER..."},
     description = {"", "Run it on a node. It changes none of Kafka's files and copies no message, but the metadata log holds "
         + "credentials, so keep the result private.", "",
         "With --into, it adds what is new in the metadata log to a folder that every command can read. It exits with 1 if it "
             + "found damage or missed records, and with 3 if it could not read or write.", "",
+        "With --status, it reports on such folders, and exits with 1 if a collector has a problem or has stopped.", "",
         "Otherwise it writes a tar with the metadata log, the small files, and the verified end of each partition, which the "
             + "repair after a crash needs. Name each log directory or a folder above them, and the settings file, of which "
             + "only keys without secrets are copied. It exits with 1 if anything could not be copied.", "",
@@ -35,13 +42,14 @@ import picocli.CommandLine.Spec;
         ""},
     footer = {"", "Examples:",
         "  kraft-audit collect --into /srv/evidence --follow --logs /var/log/kafka /var/lib/kafka",
+        "  kraft-audit collect --status /srv/evidence",
         "  umask 077; set -C",
         "  kraft-audit collect /var/lib/kafka /etc/kafka/server.properties > broker2.tar",
         "  kraft-audit collect | ssh controller1 sh -s -- /var/lib/kafka > controller1.tar",
         "  kraft-audit collect | kubectl exec -i controller1 -- sh -s -- /var/lib/kafka > controller1.tar",
         "  kraft-audit collect | ssh broker2 sh -s -- --logs /var/log/kafka /var/lib/kafka > broker2.tar",
         "  kraft-audit audit controller1.tar controller2.tar controller3.tar"})
-final class CollectCommand implements Callable<Integer> {
+final class CollectCommand implements Callable<Integer>, Formats.Has {
     private static final Path STANDARD_OUTPUT = Path.of("/proc/self/fd/1");
 
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
@@ -56,6 +64,14 @@ final class CollectCommand implements Callable<Integer> {
     @Option(names = "--follow", description = "with --into: keep collecting every 2 seconds")
     private boolean follow;
 
+    @Option(names = "--keep-free", paramLabel = "N[K|M|G|T]", converter = ReserveConverter.class,
+        description = "with --into: the space to leave free (default: a quarter of a file system that Kafka also uses, up to 5G; "
+            + "a twentieth of any other, up to 1G)")
+    private Optional<Long> keepFree = Optional.empty();
+
+    @Mixin
+    private StatusOptions status = new StatusOptions();
+
     @Option(names = "--kubernetes", description = "print a script that stops pods, and collects and repairs their volumes")
     private boolean kubernetes;
 
@@ -66,12 +82,34 @@ final class CollectCommand implements Callable<Integer> {
     private CommandSpec spec;
     private OutputStream out = OutputStream.nullOutputStream();
 
+    static final class ReserveConverter implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String value) {
+            return value.equals("0") ? 0 : new ArchiveOptions.BytesConverter().convert(value);
+        }
+    }
+
+    @Override
+    public Formats formats() {
+        return new Formats(List.of(), Map.of("collect", StatusDocument.class),
+            List.of("Prometheus: gauges whose names begin with kraft_audit_collector_, with the labels folder and node_id."));
+    }
+
     void writeTo(OutputStream stream) {
         out = stream;
     }
 
     @Override
     public Integer call() throws IOException, WrongUsage, InterruptedException {
+        if (status.isWanted()) {
+            if (given.isEmpty() || into.isPresent() || logs.isPresent() || keepFree.isPresent() || follow || kubernetes) {
+                throw new WrongUsage("--status takes only the collectors' folders: kraft-audit collect --status /srv/evidence");
+            }
+            return status.print(given.stream().map(Path::of).toList(), spec.commandLine().getOut());
+        }
+        if (keepFree.isPresent() && into.isEmpty()) {
+            throw new WrongUsage("--keep-free needs a folder: kraft-audit collect --into FOLDER --keep-free 10G /var/lib/kafka");
+        }
         if (follow && into.isEmpty()) {
             throw new WrongUsage("--follow needs a folder: kraft-audit collect --into FOLDER --follow /var/lib/kafka");
         }
@@ -84,7 +122,7 @@ final class CollectCommand implements Callable<Integer> {
         }
         if (into.isPresent()) {
             return new CollectInto(spec.commandLine().getOut(), spec.commandLine().getErr())
-                .run(into.get(), given.stream().map(Path::of).toList(), logs.map(Path::of), follow);
+                .run(into.get(), given.stream().map(Path::of).toList(), logs.map(Path::of), keepFree, follow);
         }
         boolean toTerminal = out instanceof StandardOutput && Terminal.isStandardOutput();
         if (given.isEmpty() || toTerminal) {

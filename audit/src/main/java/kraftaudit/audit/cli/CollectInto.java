@@ -35,7 +35,8 @@ final class CollectInto {
         this.err = err;
     }
 
-    int run(Path into, List<Path> paths, Optional<Path> logs, boolean follow) throws WrongUsage, InterruptedException {
+    int run(Path into, List<Path> paths, Optional<Path> logs, Optional<Long> keepFree, boolean follow)
+            throws WrongUsage, InterruptedException {
         if (paths.isEmpty() || Stream.concat(paths.stream(), Stream.of(into)).anyMatch(path -> path.toString().isBlank())) {
             throw new WrongUsage("--into needs a folder and a log directory: kraft-audit collect --into FOLDER /var/lib/kafka");
         }
@@ -43,7 +44,7 @@ final class CollectInto {
         if (file.isPresent()) {
             throw new WrongUsage(file.get() + " is a file; with --into, give only log directories");
         }
-        try (Collector collector = new Collector(into, paths, logs)) {
+        try (Collector collector = new Collector(into, paths, logs, keepFree)) {
             if (follow) {
                 return follow(collector);
             }
@@ -71,7 +72,7 @@ final class CollectInto {
             long pause = 0;
             while (!stop.await(pause, TimeUnit.NANOSECONDS)) {
                 long begun = System.nanoTime();
-                boolean failed = report(collector.collect(Instant.now())) == ExitCode.INPUT;
+                boolean failed = report(collector.follow(Instant.now())) == ExitCode.INPUT;
                 // On a full disk, each round can copy a whole segment in vain.
                 pause = INTERVAL.toNanos() + (failed ? Math.min(LONGEST_PAUSE.toNanos(), 10 * (System.nanoTime() - begun)) : 0);
             }
