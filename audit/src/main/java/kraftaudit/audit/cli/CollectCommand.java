@@ -65,8 +65,8 @@ final class CollectCommand implements Callable<Integer>, Formats.Has {
     private boolean follow;
 
     @Option(names = "--keep-free", paramLabel = "N[K|M|G|T]", converter = ReserveConverter.class,
-        description = "with --into: the space to leave free (default: a quarter of a file system that Kafka also uses, up to 5G; "
-            + "a twentieth of any other, up to 1G)")
+        description = "with --into: the space to leave free; by default a quarter of a file system that Kafka also uses, "
+            + "up to 5G, and a twentieth of any other, up to 1G")
     private Optional<Long> keepFree = Optional.empty();
 
     @Mixin

@@ -34,6 +34,7 @@ final class JsonSchemas {
             case "manifest" -> "manifest.json of kraft-audit audit --output";
             case "recovery" -> "manifest.json of kraft-audit recover --output";
             case "captures" -> "kraft-audit audit --each --format json";
+            case "collect" -> "kraft-audit collect --status --format json";
             case "quorum" -> "kraft-audit voters --table --format json";
             case "outages" -> "kraft-audit changes --outages --format json";
             default -> "kraft-audit " + command + " --format json";

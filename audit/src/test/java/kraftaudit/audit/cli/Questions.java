@@ -9,14 +9,14 @@ final class Questions {
     private Questions() {
     }
 
-    /** The arguments without a PATH. {@code logs} needs other input, and has its own tests. */
+    /** The arguments without a PATH. {@code logs} and {@code collect --status} need other input, and have their own tests. */
     static List<List<String>> all() {
         List<List<String>> all = new ArrayList<>();
         CommandLineTool.whole().getSubcommands().forEach((name, line) -> {
             CommandSpec spec = line.getCommandSpec();
             boolean reads = spec.positionalParameters().stream().limit(1)
                 .anyMatch(given -> given.paramLabel().startsWith("PATH"));
-            if (reads && !name.equals("logs") && spec.findOption("--format") != null) {
+            if (reads && !List.of("logs", "collect").contains(name) && spec.findOption("--format") != null) {
                 for (String format : spec.findOption("--format").completionCandidates()) {
                     List<String> question = new ArrayList<>(List.of(name, "--format", format));
                     if (name.equals("recover")) {

@@ -37,7 +37,8 @@ record CollectedMonth(Path folder, String prefix, Journal journal, Optional<Stri
         for (Path folder : prefixes.keySet()) {
             Optional<String> list = Seal.textOf(folder.resolve(Seal.FILE));
             if (Files.exists(folder.resolve(Journal.FILE)) || list.filter(text -> text.startsWith(Seal.HEADER)).isPresent()) {
-                months.add(new CollectedMonth(folder, prefixes.get(folder), Journal.read(folder), list, list.flatMap(Seal::parse)));
+                months.add(new CollectedMonth(folder, prefixes.get(folder), Journal.read(folder), list,
+                    list.flatMap(Seal::parse)));
             }
         }
         return months;

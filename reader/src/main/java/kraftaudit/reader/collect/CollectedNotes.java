@@ -43,7 +43,8 @@ public final class CollectedNotes {
         String notes = Seal.textOf(copy.resolve(FILE)).orElse("");
         String source = value(notes, "directory ", Function.identity()).orElse("");
         return value(notes, " at ", Instant::parse).map(round -> LastRound.Node
-            .unseen(copy.getParent().getFileName().toString(), source).caughtUp(value(notes, NEWEST, NewestRecord::parse), round));
+            .unseen(copy.getParent().getFileName().toString(), source)
+            .caughtUp(value(notes, NEWEST, NewestRecord::parse), round));
     }
 
     /** The record up to which the copy had come when its notes were written. Release 0.3.0 did not note it. */
