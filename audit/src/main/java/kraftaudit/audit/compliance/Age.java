@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.order.CopyDates;
 
 /** Whether copies are recent enough, so that a scheduled job cannot keep passing on old ones. */
 public final class Age {
@@ -46,7 +46,7 @@ public final class Age {
     }
 
     private static Optional<Instant> newestOf(int node, Analysis cluster) {
-        return cluster.cluster().series().of(node).stream().flatMapToLong(copy -> QuorumSigns.lastWritten(copy).stream())
+        return cluster.cluster().series().of(node).stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream())
             .mapToObj(Instant::ofEpochMilli).max(Instant::compareTo);
     }
 

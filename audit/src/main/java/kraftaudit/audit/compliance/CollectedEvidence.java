@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.AuditReport;
-import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -25,6 +24,7 @@ import kraftaudit.reader.collect.Seal;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
+import kraftaudit.replay.order.CopyDates;
 
 /** The part of {@code files-intact} that asks whether everything that the collectors stored is still there. */
 final class CollectedEvidence {
@@ -87,7 +87,7 @@ final class CollectedEvidence {
         if (isExcerpt(copy)) {
             return noted.isPresent() ? lacking.isPresent() : MissingRecords.torn(copy).isPresent() && !endsWithZeros(copy);
         }
-        Instant lastWritten = Instant.ofEpochMilli(QuorumSigns.lastWritten(copy).orElse(0));
+        Instant lastWritten = Instant.ofEpochMilli(CopyDates.lastWritten(copy).orElse(0));
         return lacking.filter(record -> record.time().isAfter(lastWritten.plus(COPYING))).isPresent();
     }
 
