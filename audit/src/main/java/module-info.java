@@ -38,6 +38,7 @@ module kraftaudit.audit {
     exports kraftaudit.audit.figures to kraftaudit.gui;
     exports kraftaudit.audit.logs to kraftaudit.gui;
     exports kraftaudit.audit.meaning to kraftaudit.gui;
+    exports kraftaudit.audit.nodefacts to kraftaudit.gui;
     exports kraftaudit.audit.nodes to kraftaudit.gui;
     exports kraftaudit.audit.quorum to kraftaudit.gui;
     exports kraftaudit.audit.quorum.rows to kraftaudit.gui;
@@ -53,6 +54,7 @@ module kraftaudit.audit {
     opens kraftaudit.audit.check to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.compare to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.history to com.fasterxml.jackson.databind;
+    opens kraftaudit.audit.nodefacts to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.nodes to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.incidents to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.logs to com.fasterxml.jackson.databind;

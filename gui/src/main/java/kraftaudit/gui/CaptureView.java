@@ -108,7 +108,7 @@ final class CaptureView extends BorderPane implements Links {
         findings = new FindingsPane(new Entries(report, answers, exploration), gestures::fillWithSelection);
         String typed = NextCommand.paths(paths.stream().map(path -> path.toAbsolutePath().normalize()).toList(),
             services.options());
-        stories = new StorySummary(exploration, triage, typed, this);
+        stories = new StorySummary(exploration, triage, answers.nodeFacts(), typed, this);
         summary = new SummaryPane(new Summaries(exploration, answers, ofCluster, stories, this), exploration);
         tables = new Tables(exploration, services, this);
         moment = new MomentPane(model, this::showRecord);

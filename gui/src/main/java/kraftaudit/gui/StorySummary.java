@@ -1,6 +1,7 @@
 package kraftaudit.gui;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import kraftaudit.audit.changes.ChangeWords;
 import kraftaudit.audit.explore.LogEntry;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
+import kraftaudit.audit.nodefacts.NodeFact;
 import kraftaudit.audit.words.CourseWords;
 import kraftaudit.audit.words.IncidentFactSheet;
 import kraftaudit.audit.words.IncidentWords;
@@ -35,7 +37,7 @@ import kraftaudit.replay.state.Entity;
  *
  * @param paths the audited PATHs, as the plan's commands need them
  */
-record StorySummary(Exploration exploration, Triage triage, String paths, Links links) {
+record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts, String paths, Links links) {
     /** The fact sheet names this many topics. The list below it has all. */
     private static final int NAMED = 3;
 
@@ -84,7 +86,22 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
             out.heading("Why");
             why.forEach(sentence -> cited(out, sentence));
         }
+        nodeFacts(out, diagnosis);
         plan(out);
+    }
+
+    /** The first diagnosis has all facts, as on the first screen. A later one that is ongoing has those of its own nodes. */
+    private void nodeFacts(Paragraphs out, Diagnosis diagnosis) {
+        boolean leads = triage.certain().indexOf(diagnosis) == 0;
+        List<NodeFact> own = facts.stream().filter(fact -> leads || diagnosis.urgency().isPressing()
+            && fact.clusterId().equals(diagnosis.clusterId()) && !Collections.disjoint(fact.nodes(), diagnosis.nodes())).toList();
+        if (!own.isEmpty()) {
+            out.heading(NodeFact.HEADING);
+            out.list(own, (list, fact) -> {
+                list.text(fact.sentence());
+                links(list, String.join(" ", fact.evidence()));
+            });
+        }
     }
 
     private void incident(Paragraphs out, Incident incident) {

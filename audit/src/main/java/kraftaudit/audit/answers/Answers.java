@@ -20,6 +20,8 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.Diagnoser;
 import kraftaudit.audit.diagnosis.Sources;
+import kraftaudit.audit.nodefacts.NodeFact;
+import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.DownNodes;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.Names;
@@ -34,13 +36,22 @@ import kraftaudit.replay.Status;
  * @param shared   findings about the capture as a whole; if it holds only one cluster, they are listed with the cluster
  * @param told     the changes of the voters that a diagnosis names
  * @param triage   the diagnoses, the plan, and what was examined
+ * @param nodeFacts what the files show about the nodes in trouble, whether or not a rule knows the cause
  */
+@SuppressWarnings("exports")
 public record Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared,
-                      List<Transition> told, Triage triage) {
+                      List<Transition> told, Triage triage, List<NodeFact> nodeFacts) {
     public Answers {
         clusters = List.copyOf(clusters);
         shared = List.copyOf(shared);
         told = List.copyOf(told);
+        nodeFacts = List.copyOf(nodeFacts);
+    }
+
+    /** Without facts about nodes. */
+    public Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared,
+            List<Transition> told, Triage triage) {
+        this(headline, worst, clusters, shared, told, triage, List.of());
     }
 
     /** Without diagnoses or a plan. */
@@ -89,7 +100,15 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         clusters.forEach(cluster -> CoverageWords.sentence(cluster.overview().coverage()).ifPresent(sentences::add));
         String headline = String.join(" ", sentences);
         return new Answers(headline, report.worst(), clusters, alone ? List.of() : FindingLine.of(report.sharedFindings()), told,
-            triage);
+            triage, report.clusters().stream().flatMap(cluster -> nodeFacts(cluster, triage).stream()).distinct().toList());
+    }
+
+    /** They are about the present, so a period that ended before the trouble has none. */
+    private static List<NodeFact> nodeFacts(ClusterReport cluster, Triage triage) {
+        List<List<Integer>> problems = triage.certain().stream()
+            .filter(one -> one.urgency().isPressing() && one.urgency() != Urgency.LOST)
+            .filter(one -> one.clusterId().equals(cluster.clusterId())).map(Diagnosis::nodes).toList();
+        return cluster.analysis().precedesTrouble() ? List.of() : NodeFacts.of(cluster.analysis().whole(), problems);
     }
 
     private static String lead(Triage triage, List<ClusterAnswers> clusters) {
@@ -137,7 +156,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             step.nodes(), step.text(), change.apply(step.commands().stream()).toList())).toList();
         return new Answers(headline, worst, clusters, shared, told,
             new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files(),
-                triage.effects(), triage.newVoters(), triage.question()));
+                triage.effects(), triage.newVoters(), triage.question()), nodeFacts);
     }
 
     /** The summary of the first diagnosis, or that no problem was found. */

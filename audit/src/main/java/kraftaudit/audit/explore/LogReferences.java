@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.English;
 import kraftaudit.audit.logs.LogRow;
+import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
@@ -32,6 +34,16 @@ public final class LogReferences {
             }
         }
         rows.forEach(this::add);
+        logs.nodes().forEach(node -> node.current().ifPresent(last -> last.reported().forEach(event -> addOwn(node, event))));
+    }
+
+    /** A row of {@code logs} folds the repeats of several processes, while a fact cites the line of the last one. */
+    private void addOwn(NodeLog node, LogEvent event) {
+        if (byNumber.getOrDefault(event.line().number(), List.of()).stream()
+                .noneMatch(entry -> entry.row().line().equals(event.line()))) {
+            add(new LogEntry(node, new LogRow(event.first(), event.last(), event.count(), event.level(), event.kind(),
+                LogWords.complaint(event), event.line(), Optional.empty(), Optional.of(event), true), Optional.empty()));
+        }
     }
 
     private void add(LogEntry entry) {

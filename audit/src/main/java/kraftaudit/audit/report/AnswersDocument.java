@@ -9,13 +9,20 @@ import kraftaudit.audit.answers.NodeAnswer;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.history.ChangeSummary;
+import kraftaudit.audit.nodefacts.NodeFact;
 import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.Coverage;
 
 /** The answers in JSON, short enough for people to read the output of {@code jq '.answers'}. */
-public record AnswersDocument(String headline, List<ClusterAnswer> clusters) {
+@SuppressWarnings("exports")
+public record AnswersDocument(String headline, List<ClusterAnswer> clusters, List<NodeFact> nodeFacts) {
+
+    /** Without facts about nodes. */
+    public AnswersDocument(String headline, List<ClusterAnswer> clusters) {
+        this(headline, clusters, List.of());
+    }
     /** One cluster; every {@code reason} is the text beside the answer on the first screen. */
     @SuppressWarnings("exports")
     public record ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
@@ -97,7 +104,8 @@ public record AnswersDocument(String headline, List<ClusterAnswer> clusters) {
     }
 
     static AnswersDocument of(Answers answers) {
-        return new AnswersDocument(answers.headline(), answers.clusters().stream().map(AnswersDocument::cluster).toList());
+        return new AnswersDocument(answers.headline(), answers.clusters().stream().map(AnswersDocument::cluster).toList(),
+            answers.nodeFacts());
     }
 
     private static ClusterAnswer cluster(ClusterAnswers cluster) {

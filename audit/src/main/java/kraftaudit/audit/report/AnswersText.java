@@ -31,6 +31,8 @@ public final class AnswersText {
     private static final int OF_ONE_RULE = 3;
     /** How many voter sets are shown; older ones are left out. */
     private static final int SETS = 6;
+    /** The height of a screen. */
+    private static final int LINES = 40;
     static final String COPIES = "In these commands " + NextCommand.COPIES
         + " stands for the folder or archive that was audited.";
     static final NextCommand MORE = new NextCommand("incidents", "--details");
@@ -40,28 +42,49 @@ public final class AnswersText {
 
     /** @param paths the audited PATHs, quoted for a shell */
     public static String render(Answers answers, String paths, Style style) {
+        List<FactsText> choices = FactsText.choices(answers);
+        String whole = render(answers, paths, style, choices.get(0), false);
+        if (choices.get(0).shown().isEmpty() || whole.lines().count() <= LINES) {
+            return whole;
+        }
+        // If the plan alone is longer than a screen, leaving out facts does not help.
+        return choices.stream().map(facts -> render(answers, paths, style, facts, true))
+            .filter(screen -> screen.lines().count() <= LINES).findFirst()
+            .orElseGet(() -> render(answers, paths, style, choices.get(0), true));
+    }
+
+    /** @param tight whether to leave the routine and the changes to {@code --details}, and to join rows with one name */
+    private static String render(Answers answers, String paths, Style style, FactsText facts, boolean tight) {
         Page page = new Page(style);
-        TriageText.write(page, answers, paths, false);
+        TriageText.write(page, answers, paths, false, false, facts);
         for (int i = 0; i < answers.clusters().size(); i++) {
             ClusterAnswers cluster = answers.clusters().get(i);
             page.heading(heading(answers, i) + Overview.period(cluster.overview().coverage()).map(period -> ", " + period)
                 .orElse(""));
             List<List<String>> rows = new ArrayList<>();
-            answers.brief(cluster).forEach(answer -> rows.add(List.of(answer.question(),
-                answer.answer() + (answer.reason().isEmpty() ? "" : " (" + answer.reason() + ")"))));
-            cluster.overview().routine().ifPresent(routine -> rows.add(List.of("Routine events", routine)));
+            Optional<String> omitted = cluster.overview().changesRow().filter(any -> tight).map(Answer::question);
+            answers.brief(cluster).stream().filter(answer -> !omitted.equals(Optional.of(answer.question())))
+                .forEach(answer -> rows.add(List.of(answer.question(),
+                    answer.answer() + (answer.reason().isEmpty() ? "" : " (" + answer.reason() + ")"))));
+            cluster.overview().routine().filter(any -> !tight).ifPresent(routine -> rows.add(List.of("Routine events", routine)));
             rows.addAll(Sources.lines(sources(answers, i), true));
-            page.table(2, withoutRepeatedNames(rows));
+            page.table(2, tight ? joined(rows) : withoutRepeatedNames(rows));
         }
         List<Finding> notes = answers.triage().notes();
         String noted = notes.isEmpty() ? "" : ", including "
             + English.count(notes.stream().mapToLong(Finding::count).sum(), "note") + " ("
             + English.list(notes.stream().map(Finding::ruleId).distinct().toList()) + ")";
         page.blank().line(0, 2, "Add --details to see the evidence and the result of every check" + noted + ".");
-        if (hadIncident(answers)) {
+        if (hadIncident(answers) && !tight) {
             page.command(0, "Each incident step by step: " + MORE.line(paths));
         }
         return page.toString();
+    }
+
+    private static List<List<String>> joined(List<List<String>> rows) {
+        Map<String, String> byName = new LinkedHashMap<>();
+        rows.forEach(row -> byName.merge(row.get(0), row.get(1), (first, next) -> first + "; " + next));
+        return byName.entrySet().stream().map(row -> List.of(row.getKey(), row.getValue())).toList();
     }
 
     private static List<List<String>> withoutRepeatedNames(List<List<String>> rows) {

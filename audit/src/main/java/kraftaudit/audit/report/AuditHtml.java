@@ -123,7 +123,7 @@ public final class AuditHtml {
         pageOne.write(caseFile, !files.isEmpty(), evidence, quorumPicture(timelines));
         int contents = page.mark();
 
-        TriageHtml.write(page, answers.triage());
+        TriageHtml.write(page, answers.triage(), answers.nodeFacts());
         pageOne.writeRest();
         HistoryHtml history = new HistoryHtml(page, answers, clusters);
         history.table();

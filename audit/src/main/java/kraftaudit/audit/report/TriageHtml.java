@@ -6,19 +6,24 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.answers.NextCommand;
+import kraftaudit.audit.nodefacts.NodeFact;
 
 /** The diagnoses and the plan in {@code report.html}. */
 final class TriageHtml {
     private TriageHtml() {
     }
 
-    static void write(HtmlPage page, Triage triage) {
+    static void write(HtmlPage page, Triage triage, List<NodeFact> facts) {
         if (!triage.diagnoses().isEmpty()) {
             page.element("h2", "Diagnoses, the most urgent first");
             List<List<String>> rows = new ArrayList<>(List.of(List.of("urgency", "what is wrong", "why", "rules")));
             triage.diagnoses().forEach(diagnosis -> rows.add(List.of(diagnosis.urgency().label(), diagnosis.summary(),
                 diagnosis.cause(), English.list(diagnosis.rules()))));
             page.table("diagnoses prose", rows, List.of(), List.of());
+        }
+        if (!facts.isEmpty()) {
+            page.element("h2", NodeFact.HEADING);
+            facts.forEach(fact -> page.element("p", fact.sentence()));
         }
         if (!triage.plan().isEmpty()) {
             page.element("h2", "What to do");

@@ -33,17 +33,18 @@ public final class TriageText {
      * @param details whether to list every diagnosis, each with its cause
      */
     public static void write(Page page, Answers answers, String paths, boolean details) {
-        write(page, answers, paths, details, details);
+        write(page, answers, paths, details, details, details ? FactsText.all(answers) : FactsText.choices(answers).get(0));
     }
 
     /** The same with the whole explanation of the first diagnosis, for somebody who is about to follow the plan. */
     public static void writeExplained(Page page, Answers answers, String paths) {
-        write(page, answers, paths, true, false);
+        write(page, answers, paths, true, false, FactsText.choices(answers).get(0));
     }
 
-    private static void write(Page page, Answers answers, String paths, boolean wholeWhy, boolean details) {
+    static void write(Page page, Answers answers, String paths, boolean wholeWhy, boolean details, FactsText facts) {
         lead(page, answers);
         answers.triage().certain().stream().findFirst().ifPresent(first -> why(page, first, wholeWhy));
+        facts.write(page);
         plan(page, answers.triage(), paths);
         further(page, answers, details);
     }

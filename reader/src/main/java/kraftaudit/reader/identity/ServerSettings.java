@@ -1,26 +1,32 @@
 package kraftaudit.reader.identity;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.reader.settings.Caveats;
+import kraftaudit.reader.settings.ComparableSettings;
 import kraftaudit.reader.settings.Launch;
+import kraftaudit.reader.settings.SettingValue;
 import kraftaudit.reader.settings.Shape;
 
 /**
- * What the settings of a node say about harmless keys. Other keys are not kept.
+ * What the settings of a node say about harmless keys. The values of other keys are not kept.
  *
  * @param values       trimmed, as Kafka does
  * @param overriddenIn for each key whose value comes from variables that lie over the file, the name of their file
  * @param launch       how its container is started; empty for a plain file
+ * @param comparable   all settings, also the secret ones, in a form that only allows comparing them
  */
 @SuppressWarnings("exports")
 public record ServerSettings(SortedMap<String, String> values, Form form, SortedMap<String, String> overriddenIn,
-    Optional<Launch> launch) {
+    Optional<Launch> launch, ComparableSettings comparable) {
     /** The keys that are kept, and that {@code collect} copies. None can hold a credential. */
     public static final List<String> KEYS = List.copyOf(HarmlessKeys.ALL);
 
@@ -30,6 +36,12 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
     public ServerSettings {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
         overriddenIn = Collections.unmodifiableSortedMap(new TreeMap<>(overriddenIn));
+    }
+
+    /** Settings of which only the harmless keys are known. */
+    public ServerSettings(SortedMap<String, String> values, Form form, SortedMap<String, String> overriddenIn,
+            Optional<Launch> launch) {
+        this(values, form, overriddenIn, launch, ComparableSettings.NONE);
     }
 
     /** Settings that belong to no container. */
@@ -72,7 +84,34 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
         }
         SortedMap<String, String> sources = new TreeMap<>(overriddenIn);
         variables.values.keySet().forEach(key -> sources.put(key, name));
-        return new ServerSettings(all, form, sources, launch);
+        Set<String> overridden = new HashSet<>(variables.values.keySet());
+        overridden.addAll(variables.comparable.values().keySet());
+        return new ServerSettings(all, form, sources, launch, comparable.with(overridden,
+            key -> Shape.UNKNOWN.equals(all.get(key)) ? SettingValue.UNKNOWN : variables.compared(key)));
+    }
+
+    /** The value of any setting, for comparing it with that of another source. */
+    public SettingValue compared(String key) {
+        Caveats caveats = launch.map(Launch::caveats).orElse(Caveats.NONE);
+        if (caveats.mayBeRewritten() || caveats.assumed().contains(key) || Shape.UNKNOWN.equals(values.get(key))
+                || comparable == ComparableSettings.NONE) {
+            return SettingValue.UNKNOWN;
+        }
+        boolean hasAllKeys = (form == Form.FILE || form == Form.VARIABLES) && isWhole();
+        boolean isCovered = hasAllKeys || has(key) || leavesAtDefault(key) || comparable.printed().contains(key);
+        return comparable.values().getOrDefault(key, isCovered ? SettingValue.DEFAULT : SettingValue.UNKNOWN);
+    }
+
+    /** Only the harmless keys count. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ServerSettings that && values.equals(that.values) && form == that.form
+            && overriddenIn.equals(that.overriddenIn) && launch.equals(that.launch);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(values, form, overriddenIn, launch);
     }
 
     /** Whether the node has Kafka's default for a key that is missing here. If not, its value is unknown. */

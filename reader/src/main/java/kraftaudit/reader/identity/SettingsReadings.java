@@ -5,10 +5,12 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -19,6 +21,7 @@ import kraftaudit.reader.deployment.Described;
 import kraftaudit.reader.deployment.InputFiles;
 import kraftaudit.reader.deployment.NotReadable;
 import kraftaudit.reader.identity.ServerSettings.Form;
+import kraftaudit.reader.settings.ComparableSettings;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.stored.StoredFiles;
@@ -80,13 +83,15 @@ final class SettingsReadings {
         } else if (Files.exists(file.path().resolveSibling("kraft-audit-collect.txt"))) {
             form = Form.COLLECTED_EARLIER;
         }
-        return new ServerSettings(kept(SettingsText.read(text, small)), form);
+        Map<String, String> written = SettingsText.read(text, small);
+        return new ServerSettings(kept(written), form, Collections.emptySortedMap(), Optional.empty(), comparable(written));
     }
 
     /** Kafka never reads the file itself, so its encoding does not matter. */
     private static FileReading<ServerSettings> described(CapturedFile file, Described node) {
         return SmallFile.read(file, new byte[0], small -> {
-            SortedMap<String, String> values = kept(SettingsText.read(node.properties(), small));
+            Map<String, String> written = new HashMap<>(SettingsText.read(node.properties(), small));
+            SortedMap<String, String> values = kept(written);
             SortedMap<String, String> variables = kept(node.variables());
             // Whatever completes a template can replace any placeholder in it, and so can a script that is not known.
             if (!node.launch().whole()) {
@@ -96,9 +101,14 @@ final class SettingsReadings {
                 variables.replaceAll(SettingsReadings::unknownIfWithheld);
             }
             values.putAll(variables);
+            written.putAll(node.variables());
             return new ServerSettings(values, node.properties().isEmpty() ? Form.VARIABLES : Form.FILE,
-                Collections.emptySortedMap(), Optional.of(node.launch()));
+                Collections.emptySortedMap(), Optional.of(node.launch()), comparable(written));
         });
+    }
+
+    private static ComparableSettings comparable(Map<String, String> written) {
+        return ComparableSettings.of(written, Set.of(), HarmlessKeys::contains);
     }
 
     private static String unknownIfWithheld(String key, String value) {

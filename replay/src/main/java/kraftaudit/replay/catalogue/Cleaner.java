@@ -28,6 +28,8 @@ public final class Cleaner {
         "[0-9]{1,3}-[0-9]{1,3}", "(?:voters=|controller\\.quorum\\.voters=)?(?:Set\\(|Optional(?:Int|Long)?\\[)[0-9]{1,10}",
         "Optional(?:Int|Long)?\\.empty", "CONNECTING|CONNECTED|CLOSED", "topic-partition\\.uniqueId-delete", "lost\\+found",
         "replica\\(s", "name=(?:metadata|kraft|transaction|group)\\.version", "(?:bad|unsupported)_certificate",
+        "(?:[A-Z][a-z]{1,20}){2,6}#[a-z]{1,20}(?:[A-Z][a-z]{1,20}){0,6}",
+        "[a-z]{1,20}(?:[A-Z][a-z]{1,20}){1,6}\\((?:Optional\\.empty)?",
         "certificate_(?:unknown|expired|required|revoked)|handshake_failure|unknown_ca|protocol_version"));
     private static final String THREAD_COUNT = "Dynamic thread count update validation failed for [a-z.]{1,60}=[0-9]{1,9}, "
         + "value should (?:not be greater than double|be at least half) the current value [0-9]{1,9}";

@@ -16,12 +16,22 @@ import kraftaudit.reader.identity.ServerSettings;
  * @param settings     the harmless keys of its last dump of settings, which includes defaults and dynamic changes
  * @param ending       empty if the logs end without showing one, so that it may still be running
  * @param startup      how far it got, if the logs show its start but not that it finished
+ * @param reported     its own events that are not fatal, and the complaints that it repeated at any level; empty if a later
+ *                     process has replaced it
  */
 public record KafkaProcess(boolean startSeen, LogTime first, LogLine line, LogTime last, Optional<LogTime> ready,
     Optional<String> release, List<String> incarnations, Optional<ServerSettings> settings, Optional<Ending> ending,
-    Optional<Startup> startup) {
+    Optional<Startup> startup, List<LogEvent> reported) {
     public KafkaProcess {
         incarnations = List.copyOf(incarnations);
+        reported = List.copyOf(reported);
+    }
+
+    /** A process without its events. */
+    public KafkaProcess(boolean startSeen, LogTime first, LogLine line, LogTime last, Optional<LogTime> ready,
+            Optional<String> release, List<String> incarnations, Optional<ServerSettings> settings, Optional<Ending> ending,
+            Optional<Startup> startup) {
+        this(startSeen, first, line, last, ready, release, incarnations, settings, ending, startup, List.of());
     }
 
     /** A process that does not say how far its start got. */

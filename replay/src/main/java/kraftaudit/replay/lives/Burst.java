@@ -168,6 +168,11 @@ final class Burst {
         keepLongest(match == null ? null : match.fields().get(Field.MILLIS));
     }
 
+    /** Gives it the cleaned text of an entry that the catalogue does not know. */
+    void describe(String text) {
+        fields.put(Field.TEXT, text);
+    }
+
     /** A client could have written one of its entries. */
     void doubt() {
         doubted++;

@@ -46,6 +46,7 @@ public final class LogScanner {
     private final Deque<Run> runs = new ArrayDeque<>();
     private final SettingsDumps dumps = new SettingsDumps();
     private final Map<String, String> cleaned = new HashMap<>();
+    private final UnknownComplaints complaints = new UnknownComplaints();
     private final EventBudget budget;
     private final Map<RaftMessage, RaftMessage> raftMessages = new HashMap<>();
     private int raftLines;
@@ -71,6 +72,7 @@ public final class LogScanner {
         LogScanner scanner = new LogScanner(name, new EventBudget(files));
         EntryReader.Tally tally = EntryReader.read(in, scanner::accept);
         scanner.runs.forEach(Run::compact);
+        scanner.complaints.finish();
         scanner.dropOtherPrograms();
         return new ScannedFile(new TextLogs.FileRead(name, tally.lines(), tally.notUnderstood(), tally.shortened(),
             scanner.overLimit, tally.failure().map(SystemReason::of)), List.copyOf(scanner.runs), tally.newestFirst());
@@ -174,6 +176,10 @@ public final class LogScanner {
         } else if (message == null ? warning : !isSlightlyAhead(message, text)) {
             boolean hasReason = !entry.thrown().isEmpty() && !catalogue.isAboutRequest(message);
             burst = record(run, from, message, hasReason ? catalogue.reason(entry.thrown()) : null);
+        }
+        if (message == null && entry.thrown().isEmpty() && !finder.clientText.isInReach()
+                && UnknownComplaints.isOne(entry, from)) {
+            complaints.accept(run, entry, from, stamp, Burst.Key.of(entry, from, null, null));
         }
         finder.clientText.accept(entry, from, burst);
     }

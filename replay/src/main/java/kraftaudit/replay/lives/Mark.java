@@ -1,5 +1,6 @@
 package kraftaudit.replay.lives;
 
+import java.util.List;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.LogTime;
@@ -28,6 +29,6 @@ sealed interface Mark {
     }
 
     /** What a run that begins with a start, or continues one, knows about its process. */
-    record Facts(LogTime time, LogLine line, Run run) implements Mark {
+    record Facts(LogTime time, LogLine line, Run run, List<LogEvent> complaints) implements Mark {
     }
 }

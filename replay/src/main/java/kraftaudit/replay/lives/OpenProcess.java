@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
@@ -27,6 +28,7 @@ final class OpenProcess {
     private final LogTime first;
     private final LogLine line;
     private final List<LogEvent> events = new ArrayList<>();
+    private final List<LogEvent> unknownComplaints = new ArrayList<>();
     private final Set<String> seen = new LinkedHashSet<>();
     private final Set<String> incarnations = new LinkedHashSet<>();
     private final LogLoading loading = new LogLoading();
@@ -48,6 +50,7 @@ final class OpenProcess {
             settings = run.settings == null ? settings : Optional.of(run.settings);
             jarRelease = run.jarRelease.isEmpty() ? jarRelease : Optional.of(run.jarRelease);
             loading.add(run.loading);
+            unknownComplaints.addAll(facts.complaints());
             Optional.ofNullable(run.controllerIncarnation).ifPresent(incarnations::add);
             return;
         }
@@ -116,7 +119,12 @@ final class OpenProcess {
         Optional<Startup> startup = startSeen() && !has(Life.READY) ? Optional.of(loading.startup(has(Life.REGISTERED)))
             : Optional.empty();
         return new KafkaProcess(startSeen(), first, line, last, firstOf(Life.READY).map(LogEvent::first), release,
-            List.copyOf(incarnations), settings, ending, startup);
+            List.copyOf(incarnations), settings, ending, startup, succeeded ? List.of() : reported());
+    }
+
+    private List<LogEvent> reported() {
+        return Stream.concat(events.stream(), unknownComplaints.stream())
+            .filter(event -> event.role() != Role.LIFE && !event.role().isFatal()).toList();
     }
 
     Optional<Ending> statedEnding() {

@@ -22,6 +22,7 @@ final class Run {
     final LogLine line;
     final Stamp first;
     final List<Burst> bursts = new ArrayList<>();
+    final List<Burst> unknownComplaints = new ArrayList<>(0);
     final CallSpells spells = new CallSpells();
     final LogEnds ends = new LogEnds();
     final RaftLines raft = new RaftLines();

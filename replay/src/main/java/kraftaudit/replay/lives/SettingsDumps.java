@@ -1,6 +1,9 @@
 package kraftaudit.replay.lives;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -8,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.settings.ComparableSettings;
 import kraftaudit.reader.settings.Shape;
 
 /** Takes the harmless keys from the dumps of settings in one file. */
@@ -23,10 +27,12 @@ final class SettingsDumps {
         + "|controller\\.quorum\\.auto\\.join\\.enable|remote\\.log\\.storage\\.system\\.enable|auto\\.create\\.topics\\.enable");
     private static final Set<String> KEYS = ServerSettings.KEYS.stream().filter(NEEDED.asMatchPredicate())
         .collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> HARMLESS = Set.copyOf(ServerSettings.KEYS);
     private static final String EQUALS = " = ";
 
     /** Nearly all processes of a node print the same dump, and then share the result. */
     private String lastDump = "";
+    private Set<String> lastKeys = Set.of();
     private Optional<ServerSettings> lastSettings = Optional.empty();
 
     /** Empty if it has none of the keys. */
@@ -35,23 +41,27 @@ final class SettingsDumps {
         if (dump.equals(lastDump)) {
             return lastSettings;
         }
-        SortedMap<String, String> kept = new TreeMap<>();
+        Map<String, String> printed = new HashMap<>();
         for (String line : dump.split("\n")) {
             int equals = line.indexOf(EQUALS);
-            String key = equals < 0 ? "" : line.substring(0, equals).strip();
-            String value = KEYS.contains(key) ? line.substring(equals + EQUALS.length()).strip() : "null";
-            if (!value.equals("null")) {
-                kept.putIfAbsent(key.intern(), Shape.kept(key, asProperty(value)).intern());
+            if (equals >= 0 && ComparableSettings.isDefined(line.substring(0, equals).strip(), HARMLESS::contains)) {
+                String value = line.substring(equals + EQUALS.length()).strip();
+                printed.putIfAbsent(line.substring(0, equals).strip(), asProperty(value));
             }
         }
+        lastKeys = lastKeys.equals(printed.keySet()) ? lastKeys : Set.copyOf(printed.keySet());
+        printed.values().removeIf("null"::equals);
+        SortedMap<String, String> kept = new TreeMap<>();
+        KEYS.stream().filter(printed::containsKey).forEach(key -> kept.put(key, Shape.kept(key, printed.get(key)).intern()));
         lastDump = dump;
-        lastSettings = kept.isEmpty() ? Optional.empty() : Optional.of(new ServerSettings(kept, ServerSettings.Form.TEXT_LOG));
+        lastSettings = kept.isEmpty() ? Optional.empty() : Optional.of(new ServerSettings(kept, ServerSettings.Form.TEXT_LOG,
+            Collections.emptySortedMap(), Optional.empty(), ComparableSettings.of(printed, lastKeys, HARMLESS::contains)));
         return lastSettings;
     }
 
     /** A dump prints a list as {@code [a, b]}. */
     private static String asProperty(String value) {
-        boolean isList = value.startsWith("[") && value.endsWith("]");
+        boolean isList = value.startsWith("[") && value.endsWith("]") && !value.equals("[hidden]");
         return isList ? value.substring(1, value.length() - 1).replace(", ", ",") : value;
     }
 }

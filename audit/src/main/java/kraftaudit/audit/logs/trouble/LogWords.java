@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.catalogue.Cleaner;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KnownMessage;
@@ -95,6 +96,27 @@ public final class LogWords {
     public static String cause(LogEvent event) {
         boolean general = event.is("START_FAILED") && event.exception().isPresent();
         return event.reason().isPresent() || general ? reason(event).orElseThrow() : event(event);
+    }
+
+    /** The root exception of an event in Kafka's own words, unless ours have the values that those hide. */
+    public static String deepest(LogEvent event) {
+        Optional<String> message = event.exception().map(LogWords::firstSentence);
+        boolean hasTypedValues = event.reason().isPresent()
+            && event.fields().keySet().stream().anyMatch(one -> one != Field.TEXT);
+        if (message.isEmpty() || event.exception().get().message().contains(Cleaner.HIDDEN) && hasTypedValues) {
+            return cause(event);
+        }
+        return event.exception().get().type() + (message.get().isEmpty() ? "" : ": " + message.get());
+    }
+
+    /** What an entry says, also if the catalogue does not know it. */
+    public static String complaint(LogEvent event) {
+        return event.known().isPresent() ? event(event) : event.field(Field.TEXT).map(LogWords::withoutFullStop)
+            .orElseGet(() -> unknown(event));
+    }
+
+    private static String firstSentence(RootException root) {
+        return withoutFullStop(root.message().split("\\. (?=[A-Z])", 2)[0]);
     }
 
     /** Whether {@link #cause} is the name and the message of an exception. */
@@ -199,7 +221,7 @@ public final class LogWords {
             return Optional.empty();
         }
         RootException root = event.exception().get();
-        String message = withoutFullStop(root.message().split("\\. (?=[A-Z])", 2)[0]);
+        String message = firstSentence(root);
         String where = root.type() + (root.thrownIn().isEmpty() ? "" : " in " + root.thrownIn());
         if (!sentence.toLowerCase(Locale.ROOT).contains(message.toLowerCase(Locale.ROOT))) {
             return Optional.of(where + ": " + message);
