@@ -1,6 +1,5 @@
 package kraftaudit.replay.lives;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -61,7 +60,7 @@ final class RaftLines {
             LogTime last = clock.time(run, run.last);
             long covered = end.map(line -> line.time().millis()).orElse(Long.MIN_VALUE);
             if (end.isEmpty() || Rotation.mayHideFile(end.get().line().file(), run.line.file(),
-                Duration.ofMillis(first.millis() - covered), files)) {
+                end.get().time(), first, files)) {
                 end.ifPresent(gaps::add);
                 gaps.add(new NodeLog.RaftLine(first, run.line, RaftMessage.Break.GAP, false));
             }

@@ -1,35 +1,60 @@
 package kraftaudit.replay.lives;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kraftaudit.replay.cluster.LogTime;
 
 /** Decides from the names and times of a node's text logs whether a rotated file may be missing between two others. */
 final class Rotation {
-    private static final Pattern BY_MINUTE = Pattern.compile("\\.[0-9]{4}(-[0-9]{2}){4}(\\.[a-z]+)?$");
-    private static final Pattern BY_SIZE = Pattern.compile("(.*\\.log\\.)([0-9]{1,3})(\\.[a-z]+)?");
+
+    private static final Pattern BY_TIME = Pattern.compile("\\.[0-9]{4}((?:-[0-9]{2}){2,4})(\\.[a-z]+)?$");
+    private static final List<Duration> PERIODS = List.of(Duration.ofDays(1), Duration.ofHours(1), Duration.ofMinutes(1));
+    /** cp-ansible numbers the files of each day anew. */
+    private static final Pattern BY_SIZE = Pattern.compile(
+        "(.*\\.log\\.([0-9]{4}(?:-[0-9]{2}){2,3}\\.)?)([0-9]{1,3})(\\.[a-z]+)?");
+    /** An idle controller logs only its checkpoint, a moment after an hour has passed. */
+    private static final Duration IDLE = Duration.ofMinutes(61);
 
     private Rotation() {
     }
 
     /**
-     * @param silence between the last line of the earlier file and the first line of the later one
-     * @param all     the names of all of the node's files
+     * @param last  the last line of the earlier file
+     * @param first the first line of the later one
+     * @param all   the names of all of the node's files
      */
-    static boolean mayHideFile(String earlier, String later, Duration silence, Set<String> all) {
-        // By default, Kafka begins a new server.log every hour.
-        boolean isByMinute = !earlier.equals(later) && BY_MINUTE.matcher(earlier).find();
-        if (silence.compareTo(isByMinute ? Duration.ofMinutes(1) : Duration.ofHours(1)) > 0) {
-            return true;
-        }
-        Matcher one = BY_SIZE.matcher(earlier);
-        if (silence.isNegative() || !one.matches()) {
+    static boolean mayHideFile(String earlier, String later, LogTime last, LogTime first, Set<String> all) {
+        Duration silence = Duration.ofMillis(first.millis() - last.millis());
+        if (silence.isNegative()) {
             return false;
         }
-        Matcher next = BY_SIZE.matcher(later);
-        if (next.matches()) {
+        Matcher numbered = BY_SIZE.matcher(earlier);
+        if (numbered.matches()) {
+            return !earlier.equals(later) && skipsNumber(numbered, BY_SIZE.matcher(later), silence, all);
+        }
+        // By default, Kafka begins a new server.log every hour.
+        Matcher dated = BY_TIME.matcher(earlier);
+        if (!dated.find()) {
+            return silence.compareTo(Duration.ofHours(1)) > 0;
+        }
+        long period = PERIODS.get(dated.group(1).length() / "-00".length() - 2).toMillis();
+        boolean skipsPeriod = (last.written() + silence.toMillis()) / period - last.written() / period > 1;
+        return skipsPeriod && !earlier.equals(later);
+    }
+
+    private static boolean skipsNumber(Matcher one, Matcher next, Duration silence, Set<String> all) {
+        if (next.matches() && Objects.equals(one.group(2), next.group(2))) {
             return Math.abs(number(one) - number(next)) > 1;
+        }
+        if (silence.compareTo(IDLE) > 0) {
+            return true;
+        }
+        if (one.group(2) != null) {
+            return next.matches() && number(next) > 1;
         }
         // The newest rotated file has the number 1 in Log4j 1, and the highest number in Log4j 2.
         return number(one) > 1 && all.stream().map(BY_SIZE::matcher).filter(Matcher::matches)
@@ -37,6 +62,6 @@ final class Rotation {
     }
 
     private static int number(Matcher name) {
-        return Integer.parseInt(name.group(2));
+        return Integer.parseInt(name.group(3));
     }
 }
