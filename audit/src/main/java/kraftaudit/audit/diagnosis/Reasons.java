@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.FirstSentences;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.meaning.RuleId;
 
 /** Chooses the sentences below a headline. Each trouble in a diagnosis gets a sentence before any gets its details. */
 final class Reasons {
@@ -33,11 +34,19 @@ final class Reasons {
     static List<String> related(List<Group.Member> ranked) {
         List<Group.Member> told = new ArrayList<>(List.of(ranked.get(0)));
         for (Group.Member member : ranked) {
-            if (member.assessment().role() != Assessment.Role.DETAIL && told.stream().noneMatch(member::isLike)) {
+            if (member.assessment().role() != Assessment.Role.DETAIL && told.stream().noneMatch(member::isLike)
+                    && !isOvercome(member, ranked.get(0))) {
                 told.add(member);
             }
         }
         return told.stream().map(member -> member.assessment().summary()).distinct().skip(1).limit(MOST).toList();
+    }
+
+    /** An error after which the same node started well must not read as a part of its present failure. */
+    private static boolean isOvercome(Group.Member member, Group.Member lead) {
+        return lead.assessment().urgency().isPressing() && member.assessment().urgency() == Urgency.OVER
+            && member.assessment().nodes().equals(lead.assessment().nodes())
+            && member.finding().filter(finding -> RuleId.H10.is(finding.ruleId())).isPresent();
     }
 
     /** @param ranked the first one gives the headline */

@@ -15,6 +15,7 @@ import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Symptoms;
 import kraftaudit.audit.logs.trouble.Tale;
+import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.Names;
@@ -95,8 +96,8 @@ public final class LogsText {
         first.cause().ifPresent(cause -> {
             page.line(2, 9, "Where  " + cause.line());
             LogWords.exceptionBeyond(story.sentences(), cause).ifPresent(words -> page.line(2, 9, "Trace  " + words));
-            Optional<KnownMessage> known = cause.known().filter(entry -> !entry.means().isEmpty() && !lacksTrace(cause));
-            known.ifPresent(entry -> page.line(2, 9, "Means  " + entry.means()));
+            LogWords.meaning(cause).filter(any -> !lacksTrace(cause)).ifPresent(means -> page.line(2, 9, "Means  " + means));
+            NodeFacts.complaintsBeforeGivingUp(first.node(), cause).forEach(words -> page.line(2, 9, "Before " + words));
         });
         advice(first).ifPresent(advice -> page.line(2, 9, "Do     " + advice));
         Map<Boolean, List<LogTrouble>> bySymptom = logs.trouble().stream().skip(1)

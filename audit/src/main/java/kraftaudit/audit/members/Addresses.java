@@ -180,7 +180,8 @@ final class Addresses {
 
     private boolean failsWhileRunning(int id) {
         long lastRecord = machines.of(id).map(machine -> machine.copy().lastTime()).orElse(-1L);
-        boolean isAlive = !lines.isUnreachable(id, lastRecord + SETTLES_MS) || lines.seeksLeader(id);
+        boolean isAlive = !lines.isUnreachable(id, lastRecord + SETTLES_MS) || lines.seeksLeader(id)
+            || lines.goesOnAfter(id, lastRecord + 2 * SETTLES_MS);
         return isAlive && lines.started(id) > 0 && lines.isUnreachable(id, lines.started(id) + SETTLES_MS);
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.settings.NodeSettings;
@@ -99,6 +100,16 @@ record Limits(Members members, Route route) {
         return String.join(" ", sentences);
     }
 
+    private String correction(Move move, String who) {
+        if (!first().voters().equals(route.target().voters()) || move.nodes().size() > 1) {
+            return "correct the settings of " + who;
+        }
+        List<String> lines = new SettingLines(members, move, move.member(), new PlannedAddresses(members.addresses(), Map.of()))
+            .configured().lines().stream().filter(line -> line.startsWith(Addresses.VOTERS + "=")).toList();
+        return "correct the settings of " + who + lines.stream().map(line -> " to " + line + ", and start Kafka with them")
+            .findFirst().orElse("");
+    }
+
     private Optional<String> change(Move move) {
         String who = members.name(move.before(), move.nodes());
         List<Integer> voters = move.after().voters();
@@ -109,8 +120,7 @@ record Limits(Members members, Route route) {
             case MAKE_DYNAMIC -> "raise kraft.version to 1";
             case UNREGISTER -> "unregister controller " + move.member().id();
             case RESTORE_ADDRESS -> "make the old address of " + who + " work again";
-            case CONFIGURE -> members.concerned(Concern.Type.values()).containsAll(move.nodes())
-                ? "correct the settings of " + who : null;
+            case CONFIGURE -> members.concerned(Concern.Type.values()).containsAll(move.nodes()) ? correction(move, who) : null;
             default -> voters.equals(move.before().voters()) ? null : "restart all nodes, the leader last, with the static "
                 + Names.nodes("voter", voters);
         });

@@ -19,6 +19,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.AwayAtEnd;
@@ -75,6 +76,24 @@ public final class MemberAdvice {
         of(members).ifPresent(assessment -> verdict.broken(severity(members), Where.nowhere(), "", "", members.concerns().stream()
             .map(new ConcernWords(members)::of).map(ConcernWords.Told::what).collect(Collectors.joining("; ")),
             List.of(assessment)));
+        if (members.concerns().isEmpty()) {
+            members.quorum().flatMap(quorum -> withoutBootstrapServer(members, quorum)).ifPresent(latent -> verdict.broken(
+                Severity.NOTE, Where.nowhere(), "", "", members.name(latent.nodes()) + " cannot find the next leader",
+                List.of(latent)));
+        }
+    }
+
+    /** An observer asks only its last leader and its bootstrap servers, so it follows until that leader is gone. */
+    private static Optional<Assessment> withoutBootstrapServer(Members members, Quorum quorum) {
+        List<Integer> ids = quorum.ids(member -> member.role() == Member.Role.CONTROLLER && member.isRunning()
+            && member.has(Member.Trait.WRONG_ADDRESSES));
+        if (ids.isEmpty() || !quorum.isDynamic() || quorum.phase() != Phase.LED) {
+            return Optional.empty();
+        }
+        return Optional.of(Assessment.of(Urgency.AT_RISK, MemberAdvice.class, IncidentWords.sentence(members.name(ids)
+                + " cannot find the next leader, because " + Addresses.SERVERS + " names no voter"))
+            .about(ids).blaming(new Blame(CauseKind.SETTING, ids)).needs(Action.of(Action.Type.CHANGE_SETTING, ids,
+                "Put the addresses of " + members.name(quorum.voters()) + " into " + Addresses.SERVERS + ".")));
     }
 
     /** A voter may have been stopped on purpose, or copied early. It has failed if it was killed or cannot be reached. */

@@ -18,8 +18,13 @@ import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.NodeEnd;
 
-/** The fatal error of a node's last process, and what that process repeated most before its log ends. */
-final class Complaints {
+/**
+ * The fatal error of a node's last process, and what that process repeated most before its log ends.
+ *
+ * @param lastRecord the time of the last record in the node's metadata log; negative without one
+ * @param stopped    the nodes that are known to be down
+ */
+record Complaints(KafkaProcess process, Optional<ServerSettings> settings, long lastRecord, List<Integer> stopped) {
 
     /** A complaint is over if it was not repeated for this long. Connections take up to 30 seconds to time out. */
     private static final long RECENT_MS = 45_000;
@@ -28,32 +33,38 @@ final class Complaints {
     /** A node that works can fail twice at something while another one restarts. */
     private static final int FEWEST_REPEATS = 3;
 
-    private final NodeFiles node;
-    private final KafkaProcess process;
-
-    private Complaints(NodeFiles node, KafkaProcess process) {
-        this.node = node;
-        this.process = process;
+    record Said(NodeFact.Kind kind, LogEvent event, String text) {
     }
 
     static List<NodeFact> of(NodeFiles node) {
-        return node.process().map(process -> new Complaints(node, process).facts()).orElse(List.of());
+        return node.process().map(process -> new Complaints(process, node.settings().map(NodeFiles.Source::settings),
+                node.copy().map(NodeCopy::lastTime).orElse(-1L), ClusterEnd.of(node.analysis()).in(NodeEnd.State.DOWN)))
+            .stream().flatMap(complaints -> complaints.said().stream()).map(said -> node.fact(said.kind(), said.event().kind(),
+                said.text(), said.event().count(), List.of(said.event().line().toString()))).toList();
     }
 
-    private List<NodeFact> facts() {
-        Optional<LogEvent> fatal = node.failure().flatMap(Ending::stated);
+    private Optional<Ending> failure() {
+        return process.ending().filter(Ending::isFailure);
+    }
+
+    private boolean hasFailed() {
+        return failure().isPresent() || process.startup().isPresent();
+    }
+
+    List<Said> said() {
+        Optional<LogEvent> fatal = failure().flatMap(Ending::stated);
         if (fatal.isEmpty()) {
             return mostRepeated();
         }
         boolean gaveUp = Meaning.of(fatal.get()).is(Meaning.Trait.VAGUE);
         LogEvent deepest = gaveUp || fatal.get().exception().isPresent() ? fatal.get()
-            : node.failure().flatMap(Ending::cause).orElseThrow();
-        NodeFact error = fact(NodeFact.Kind.FATAL_ERROR, deepest, gaveUp ? LogWords.cause(deepest) : LogWords.deepest(deepest));
+            : failure().flatMap(Ending::cause).orElseThrow();
+        Said error = new Said(NodeFact.Kind.FATAL_ERROR, deepest, gaveUp ? LogWords.cause(deepest) : LogWords.deepest(deepest));
         return Stream.concat(Stream.of(error), gaveUp ? mostRepeated().stream() : Stream.empty()).toList();
     }
 
     /** That a node waits says less than what it fails at. A complaint about several addresses is listed for each. */
-    private List<NodeFact> mostRepeated() {
+    private List<Said> mostRepeated() {
         List<LogEvent> ranked = process.reported().stream().filter(event -> isComplaint(event) && isOngoing(event))
             .sorted(Comparator.comparing(this::explainsFailure).thenComparing(Complaints::isSpecific)
                 .thenComparingLong(LogEvent::count).reversed()).toList();
@@ -66,11 +77,12 @@ final class Complaints {
             .sorted(Comparator.comparing(event -> event.peer().isEmpty()))
             .forEach(event -> byTarget.putIfAbsent(event.field(Field.ADDRESS).or(event::peer).orElse(""), event));
         return byTarget.values().stream().sorted(Comparator.comparing(this::isAboutStoppedNode))
-            .map(event -> fact(NodeFact.Kind.COMPLAINT, event, LogWords.complaint(event) + configuredAddress(event))).toList();
+            .map(event -> new Said(NodeFact.Kind.COMPLAINT, event, LogWords.complaint(event) + configuredAddress(event)))
+            .toList();
     }
 
     private boolean explainsFailure(LogEvent event) {
-        return node.failure().flatMap(Ending::before).filter(before -> before.kind().equals(event.kind())).isPresent();
+        return failure().flatMap(Ending::before).filter(before -> before.kind().equals(event.kind())).isPresent();
     }
 
     private static boolean isSpecific(LogEvent event) {
@@ -79,7 +91,7 @@ final class Complaints {
     }
 
     private boolean isComplaint(LogEvent event) {
-        if (event.count() < (node.hasFailed() ? 2 : FEWEST_REPEATS) || event.mayBeForged() || Meaning.Trait.SINGLE.isIn(event)) {
+        if (event.count() < (hasFailed() ? 2 : FEWEST_REPEATS) || event.mayBeForged() || Meaning.Trait.SINGLE.isIn(event)) {
             return false;
         }
         if (event.known().isEmpty()) {
@@ -93,11 +105,11 @@ final class Complaints {
     private boolean isOngoing(LogEvent event) {
         long end = process.last().millis();
         if (process.ending().isEmpty() && event.last().utc().isPresent()) {
-            end = Math.max(end, node.copy().map(NodeCopy::lastTime).orElse(end));
+            end = Math.max(end, lastRecord);
         }
         // A node that has not repeated a complaint for several of its intervals has got over it.
         long interval = (event.last().millis() - event.first().millis()) / (event.count() - 1);
-        long patience = node.hasFailed() ? RECENT_MS : RETRY_MS + MISSED_REPEATS * interval;
+        long patience = hasFailed() ? RECENT_MS : RETRY_MS + MISSED_REPEATS * interval;
         return end - event.last().millis() <= patience && event.last().compareTo(process.ready().orElse(process.first())) >= 0;
     }
 
@@ -106,25 +118,20 @@ final class Complaints {
     }
 
     private boolean isAboutStoppedNode(LogEvent event) {
-        return ClusterEnd.of(node.analysis()).in(NodeEnd.State.DOWN).stream()
-            .anyMatch(id -> event.peer().equals(Optional.of(id.toString())));
+        return stopped.stream().anyMatch(id -> event.peer().equals(Optional.of(id.toString())));
     }
 
     /** Some lines name only the id of a node. The caller's settings say where it looks for that one. */
     private String configuredAddress(LogEvent event) {
-        if (event.field(Field.NODE).isEmpty() || event.field(Field.ADDRESS).isPresent() || node.settings().isEmpty()) {
+        if (event.field(Field.NODE).isEmpty() || event.field(Field.ADDRESS).isPresent() || settings.isEmpty()) {
             return "";
         }
-        ServerSettings settings = node.settings().get().settings();
         if (event.peer().isEmpty()) {
-            List<String> servers = settings.list("controller.quorum.bootstrap.servers");
+            List<String> servers = settings.get().list("controller.quorum.bootstrap.servers");
             return servers.isEmpty() ? "" : "; its bootstrap servers are " + String.join(",", servers);
         }
-        return settings.list("controller.quorum.voters").stream().filter(voter -> voter.startsWith(event.peer().get() + "@"))
+        return settings.get().list("controller.quorum.voters").stream()
+            .filter(voter -> voter.startsWith(event.peer().get() + "@"))
             .findFirst().map(voter -> "; controller.quorum.voters has " + voter).orElse("");
-    }
-
-    private NodeFact fact(NodeFact.Kind kind, LogEvent event, String text) {
-        return node.fact(kind, event.kind(), text, event.count(), List.of(event.line().toString()));
     }
 }

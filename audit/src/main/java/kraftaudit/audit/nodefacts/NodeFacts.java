@@ -5,7 +5,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.NodeLog;
 
 /** Chooses the nodes in trouble, and gathers their facts. */
 public final class NodeFacts {
@@ -39,13 +45,24 @@ public final class NodeFacts {
         List<NodeFact> changes = Changes.of(node);
         List<String> changed = changes.stream().map(NodeFact::subject).toList();
         List<NodeFact> facts = new ArrayList<>(Complaints.of(node));
-        facts.addAll(changes);
+        String logged = facts.stream().map(NodeFact::text).collect(Collectors.joining(" "));
+        changes.stream().sorted(Comparator.comparing(change -> !logged.contains(change.subject()))).forEach(facts::add);
         Differences.of(node, healthy).stream().filter(fact -> !changed.contains(fact.subject())).forEach(facts::add);
         return facts;
     }
 
-    /** Whether anything on a node has changed since its last good start. */
-    public static boolean hasChanged(Analysis analysis, int id) {
-        return NodeFiles.of(analysis).stream().anyMatch(node -> node.id() == id && !Changes.of(node).isEmpty());
+    /** Whether a node's last start failed, and something has changed since its last good one. */
+    public static boolean failsSinceChange(Analysis analysis, int id) {
+        return NodeFiles.of(analysis).stream().filter(node -> node.id() == id)
+            .filter(node -> node.failure().filter(end -> end.kind() == Ending.Kind.FAILED_START).isPresent())
+            .anyMatch(node -> !Changes.of(node).isEmpty());
+    }
+
+    /** From a text log alone: what its last process repeated most, if that ended with this error and it says no more. */
+    public static List<String> complaintsBeforeGivingUp(NodeLog log, LogEvent error) {
+        return log.current().filter(process -> process.ending().flatMap(Ending::cause).equals(Optional.of(error))).stream()
+            .flatMap(process -> new Complaints(process, log.settings(), -1, List.of()).said().stream())
+            .filter(said -> said.kind() == NodeFact.Kind.COMPLAINT)
+            .map(said -> said.text() + " (" + LogWords.times(said.event().count()) + ", " + said.event().line() + ")").toList();
     }
 }

@@ -53,10 +53,10 @@ public final class AnswersText {
             .orElseGet(() -> render(answers, paths, style, choices.get(0), true));
     }
 
-    /** @param tight whether to leave the routine and the changes to {@code --details}, and to join rows with one name */
+    /** @param tight whether to leave what is over or routine to {@code --details}, and to join rows with one name */
     private static String render(Answers answers, String paths, Style style, FactsText facts, boolean tight) {
         Page page = new Page(style);
-        TriageText.write(page, answers, paths, false, false, facts);
+        TriageText.writeFirstScreen(page, answers, paths, facts, tight);
         for (int i = 0; i < answers.clusters().size(); i++) {
             ClusterAnswers cluster = answers.clusters().get(i);
             page.heading(heading(answers, i) + Overview.period(cluster.overview().coverage()).map(period -> ", " + period)

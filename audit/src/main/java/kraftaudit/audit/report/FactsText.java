@@ -47,7 +47,7 @@ record FactsText(List<NodeFact> shown, int left) {
         String message = fact.text().replaceFirst("^\\w+: ", "").toLowerCase(Locale.ROOT);
         return fact.kind() == NodeFact.Kind.FATAL_ERROR && answers.triage().certain().stream().limit(1)
             .anyMatch(first -> first.nodes().containsAll(fact.nodes())
-                && (first.summary() + first.shortWhy()).toLowerCase(Locale.ROOT).contains(message));
+                && (first.summary() + first.shortWhy() + first.related()).toLowerCase(Locale.ROOT).contains(message));
     }
 
     void write(Page page) {

@@ -33,20 +33,27 @@ public final class TriageText {
      * @param details whether to list every diagnosis, each with its cause
      */
     public static void write(Page page, Answers answers, String paths, boolean details) {
-        write(page, answers, paths, details, details, details ? FactsText.all(answers) : FactsText.choices(answers).get(0));
+        upToPlan(page, answers, paths, details, details ? FactsText.all(answers) : FactsText.choices(answers).get(0));
+        further(page, answers, details, FURTHER);
     }
 
     /** The same with the whole explanation of the first diagnosis, for somebody who is about to follow the plan. */
     public static void writeExplained(Page page, Answers answers, String paths) {
-        write(page, answers, paths, true, false, FactsText.choices(answers).get(0));
+        upToPlan(page, answers, paths, true, FactsText.choices(answers).get(0));
+        further(page, answers, false, FURTHER);
     }
 
-    static void write(Page page, Answers answers, String paths, boolean wholeWhy, boolean details, FactsText facts) {
+    /** @param tight whether to only count the further diagnoses that ask for no action */
+    static void writeFirstScreen(Page page, Answers answers, String paths, FactsText facts, boolean tight) {
+        upToPlan(page, answers, paths, false, facts);
+        further(page, answers, false, tight ? 0 : FURTHER);
+    }
+
+    private static void upToPlan(Page page, Answers answers, String paths, boolean wholeWhy, FactsText facts) {
         lead(page, answers);
         answers.triage().certain().stream().findFirst().ifPresent(first -> why(page, first, wholeWhy));
         facts.write(page);
         plan(page, answers.triage(), paths);
-        further(page, answers, details);
     }
 
     /** The summary of the first diagnosis behind its urgency, or that no problem was found. */
@@ -118,14 +125,14 @@ public final class TriageText {
         return diagnosis.urgency().isPressing() || possibleLoss;
     }
 
-    private static void further(Page page, Answers answers, boolean details) {
+    private static void further(Page page, Answers answers, boolean details, int most) {
         List<Diagnosis> others = answers.triage().certain().stream().skip(1).toList();
         if (others.isEmpty()) {
             return;
         }
-        boolean all = details || others.size() <= FURTHER + 1;
+        boolean all = details || others.size() <= most + 1;
         Map<Boolean, List<Diagnosis>> byShown = IntStream.range(0, others.size()).boxed().collect(Collectors.partitioningBy(
-            i -> all || i < FURTHER || isNeverFolded(others.get(i)), Collectors.mapping(others::get, Collectors.toList())));
+            i -> all || i < most || isNeverFolded(others.get(i)), Collectors.mapping(others::get, Collectors.toList())));
         List<Diagnosis> shown = byShown.get(true);
         int width = shown.stream().mapToInt(diagnosis -> diagnosis.urgency().label().length()).max().orElse(0) + 2;
         page.heading("Also");

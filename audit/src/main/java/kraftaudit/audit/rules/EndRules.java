@@ -10,6 +10,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.KafkaCommand;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
@@ -34,6 +35,7 @@ import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
@@ -197,7 +199,22 @@ final class EndRules {
         verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.AT_RISK, RootCause.own(EndRules.class, node.blame().kind()), IncidentWords.sentence(found))
             .about(ids).blaming(node.blame()).at(time)
-                .because(AbsenceWords.disk(node, nodes::name).stream().toList()).needs(next)));
+                .because(AbsenceWords.disk(node, nodes::name).stream().toList())
+                .because(AbsenceWords.grantedShutdown(node.last().orElseThrow(), nodes.name(ids)).stream().toList())
+                .needs(ifGoneForGood(nodes, node)).needs(next)));
+    }
+
+    /** A voter whose shutdown only the controller has logged may have been taken away on purpose. */
+    private static List<Action> ifGoneForGood(Nodes nodes, NodeHistory node) {
+        List<Integer> voters = nodes.quorum().voters();
+        List<Integer> ids = List.of(node.id());
+        if (!voters.contains(node.id()) || node.last().flatMap(Absence::reported).filter(line -> line.is("SHUTDOWN_APPROVED"))
+                .isEmpty()) {
+            return List.of();
+        }
+        return List.of(Action.of(Action.Type.CHECK, IncidentWords.sentence(nodes.name(ids) + " still counts as one of "
+            + voters.size() + " voters") + " If it is gone for good, follow this command's plan instead.")
+            .tool("plan", "--voters " + new Purpose.Recovery(Ids.minus(voters, ids)).ids()));
     }
 
     /** Whether the metadata log, {@code collect} or the user says that a node did not end together with all others. */

@@ -269,6 +269,13 @@ final class IncidentAssessments {
             return Stream.concat(Stream.of(IncidentWords.sentence(name(stopped) + Names.verb(stopped.size(), "was", "were")
                 + " shut down")), unexplained().stream()).toList();
         }
+        Optional<Absence> unheard = analysis.absences().lostLeads().stream().filter(lost -> !lost.cause().isShown()
+            && incident.began() <= lost.notice().at().timestamp()
+            && lost.notice().at().timestamp() <= incident.until().timestamp()).findFirst();
+        if (unheard.flatMap(Absence::calls).isPresent()) {
+            return List.of("The leader, " + name(List.of(unheard.get().node())) + ", froze or was cut off: requests to it timed "
+                + "out (" + unheard.get().calls().get().line() + ").");
+        }
         boolean stalled = !incident.absences().isEmpty() && incident.absences().stream().allMatch(Absence::isStall);
         String what = stalled ? "Kafka kept running, and the files do not show why its heartbeats stopped."
             : "The files do not show the cause.";

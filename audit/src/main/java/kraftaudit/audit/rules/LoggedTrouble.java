@@ -30,6 +30,7 @@ import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.logs.trouble.Troubles;
 import kraftaudit.audit.members.MemberSymptoms;
 import kraftaudit.audit.members.Members;
+import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
@@ -261,12 +262,21 @@ final class LoggedTrouble {
             return assessment;
         }
         if (!sameEvent.hasRepair(trouble)) {
+            assessment = assessment.needs(reviewOfChanges(trouble));
             Optional<UnresolvedVoters> unresolved = UnresolvedVoters.of(trouble, input.analysis());
             assessment = unresolved.isPresent() ? unresolved.get().explain(assessment, nodes)
                 : assessment.needs(advice(cause(trouble), urgency, assessment.nodes()));
         }
         boolean hasExited = urgency == Urgency.DOWN && trouble.kind() == Kind.DOWN;
         return hasExited ? assessment.needs(Action.start(assessment.nodes())) : assessment;
+    }
+
+    /** Without a known cause, a start with the same changes is likely to fail again. */
+    private List<Action> reviewOfChanges(LogTrouble trouble) {
+        return trouble.node().nodeId().stream().filter(any -> !trouble.blame().kind().isShown())
+            .filter(id -> NodeFacts.failsSinceChange(input.analysis(), id))
+            .mapToObj(id -> Action.of(Action.Type.CHECK, List.of(id), "Check first whether what changed since the last good "
+                + "start explains the error.")).toList();
     }
 
     /** A restart is a step of its own, so that the planner and the gate see it. */
@@ -316,7 +326,7 @@ final class LoggedTrouble {
             .map(words -> " The stack trace shows " + words + ".").orElse("");
         Optional<LogLine> earlier = trouble.endings().stream().findFirst().flatMap(Ending::cause)
             .filter(first -> !first.kind().equals(cause.kind())).map(LogEvent::line);
-        List<String> why = new ArrayList<>(cause.known().map(KnownMessage::means).filter(text -> !text.isEmpty())
+        List<String> why = new ArrayList<>(LogWords.meaning(cause)
             .filter(any -> !sameEvent.isExplainedByFiles(trouble)).stream().toList());
         // Details continue the headline, so they come before what the error means, unless they tell of later starts.
         boolean past = trouble.kind() == Kind.FAILED_EARLIER;
@@ -327,11 +337,17 @@ final class LoggedTrouble {
         long time = trouble.standstills().stream().mapToLong(Standstill::from).min().orElse(trouble.began().utc().orElse(-1));
         Assessment assessment = Assessment.of(urgency, rootCause, story.summary()).about(ids).at(time)
             .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList()).because(why)
-            .inShort(List.of(unknownFault(cause).or(() -> cause.known().map(KnownMessage::means).filter(why::contains)
+            .inShort(List.of(unknownFault(cause).or(() -> LogWords.meaning(cause).filter(why::contains)
+                .filter(any -> !isToldByTrace(cause) && !sameEvent.isNotInFiles(trouble))
                 .map(means -> FirstSentences.of(FirstSentences.ON_FIRST_SCREEN, List.of(means)).get(0)))
                 .map(means -> means.replaceFirst("\\.?$", "") + " (" + cause.line() + ").").orElse(citation)));
         return trouble.node().clusterId().isPresent() ? assessment
             : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");
+    }
+
+    /** The catalogue can only say to read the stack trace, and the screen has its deepest cause already. */
+    private static boolean isToldByTrace(LogEvent cause) {
+        return cause.exception().isPresent() && Set.of("START_FAILED", "FATAL_FAULT").contains(cause.kind());
     }
 
     /** The message of an exception that is too long for the headline says more than what any fatal fault means. */

@@ -11,6 +11,7 @@ import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.reader.batch.Run;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -43,12 +44,13 @@ final class SecondProcess {
         return process.first().compareTo(event.first()) <= 0 && event.first().compareTo(process.last()) <= 0;
     }
 
-    /** Whether records of an earlier epoch were written after the election. */
+    /** Whether records of an earlier epoch were written after the election. They can lie behind the damage. */
     private static boolean isIgnored(LogEvent election, Analysis analysis) {
         long epoch = election.field(Field.EPOCH).map(Long::parseLong).orElse(0L);
         long time = election.first().utc().orElse(Long.MAX_VALUE);
-        return analysis.cluster().series().current().stream().flatMap(copy -> copy.epochs().stream())
-            .anyMatch(span -> span.epoch() < epoch && span.lastTimestamp() > time);
+        return analysis.cluster().series().current().stream().flatMap(copy -> copy.scan().segments().stream())
+            .flatMap(segment -> segment.regions().stream())
+            .anyMatch(region -> region instanceof Run run && run.epoch() < epoch && run.lastTimestamp() > time);
     }
 
     private static Assessment assess(String name, List<Integer> node, KafkaProcess second, LogEvent portInUse) {

@@ -10,6 +10,9 @@ import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.copy.LogState;
 
 /** C07: Kafka parses bootstrap.checkpoint at every start, even when the log has long had a metadata.version of its own. */
@@ -24,8 +27,16 @@ final class BootstrapCheck {
             .filter(file -> file.file().kind() == FileKind.BOOTSTRAP_CHECKPOINT)
             .flatMap(file -> Stream.ofNullable(file.features().get(LogState.METADATA_VERSION)))
             .filter(level -> level > inLog && supports(Release.NEWEST, level))
-            .filter(level -> Releases.of(analysis, node.id()).possible().stream().noneMatch(own -> supports(own, level)))
+            .filter(level -> wasRefused(analysis, node, level)
+                || Releases.of(analysis, node.id()).possible().stream().noneMatch(own -> supports(own, level)))
             .findFirst().map(level -> problem(analysis, node, level, inLog));
+    }
+
+    /** A start that fails does not always print its release, which can be another than at the start before. */
+    private static boolean wasRefused(Analysis analysis, BrokerCopy node, int level) {
+        return analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().flatMap(KafkaProcess::ending)
+                .flatMap(Ending::cause).filter(cause -> cause.is("UNSUPPORTED_LEVEL")).flatMap(LogEvent::exception).stream())
+            .anyMatch(root -> root.message().matches(".*level " + level + "\\b.*"));
     }
 
     private static boolean supports(Release release, int level) {
@@ -33,8 +44,11 @@ final class BootstrapCheck {
     }
 
     private static Problem problem(Analysis analysis, BrokerCopy node, int level, int inLog) {
+        Releases known = Releases.of(analysis, node.id());
+        String release = known.possible().stream().anyMatch(own -> supports(own, level)) ? "the release of its last start"
+            : known.toString();
         Problem refusal = Problem.of(RuleId.C07.name(), Problem.Effect.REFUSES, node, "bootstrap.checkpoint has metadata.version "
-            + MetadataVersions.shown(level) + ", which " + Releases.of(analysis, node.id()) + " cannot read",
+            + MetadataVersions.shown(level) + ", which " + release + " cannot read",
             new DiskCommands(node, node.node().disks().get(0)).moveOut("bootstrap.checkpoint")
                 .repair("Move bootstrap.checkpoint aside. Only the first start of a cluster needs it"));
         return SettingsChecks.atItsNextStart(analysis, node, refusal.assessed(one -> one.because("A newer release wrote that "

@@ -107,10 +107,18 @@ public final class AbsenceWords {
                 .filter(any -> reported.isEmpty()).or(() -> reported.map(line -> log + " shows the pause (" + line + ")."));
             case CUT_OFF -> calls.map(line -> IncidentWords.sentence(node + " kept running, but requests between it and the "
                 + "other nodes failed (" + line + ")") + " The other nodes could still reach each other.");
+            case STOPPED -> grantedShutdown(absence, node);
             case SLOW_NETWORK -> calls.map(line -> "Several nodes could connect to the controllers, but got no answer in time ("
                 + line + ").");
             default -> Optional.empty();
         };
+    }
+
+    /** A sentence with the line in which a controller let a broker shut down. */
+    @SuppressWarnings("exports")
+    public static Optional<String> grantedShutdown(Absence absence, String node) {
+        return absence.reported().filter(event -> event.is("SHUTDOWN_APPROVED"))
+            .map(event -> IncidentWords.sentence(node + " asked the controller for a shutdown (" + event.line() + ")"));
     }
 
     private static String ofKill(Absence absence) {

@@ -1,11 +1,13 @@
 package kraftaudit.audit.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real Kafka wrote these captures. The note in each says what was done to the cluster, and what brought it back. */
 class DecidingFactTest {
@@ -29,6 +32,18 @@ class DecidingFactTest {
         grown-one-to-three | has split | froze
         grown-one-to-three | has split | server.properties of every controller
         roles-merged | DOWN > node id 100 instead of 1 > back to node 100 | out of later audits
+        roles-merged | Stored node id 100 > process.roles gained controller | Start
+        names-unresolved | Usual reason > cannot reach node 1 at kafka-1.kafka-headless.shop.svc.cluster.local | No problem
+        port-blocked | node 0 timed out > kafka-0.kafka-headless.shop.svc.cluster.local:23093 > firewall | kraft-audit logs
+        bad-endpoints-leader-lost | cannot reach node 2 at kafka-2.edge > --bootstrap-controller kafka-1:22093 | =kafka-1.edge
+        password-changed | listener.name.controller.plain.sasl.jaas.config is not the same as on nodes 0 and 1 | LoginModule
+        static-list-dropped | voters was 0@kafka-0 > is now not set > to controller.quorum.voters=0@kafka-0 | No problem
+        voter-scaled-away | Node 3 was shut down > controller.log > one of 4 voters > --voters 0,1,2 | do not show the cause
+        no-level-on-4 | Kafka was 3.9.1, and is now 4.1.1; the metadata log has no metadata.version | (hidden)
+        stale-bootstrap-latent | AT RISK Controller 7 > is 127.0.0.1:29205,127.0.0.1:29206, but > OVER | No problem
+        newer-bootstrap-2 | Move bootstrap.checkpoint aside > Start broker 2 | Run a release
+        started-twice-2 | Two Kafka processes wrote > Stop every Kafka process | another port
+        leader-frozen-briefly | controller 2, froze or was cut off | kept running
         """)
     void showsTheFact(String name, String inOrder, String never) {
         String said = Ran.run("audit", capture(name).toString()).flat();
@@ -38,6 +53,34 @@ class DecidingFactTest {
             assertTrue(from >= 0, part + " is missing or out of order in: " + said);
         }
         assertFalse(said.contains(never), said);
+    }
+
+    @Test
+    void logsShowsTheTimeoutsBeforeAStartGaveUp() {
+        String said = Ran.run("logs", capture("port-blocked").toString()).flat();
+        assertTrue(said.contains("a request to node 0 timed out") && !said.contains("kraft-audit logs"), said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSilenceOfAnIdleControllerIsNoGapButAMissingFileIs(boolean numbered, @TempDir Path folder) throws IOException {
+        Samples.copy(capture("idle-hours-are-no-gaps"), folder);
+        List<Path> ofOneHour = new ArrayList<>();
+        for (int node = 1; node <= 3; node++) {
+            for (int hour = 19; hour <= 23; hour++) {
+                Path file = folder.resolve("input/node" + node + "/logs/server.log.2027-01-01-" + hour);
+                Path named = numbered ? Files.move(file, file.resolveSibling("server.log.2027-01-01." + (hour - 18))) : file;
+                if (hour == 21) {
+                    ofOneHour.add(named);
+                }
+            }
+        }
+        assertEquals(0, Ran.run("check", "--strict", folder.toString()).code());
+        assertFalse(Ran.run("voters", "--changes", folder.toString()).flat().contains("gap"));
+        for (Path file : ofOneHour) {
+            Files.delete(file);
+        }
+        CausesTest.assertHas(Ran.run("voters", "--changes", folder.toString()).flat(), "gap");
     }
 
     @Test

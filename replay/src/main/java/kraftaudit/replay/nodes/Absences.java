@@ -99,8 +99,8 @@ public final class Absences {
     }
 
     /**
-     * What the metadata log alone shows. A process that is killed cannot fence its own broker, so one that does that and then
-     * hands over has shut down. The only voter has nobody to hand over to.
+     * What the files show without the node's own text log. A process that is killed cannot fence its own broker, so one that does
+     * that and then hands over has shut down. The only voter has nobody to hand over to.
      */
     private Absence untold(Absence open) {
         Notice notice = open.notice();
@@ -112,7 +112,17 @@ public final class Absences {
         if (notice.type() == Notice.Type.DOWN && notice.pause().isEmpty() && endsTerm) {
             return open.as(CauseKind.STOPPED);
         }
-        return Ends.ended(open, Optional.empty(), List.of());
+        return grantedShutdown(notice).map(granted -> open.reportedAs(CauseKind.STOPPED, granted))
+            .orElseGet(() -> Ends.ended(open, Optional.empty(), List.of()));
+    }
+
+    /** A broker that leads no partition is fenced as soon as it asks to stop, so only the controller's text log shows that. */
+    private Optional<LogEvent> grantedShutdown(Notice notice) {
+        return dated().flatMap(log -> log.events().stream())
+            .filter(event -> event.is("SHUTDOWN_APPROVED") && notice.type() == Notice.Type.DOWN && !event.mayBeForged())
+            .filter(event -> event.peer().equals(Optional.of(Integer.toString(notice.node()))))
+            .filter(event -> Stream.of(event.first(), event.last())
+                .anyMatch(time -> Math.abs(time.millis() - notice.time()) <= NodeStates.SAME_MOMENT_MS)).findFirst();
     }
 
     private boolean isOnlyLeader(int node) {
@@ -303,7 +313,8 @@ public final class Absences {
 
     private static boolean isTold(Absence absence) {
         return absence.cause().isShown() && absence.cause() != CauseKind.STOPPED || absence.ending().isPresent()
-            || absence.reported().isPresent() || !absence.failedStarts().isEmpty() || absence.cutStarts().isPresent();
+            || absence.reported().isPresent() || !absence.failedStarts().isEmpty() || absence.cutStarts().isPresent()
+            || absence.calls().isPresent();
     }
 
     private Absence explain(Absence open, NodeLog log) {

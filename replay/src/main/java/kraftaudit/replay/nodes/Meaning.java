@@ -21,7 +21,7 @@ public record Meaning(CauseKind cause, Map<Trait, Integer> traits, List<Remedy> 
 
     /** The head of the catalogue explains them. */
     public enum Trait {
-        SERIOUS, LASTING, DESTRUCTIVE, SINGLE, REFUSAL, ABOUT_PEER, UNRELATED, VAGUE, AMBIGUOUS, WAITS, NEW_LEADER;
+        SERIOUS, LASTING, DESTRUCTIVE, SINGLE, REFUSAL, ABOUT_PEER, UNRELATED, VAGUE, AMBIGUOUS, USUAL, WAITS, NEW_LEADER;
 
         /** Whether the text of an entry has it, or its exception. */
         public boolean isIn(LogEvent event) {

@@ -24,6 +24,7 @@ final class Stalls {
     static final long BEHIND_MS = 5_000;
     /** A leader that wakes up logs within this time what it has missed. */
     private static final long WAKING_MS = 3_000;
+    private static final long AT_ONCE_MS = 500;
     private static final long STRUGGLE_MS = 30_000;
     /** From Kafka 3.7 on, which is Confluent's 7.7, a leader that is cut off resigns by itself. */
     private static final Pattern NEVER_RESIGNS = Pattern.compile("[37]\\.[0-6]\\..*");
@@ -71,7 +72,18 @@ final class Stalls {
         Optional<FailedCalls> timeouts = resignation(open.lostTerm().orElseThrow(), log)
             .filter(event -> successor.leader() != open.node() && !isStruggle(event.first().millis()))
             .flatMap(event -> contacts.timeoutsAround(open.node(), successor, event.first().millis()));
-        return lateResignation(open, log).or(() -> timeouts.map(calls -> open.shownAs(CauseKind.CUT_OFF, calls))).orElse(open);
+        CauseKind cause = mayHaveFrozen(open.lostTerm().orElseThrow(), log) ? CauseKind.NOT_SHOWN : CauseKind.CUT_OFF;
+        return lateResignation(open, log).or(() -> timeouts.map(calls -> open.shownAs(cause, calls))).orElse(open);
+    }
+
+    /** A leader that logs no failed call, and follows its successor as soon as it resigns, can as well have just woken up. */
+    private static boolean mayHaveFrozen(Term term, NodeLog log) {
+        long resigned = resignation(term, log).map(event -> event.first().millis()).orElse(term.last());
+        boolean followedAtOnce = log.events().stream().filter(event -> event.is("FOUND_LEADER"))
+            .flatMap(event -> Stream.of(event.first(), event.last()))
+            .anyMatch(found -> Math.abs(found.millis() - resigned) <= AT_ONCE_MS);
+        return followedAtOnce && log.failedCalls().stream().noneMatch(calls -> calls.last().millis() > term.last()
+            && calls.first().millis() < resigned + WAKING_MS);
     }
 
     Reachability reach(Absence lostLead) {

@@ -23,6 +23,7 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.Meaning;
 
 /** Clauses and sentences for what text logs say. */
 public final class LogWords {
@@ -107,6 +108,12 @@ public final class LogWords {
             return cause(event);
         }
         return event.exception().get().type() + (message.get().isEmpty() ? "" : ": " + message.get());
+    }
+
+    /** What the catalogue says that an entry means. A reason that the entry itself does not show is labelled. */
+    public static Optional<String> meaning(LogEvent event) {
+        String label = Meaning.of(event).is(Meaning.Trait.USUAL) ? "Usual reason, not confirmed here: " : "";
+        return event.known().map(KnownMessage::means).filter(text -> !text.isEmpty()).map(label::concat);
     }
 
     /** What an entry says, also if the catalogue does not know it. */

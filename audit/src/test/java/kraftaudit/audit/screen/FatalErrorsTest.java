@@ -1,0 +1,79 @@
+package kraftaudit.audit.screen;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.nodefacts.NodeFact;
+import kraftaudit.audit.report.AnswersText;
+import kraftaudit.audit.report.Style;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+
+/**
+ * If a server.log ends with a fatal error, the first screen shows it. The errors are found as grep would find them, without the
+ * product's parser or its catalogue.
+ */
+class FatalErrorsTest {
+
+    private static final Pattern START = Pattern.compile("Log4jController.? MBean|Kafka Server started");
+    private static final Pattern FATAL = Pattern.compile("\\] (ERROR|FATAL) .*(Exiting Kafka|fatal fault|[Ff]atal error|Halting"
+        + "|Shutdown broker|Shutting down because)|^Exception in thread \"main\"");
+    private static final Pattern ERROR = Pattern.compile("\\] (ERROR|FATAL) |^Exception in thread");
+
+    @Test
+    void everyLastFatalErrorIsOnTheFirstScreen() throws Exception {
+        List<String> missed = new ArrayList<>();
+        int found = 0;
+        for (String archive : ScreenRulesTest.captures().toList()) {
+            Path capture = Captures.unpacked(Samples.all().resolveSibling(archive));
+            for (Path log : serverLogs(capture)) {
+                List<String> errors = lastErrors(capture, log);
+                Optional<Screen> screen = errors.isEmpty() ? Optional.empty() : AuditedFixtures.of(capture);
+                found += screen.isPresent() ? 1 : 0;
+                screen.filter(one -> !shows(one.answers(), errors)).ifPresent(any -> missed.add(archive + " " + errors.get(0)));
+            }
+        }
+        assertEquals(List.of(), missed, "of " + found);
+        assertTrue(found > 50, found + " logs end with a fatal error");
+    }
+
+    private static List<Path> serverLogs(Path capture) throws IOException {
+        try (Stream<Path> files = Files.walk(capture)) {
+            return files.filter(file -> file.endsWith("server.log")).toList();
+        }
+    }
+
+    /** The places of the errors since the last start, if one of them is fatal. */
+    private static List<String> lastErrors(Path capture, Path log) throws IOException {
+        List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+        List<String> places = new ArrayList<>();
+        for (int i = lines.size() - 1; i >= 0 && !START.matcher(lines.get(i)).find(); i--) {
+            if ((places.isEmpty() ? FATAL : ERROR).matcher(lines.get(i)).find()) {
+                places.add(capture.relativize(log) + ":" + (i + 1));
+            }
+        }
+        return places;
+    }
+
+    /** Nodes with the same error share a line, which cites only the first. So the text of that line counts too. */
+    private static boolean shows(Answers answers, List<String> errors) {
+        String screen = AnswersText.render(answers, "COPIES", Style.PLAIN).replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
+        Stream<String> said = answers.nodeFacts().stream().filter(fact -> fact.kind() == NodeFact.Kind.FATAL_ERROR)
+            .filter(fact -> !Collections.disjoint(fact.evidence(), errors)).map(fact -> fact.text().replaceFirst("^\\w+: ", ""));
+        return Stream.concat(errors.stream().map(place -> "(" + place + ")"), said)
+            .anyMatch(text -> screen.contains(text.toLowerCase(Locale.ROOT)));
+    }
+}
