@@ -109,13 +109,13 @@ class NodeFactsTest {
     }
 
     @Test
-    void manyDifferencesStillFitOnAScreen() throws Exception {
+    void manyChangesStillFitOnAScreen() throws Exception {
         append("node2/server.properties", Stream.of("queued.max.requests", "num.replica.fetchers", "num.partitions",
             "background.threads", "max.connections", "fetch.max.bytes", "message.max.bytes", "replica.fetch.max.bytes")
             .map(key -> key + "=4096").collect(Collectors.joining("\n")));
         Ran screen = Ran.run("audit", folder.toString());
         assertTrue(screen.lines().size() <= 40 && screen.flat().contains("more with `audit --details`"), screen.out());
-        assertEquals(9, facts("DIFFERS").size());
+        assertEquals(8, facts("CHANGED").size());
     }
 
     @Test

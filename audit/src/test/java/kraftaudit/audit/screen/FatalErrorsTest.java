@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +34,11 @@ class FatalErrorsTest {
         + "|Shutdown broker|Shutting down because)|^Exception in thread \"main\"");
     private static final Pattern ERROR = Pattern.compile("\\] (ERROR|FATAL) |^Exception in thread");
 
+    /** Two folders of these captures have one node id. The screen has one error for each id, and this finding for the other. */
+    private static final Map<String, String> EXPLAINED = Map.of(
+        "twin-of-the-leader/node19", "Two machines have acted as controller 1",
+        "block-never-lifted/second/node1", "node 1 is still blocked");
+
     @Test
     void everyLastFatalErrorIsOnTheFirstScreen() throws Exception {
         List<String> missed = new ArrayList<>();
@@ -43,11 +49,17 @@ class FatalErrorsTest {
                 List<String> errors = lastErrors(capture, log);
                 Optional<Screen> screen = errors.isEmpty() ? Optional.empty() : AuditedFixtures.of(capture);
                 found += screen.isPresent() ? 1 : 0;
-                screen.filter(one -> !shows(one.answers(), errors)).ifPresent(any -> missed.add(archive + " " + errors.get(0)));
+                screen.filter(one -> !shows(one.answers(), errors) && !explains(one.answers(), log))
+                    .ifPresent(any -> missed.add(archive + " " + errors.get(0)));
             }
         }
         assertEquals(List.of(), missed, "of " + found);
         assertTrue(found > 50, found + " logs end with a fatal error");
+    }
+
+    private static boolean explains(Answers answers, Path log) {
+        return EXPLAINED.entrySet().stream()
+            .anyMatch(known -> log.endsWith(known.getKey() + "/logs/server.log") && answers.lead().contains(known.getValue()));
     }
 
     private static List<Path> serverLogs(Path capture) throws IOException {

@@ -177,9 +177,8 @@ public final class LogScanner {
             boolean hasReason = !entry.thrown().isEmpty() && !catalogue.isAboutRequest(message);
             burst = record(run, from, message, hasReason ? catalogue.reason(entry.thrown()) : null);
         }
-        if (message == null && entry.thrown().isEmpty() && !finder.clientText.isInReach()
-                && UnknownComplaints.isOne(entry, from)) {
-            complaints.accept(run, entry, from, stamp, Burst.Key.of(entry, from, null, null));
+        if (message == null && entry.thrown().isEmpty() && UnknownComplaints.isOne(entry, from)) {
+            finder.clientText.watch(complaints.count(run, entry, from, stamp)::doubt);
         }
         finder.clientText.accept(entry, from, burst);
     }

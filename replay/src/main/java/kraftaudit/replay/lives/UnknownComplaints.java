@@ -38,17 +38,21 @@ final class UnknownComplaints {
             && !Entry.isOfCoordinator(entry.message());
     }
 
-    void accept(Run run, Entry entry, int text, Stamp stamp, Burst.Key key) {
+    /** Returns the burst that counts the entry. */
+    Burst count(Run run, Entry entry, int text, Stamp stamp) {
+        Burst.Key key = Burst.Key.of(entry, text, null, null);
         Kind kind = new Kind(run, key);
         Tally tally = latest.get(kind);
         if (tally != null && tally.repeats().reaches(stamp)) {
             tally.repeats().repeat(stamp, null);
-            return;
+            return tally.repeats();
         }
-        latest.put(kind, new Tally(entry, text, new Burst(key, entry, stamp, null, null, run.line.file(), Optional.empty())));
+        Burst repeats = new Burst(key, entry, stamp, null, null, run.line.file(), Optional.empty());
+        latest.put(kind, new Tally(entry, text, repeats));
         if (latest.size() > MOST) {
             latest.remove(latest.keySet().iterator().next());
         }
+        return repeats;
     }
 
     /** Gives each run those that it repeated. */

@@ -184,8 +184,8 @@ public final class Absences {
                 Notice notice = new Notice(lost.leader(), Notice.Type.LOST_LEAD, new Origin(-1, next.epoch(), next.elected(),
                     false), OptionalLong.of(next.elected()));
                 Absence open = Absence.unexplained(notice, Optional.of(lost));
-                told(notice).map(log -> withReturn(stalls.ofLeader(open, log, next), log)).filter(Absences::isTold).findFirst()
-                    .ifPresent(found::add);
+                told(notice).map(log -> withReturn(stalls.ofLeader(open, log, next), log))
+                    .filter(absence -> isTold(absence) || absence.calls().isPresent()).findFirst().ifPresent(found::add);
             }
         }
         lastLostLead().ifPresent(found::add);
@@ -313,8 +313,7 @@ public final class Absences {
 
     private static boolean isTold(Absence absence) {
         return absence.cause().isShown() && absence.cause() != CauseKind.STOPPED || absence.ending().isPresent()
-            || absence.reported().isPresent() || !absence.failedStarts().isEmpty() || absence.cutStarts().isPresent()
-            || absence.calls().isPresent();
+            || absence.reported().isPresent() || !absence.failedStarts().isEmpty() || absence.cutStarts().isPresent();
     }
 
     private Absence explain(Absence open, NodeLog log) {

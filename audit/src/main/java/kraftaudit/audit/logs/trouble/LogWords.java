@@ -99,12 +99,11 @@ public final class LogWords {
         return event.reason().isPresent() || general ? reason(event).orElseThrow() : event(event);
     }
 
-    /** The root exception of an event in Kafka's own words, unless ours have the values that those hide. */
+    /** The root exception of an event in Kafka's own words, unless some of those are hidden and the catalogue has others. */
     public static String deepest(LogEvent event) {
         Optional<String> message = event.exception().map(LogWords::firstSentence);
-        boolean hasTypedValues = event.reason().isPresent()
-            && event.fields().keySet().stream().anyMatch(one -> one != Field.TEXT);
-        if (message.isEmpty() || event.exception().get().message().contains(Cleaner.HIDDEN) && hasTypedValues) {
+        boolean hasOwnWords = event.reason().filter(known -> !hasNoWords(known, event)).isPresent();
+        if (message.isEmpty() || event.exception().get().message().contains(Cleaner.HIDDEN) && hasOwnWords) {
             return cause(event);
         }
         return event.exception().get().type() + (message.get().isEmpty() ? "" : ": " + message.get());
