@@ -33,7 +33,7 @@ class NodeFactsWindowTest {
         opened.shows("summary", "Kafka was 3.9.1, and is now 4.1.1");
         opened.shows("summary", "logged 604 times");
         opened.follow("summary", "Open server.log:665 of node 0");
-        opened.shows("summary", "NO_HIGH_WATERMARK");
+        opened.shows("summary", "has not heard from a quorum leader");
     }
 
     @Test

@@ -27,7 +27,7 @@ record Changes(NodeFiles node, KafkaProcess good) {
     }
 
     private List<NodeFact> facts() {
-        return Stream.of(release().stream(), clusterId().stream(), nodeId().stream(), directoryId().stream(), settings())
+        return Stream.of(release().stream(), clusterId().stream(), nodeId().stream(), settings(), directoryId().stream())
             .flatMap(Function.identity()).toList();
     }
 
@@ -46,7 +46,8 @@ record Changes(NodeFiles node, KafkaProcess good) {
     }
 
     private Optional<NodeFact> clusterId() {
-        return node.log().flatMap(NodeLog::clusterId).flatMap(before -> node.clusterId().filter(now -> !now.equals(before))
+        Optional<NodeLog> then = node.parts().filter(part -> part.processes().stream().anyMatch(one -> one == good)).findFirst();
+        return then.flatMap(NodeLog::clusterId).flatMap(before -> node.clusterId().filter(now -> !now.equals(before))
             .map(now -> changed("cluster.id", before, now, node.metaProperties())));
     }
 

@@ -68,8 +68,14 @@ record NodeFiles(Analysis analysis, int id, Optional<NodeCopy> copy, Optional<No
 
     /** The last process before the present one that started well. */
     Optional<KafkaProcess> lastGoodStart() {
-        return process().flatMap(now -> log.orElseThrow().processes().stream().takeWhile(process -> process != now)
+        return process().flatMap(now -> parts().flatMap(part -> part.processes().stream()).takeWhile(process -> process != now)
             .filter(process -> process.ready().isPresent() && !failedAtOnce(process)).reduce((earlier, later) -> later));
+    }
+
+    /** Its text log has a part for each cluster id that the node has had. The present one comes last. */
+    Stream<NodeLog> parts() {
+        return Stream.concat(analysis.textLogs().ofNode(id).stream().filter(part -> part.continuedIn().isPresent())
+            .sorted(Comparator.comparing(NodeLog::last)), log.stream());
     }
 
     private static boolean failedAtOnce(KafkaProcess process) {

@@ -31,8 +31,6 @@ public final class AnswersText {
     private static final int OF_ONE_RULE = 3;
     /** How many voter sets are shown; older ones are left out. */
     private static final int SETS = 6;
-    /** The height of a screen. */
-    private static final int LINES = 40;
     static final String COPIES = "In these commands " + NextCommand.COPIES
         + " stands for the folder or archive that was audited.";
     static final NextCommand MORE = new NextCommand("incidents", "--details");
@@ -42,15 +40,7 @@ public final class AnswersText {
 
     /** @param paths the audited PATHs, quoted for a shell */
     public static String render(Answers answers, String paths, Style style) {
-        List<FactsText> choices = FactsText.choices(answers);
-        String whole = render(answers, paths, style, choices.get(0), false);
-        if (choices.get(0).shown().isEmpty() || whole.lines().count() <= LINES) {
-            return whole;
-        }
-        // If the plan alone is longer than a screen, leaving out facts does not help.
-        return choices.stream().map(facts -> render(answers, paths, style, facts, true))
-            .filter(screen -> screen.lines().count() <= LINES).findFirst()
-            .orElseGet(() -> render(answers, paths, style, choices.get(0), true));
+        return ScreenFit.of(FactsText.choices(answers), (facts, tight) -> render(answers, paths, style, facts, tight));
     }
 
     /** @param tight whether to leave what is over or routine to {@code --details}, and to join rows with one name */
@@ -68,7 +58,7 @@ public final class AnswersText {
                     answer.answer() + (answer.reason().isEmpty() ? "" : " (" + answer.reason() + ")"))));
             cluster.overview().routine().filter(any -> !tight).ifPresent(routine -> rows.add(List.of("Routine events", routine)));
             rows.addAll(Sources.lines(sources(answers, i), true));
-            page.table(2, tight ? joined(rows) : withoutRepeatedNames(rows));
+            page.table(2, tight ? ScreenFit.joined(rows) : ScreenFit.withoutRepeatedNames(rows));
         }
         List<Finding> notes = answers.triage().notes();
         String noted = notes.isEmpty() ? "" : ", including "
@@ -79,22 +69,6 @@ public final class AnswersText {
             page.command(0, "Each incident step by step: " + MORE.line(paths));
         }
         return page.toString();
-    }
-
-    private static List<List<String>> joined(List<List<String>> rows) {
-        Map<String, String> byName = new LinkedHashMap<>();
-        rows.forEach(row -> byName.merge(row.get(0), row.get(1), (first, next) -> first + "; " + next));
-        return byName.entrySet().stream().map(row -> List.of(row.getKey(), row.getValue())).toList();
-    }
-
-    private static List<List<String>> withoutRepeatedNames(List<List<String>> rows) {
-        List<List<String>> shown = new ArrayList<>();
-        String above = "";
-        for (List<String> row : rows) {
-            shown.add(row.get(0).equals(above) ? List.of("", row.get(1)) : row);
-            above = row.get(0);
-        }
-        return shown;
     }
 
     private static List<Examined> sources(Answers answers, int cluster) {

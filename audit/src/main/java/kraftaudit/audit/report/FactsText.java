@@ -22,7 +22,7 @@ record FactsText(List<NodeFact> shown, int left) {
     }
 
     /**
-     * The choices for a first screen, from the longest to the shortest. Each has the first fact of every kind about the first
+     * The choices for a first screen, from the longest to the shortest. Each has the first facts of every kind about the first
      * node, and every fatal error up to a limit. What a headline has said is left out.
      */
     static List<FactsText> choices(Answers answers) {
@@ -40,7 +40,9 @@ record FactsText(List<NodeFact> shown, int left) {
         }
         long earlier = all.stream().takeWhile(other -> other != fact)
             .filter(other -> other.kind() == fact.kind() && !Collections.disjoint(other.nodes(), fact.nodes())).count();
-        return 2 * earlier + (Collections.disjoint(fact.nodes(), all.get(0).nodes()) ? 1 : 0);
+        // Nothing says which of several changes matters.
+        long later = fact.kind() == NodeFact.Kind.CHANGED ? earlier / 2 : earlier;
+        return 2 * later + (Collections.disjoint(fact.nodes(), all.get(0).nodes()) ? 1 : 0);
     }
 
     private static boolean isSaid(NodeFact fact, Answers answers) {

@@ -18,6 +18,7 @@ import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.Symptoms;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.meaning.Subject;
+import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
@@ -115,7 +116,7 @@ final class SameEvent {
         boolean hasRefusedId = trouble.cause().flatMap(cause -> cause.field(Field.CLUSTER))
             .filter(analysis.cluster().clusterIds()::contains).isPresent();
         return trouble.kind() == LogTrouble.Kind.DOWN && rule.isPresent() && copied && !hasRefusedId
-            && problems(trouble).isEmpty();
+            && problems(trouble).isEmpty() && !NodeFacts.failsSinceChange(analysis, trouble.node().nodeId().getAsInt());
     }
 
     /** Both sides log that their cluster ids differ. Whether the files show that only other nodes have the wrong one. */

@@ -11,8 +11,8 @@ import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.copy.LogState;
 
 /** C07: Kafka parses bootstrap.checkpoint at every start, even when the log has long had a metadata.version of its own. */
@@ -35,8 +35,8 @@ final class BootstrapCheck {
     /** A start that fails does not always print its release, which can be another than at the start before. */
     private static boolean wasRefused(Analysis analysis, BrokerCopy node, int level) {
         return analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().flatMap(KafkaProcess::ending)
-                .flatMap(Ending::cause).filter(cause -> cause.is("UNSUPPORTED_LEVEL")).flatMap(LogEvent::exception).stream())
-            .anyMatch(root -> root.message().matches(".*level " + level + "\\b.*"));
+                .flatMap(Ending::cause).filter(cause -> cause.is("UNSUPPORTED_LEVEL")).stream())
+            .anyMatch(cause -> cause.field(Field.NUMBER).equals(Optional.of(Integer.toString(level))));
     }
 
     private static boolean supports(Release release, int level) {

@@ -44,6 +44,7 @@ class DecidingFactTest {
         newer-bootstrap-2 | Move bootstrap.checkpoint aside > Start broker 2 | Run a release
         started-twice-2 | Two Kafka processes wrote > Stop every Kafka process | another port
         leader-frozen-briefly | controller 2, froze or was cut off | kept running
+        edited-on-3.3 | Node 3 changed: log.cleaner.dedupe.buffer.size was 2000000, and is now -1 | No problem
         """)
     void showsTheFact(String name, String inOrder, String never) {
         String said = Ran.run("audit", capture(name).toString()).flat();

@@ -85,6 +85,8 @@ class NodeFactsTest {
 
     private void complain(String text) throws IOException {
         append("node2/logs/server.log", EARLY_FAILURE.lines().findFirst().orElseThrow());
+        append("node2/logs/server.log",
+            "[2027-01-01 19:34:38,050] INFO [ControllerServer id=2] Starting controller (kafka.server.ControllerServer)");
         for (int i = 1; i <= 5; i++) {
             append("node2/logs/server.log", "[2027-01-01 19:34:38," + i + "00] INFO [BrokerServer id=2] " + text
                 + " (kafka.server.BrokerServer)");

@@ -96,6 +96,11 @@ public final class Cleaner {
         return cleaned.toString().strip();
     }
 
+    /** Whether cleaning has left something out of an exception's message. */
+    public static boolean isPartlyHidden(String cleaned) {
+        return cleaned.contains(HIDDEN);
+    }
+
     private static boolean isName(String quoted, boolean sensitive) {
         return JAAS_SECTION.matcher(quoted).matches()
             || !sensitive && (IS_NAME.matcher(quoted).matches() || KAFKAS_WORDS.contains(quoted));

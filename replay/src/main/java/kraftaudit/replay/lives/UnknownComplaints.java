@@ -29,13 +29,14 @@ final class UnknownComplaints {
 
     /** @param text where the text of the entry begins, after its context */
     static boolean isOne(Entry entry, int text) {
+        String logged = entry.message();
         boolean complains = entry.level().isAtLeast(Level.WARN);
         for (int i = 0; i < OPENINGS.size() && !complains; i++) {
-            complains = entry.message().startsWith(OPENINGS.get(i), text);
+            complains = logged.startsWith(OPENINGS.get(i), text);
         }
         // Plug-ins can log anything, and the coordinators print what clients send.
         return complains && (entry.logger().startsWith("kafka.") || entry.logger().startsWith("org.apache.kafka."))
-            && !Entry.isOfCoordinator(entry.message());
+            && !Entry.isOfCoordinator(logged);
     }
 
     /** Returns the burst that counts the entry. */

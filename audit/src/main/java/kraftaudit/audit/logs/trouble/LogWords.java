@@ -103,7 +103,7 @@ public final class LogWords {
     public static String deepest(LogEvent event) {
         Optional<String> message = event.exception().map(LogWords::firstSentence);
         boolean hasOwnWords = event.reason().filter(known -> !hasNoWords(known, event)).isPresent();
-        if (message.isEmpty() || event.exception().get().message().contains(Cleaner.HIDDEN) && hasOwnWords) {
+        if (message.isEmpty() || Cleaner.isPartlyHidden(event.exception().get().message()) && hasOwnWords) {
             return cause(event);
         }
         return event.exception().get().type() + (message.get().isEmpty() ? "" : ": " + message.get());
