@@ -35,6 +35,7 @@ import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Meaning;
 
 /** Writes the content of the details pane for whatever has the focus. */
 record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluster, StorySummary stories, Links links) {
@@ -270,7 +271,7 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         exploration.explorer().references().named(row.line().toString()).stream().filter(other -> other.row() != row)
             .forEach(other -> out.fact("Also", other.row().summary()));
         row.event().flatMap(LogEvent::known).ifPresent(known -> {
-            out.fact("Means", known.means());
+            out.fact(Meaning.of(row.event().get()).is(Meaning.Trait.USUAL) ? "Usual reason" : "Means", known.means());
             out.fact("Advice", known.advice());
         });
         if (row.first().utc().isEmpty()) {

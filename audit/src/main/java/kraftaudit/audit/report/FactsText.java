@@ -38,11 +38,11 @@ record FactsText(List<NodeFact> shown, int left) {
         if (fact.kind() == NodeFact.Kind.FATAL_ERROR) {
             return 0;
         }
-        long earlier = all.stream().takeWhile(other -> other != fact)
-            .filter(other -> other.kind() == fact.kind() && !Collections.disjoint(other.nodes(), fact.nodes())).count();
-        // Nothing says which of several changes matters.
-        long later = fact.kind() == NodeFact.Kind.CHANGED ? earlier / 2 : earlier;
-        return 2 * later + (Collections.disjoint(fact.nodes(), all.get(0).nodes()) ? 1 : 0);
+        List<NodeFact> alike = all.stream().filter(other -> other == fact
+            || other.kind() == fact.kind() && !Collections.disjoint(other.nodes(), fact.nodes())).toList();
+        // One of only two changes would read as the cause.
+        boolean isOfPair = fact.kind() == NodeFact.Kind.CHANGED && alike.size() == 2;
+        return 2L * (isOfPair ? 0 : alike.indexOf(fact)) + (Collections.disjoint(fact.nodes(), all.get(0).nodes()) ? 1 : 0);
     }
 
     private static boolean isSaid(NodeFact fact, Answers answers) {
