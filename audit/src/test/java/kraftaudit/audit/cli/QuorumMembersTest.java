@@ -139,7 +139,7 @@ class QuorumMembersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"replacement-finished --running", "clone-repaired --running", "static-shrunk --stopped=1",
+    @ValueSource(strings = {"replacement-finished --running", "static-shrunk --stopped=1",
         "static-roll-finished", "static-grown-on-3.6.2 --running", "static-rolled-in-rounds --stopped=1,2",
         "bootstrap-server-retired", "only-voter-moved", "recovered-from-standalone --running"})
     void aFinishedChangeIsCalm(String name) throws Exception {
@@ -147,6 +147,13 @@ class QuorumMembersTest {
 
         assertTrue(answer.get("diagnoses").findValuesAsText("urgency").stream().allMatch("OVER"::equals), answer::toString);
         assertEquals("", changes(answer));
+    }
+
+    /** The bootstrap servers of observer 7 are two controllers that have been removed. */
+    @Test
+    void afterTheRepairOfACloneOnlyAnObserversListIsLeft() throws Exception {
+        assertEquals(List.of("AT_RISK SETTING [7]"), CausesTest.typedDiagnoses(run("audit", "clone-repaired --running "
+            + "--format=json").json()).stream().filter(one -> !one.startsWith("OVER")).toList());
     }
 
     /** The text logs show that a SIGTERM ended five of its six former leaders' terms. */
