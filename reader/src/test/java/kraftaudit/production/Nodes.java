@@ -195,7 +195,7 @@ public final class Nodes {
         return name(id) + ".kafka.invalid";
     }
 
-    static String name(int id) {
+    public static String name(int id) {
         return (id < FIRST_BROKER ? "controller-" : "broker-") + id;
     }
 }

@@ -62,7 +62,7 @@ class JsonSchemaTest {
     }
 
     /** Checks one document, or one on each line. */
-    private static void assertFits(String name, String documents) throws IOException {
+    static void assertFits(String name, String documents) throws IOException {
         JsonSchema schema = schema(name);
         List<JsonNode> all = JSON.readerFor(JsonNode.class).<JsonNode>readValues(documents).readAll();
         assertFalse(all.isEmpty(), name);

@@ -1,0 +1,85 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.reader.collect.Collector;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Folders that were collected from real Kafka. Release 0.3.0 wrote the stored ones, so they have no journal and no seal. */
+class CollectedCasesTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theTextLogsOfTwoMonthsAreOneLog() {
+        assertSays(0, "PASS", "check", "--strict", stored("month-splits-logs") + "/evidence");
+        assertSays(0, "No problem found", "audit", stored("invented-kill") + "/evidence");
+    }
+
+    @Test
+    void zerosThatKafkaCutOffAreOnlyMentioned() {
+        assertSays(0, "Kafka cut off the zeros", "check", stored("zeroed-tail") + "/evidence");
+    }
+
+    @Test
+    void aTailThatWasCutInTransitIsNamed() {
+        assertSays(1, "FAIL", "check", stored("tail-cut") + "/whole");
+        assertSays(1, "-truncated has lost its last records", "check", stored("tail-cut") + "/cut");
+    }
+
+    @Test
+    void aMonthThatEndsBeforeMidnightAsksForTheNext() {
+        String host = stored("month-end") + "/evidence/host";
+        assertSays(1, "add the following month", "check", "--since", "2026-12-31T23:58:40Z", "--until", "2026-12-31",
+            host + "1/2026-12", host + "2/2026-12", host + "3/2026-12");
+    }
+
+    @Test
+    void aMonthOfTheEarlierReleaseIsSealedAsLate() throws Exception {
+        Captures.unpack(archive("month-splits-logs"), folder);
+        Path evidence = folder.resolve("evidence/host1");
+        assertSays(1, "last good round 2026-11-01", "collect", "--status", "--max-age", "1m", evidence.toString());
+        try (Collector collector = new Collector(evidence, List.of(folder.resolve("own/node1")), Optional.empty())) {
+            collector.collect(Instant.parse("2026-11-01T00:05:00Z"));
+        }
+        assertSays(0, "2026-10 was sealed late", "check", "--strict", folder + "/evidence");
+    }
+
+    @Test
+    void aStaticQuorumPassesWithoutFileTimes() throws Exception {
+        assertEquals(0, new ProcessBuilder("tar", "-xf", Samples.all().resolve("aged-static.tar.xz").toString(), "-C",
+            folder.toString()).start().waitFor());
+        assertSays(0, "up to date", "collect", "--into", folder + "/evidence", folder + "/aged-static");
+        try (Stream<Path> files = Files.walk(folder.resolve("evidence"))) {
+            for (Path file : files.toList()) {
+                Files.setLastModifiedTime(file, FileTime.from(Instant.parse("2030-01-01T00:00:00Z")));
+            }
+        }
+        assertSays(0, "PASS", "check", folder + "/evidence");
+    }
+
+    private static void assertSays(int code, String words, String... arguments) {
+        Ran ran = Ran.run(arguments);
+        assertEquals(code, ran.code(), ran.out() + ran.err());
+        assertTrue(ran.out().replaceAll("\\s+", " ").contains(words), ran.out());
+    }
+
+    private static Path archive(String name) {
+        return Path.of("src/test/resources/collected", name + ".tar.xz");
+    }
+
+    private static Path stored(String name) {
+        return Captures.unpacked(archive(name));
+    }
+}
