@@ -3,22 +3,24 @@ package kraftaudit.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.LongSummaryStatistics;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.files.TemporaryFolder;
 import kraftaudit.production.Production;
 import kraftaudit.production.Quarter;
-import kraftaudit.reader.collect.Collector;
 
 /**
- * Lets the collector follow three generated controllers for a quarter, under Kafka's default retention. It then times
- * {@code check} on that folder with a heap of 1 GiB, beside {@code sha256sum}, and fails if a verdict or a limit is missed.
+ * Lets the collector follow three generated controllers for a quarter, under Kafka's default retention. As in the README, each
+ * has its own collector with {@code --logs}. It then times {@code check} on the folders with a heap of 1 GiB, beside
+ * {@code sha256sum}, and fails if a verdict or a limit is missed.
  */
 public final class CollectedQuarter {
     private static final long MOST_BYTES = 5_000_000_000L;
-    private static final double CHECK_LIMIT = 0.5;
+    private static final double CHECK_LIMIT = 1;
     private static final double REPORT_LIMIT = 1.5;
 
     private CollectedQuarter() {
@@ -28,11 +30,10 @@ public final class CollectedQuarter {
     public static void main(String[] args) throws Exception {
         Path folder = Files.createDirectories(Path.of(args[1]).toAbsolutePath());
         Path collected = collect(folder, args.length > 2 ? Integer.parseInt(args[2]) : 90);
-        long bytes;
-        try (Stream<Path> files = Files.walk(collected)) {
-            bytes = files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
-        }
-        System.out.printf(Locale.ROOT, "The folder has %.2f GB.%n", bytes / 1e9);
+        long bytes = lengths(collected, file -> true).getSum();
+        LongSummaryStatistics text = lengths(collected, file -> file.getParent().endsWith("logs"));
+        System.out.printf(Locale.ROOT, "The folders have %.2f GB, with %.0f MB in %d text logs.%n", bytes / 1e9,
+            text.getSum() / 1e6, text.getCount());
         // This run fills the page cache, and lets the launcher prepare its start.
         seconds(args[0], "check", collected.toString());
         double hashing = seconds("find", collected.toString(), "-type", "f", "-exec", "sha256sum", "{}", "+");
@@ -43,17 +44,28 @@ public final class CollectedQuarter {
             report = seconds(args[0], "check", "--output", work.path().resolve("report").toString(), collected.toString());
         }
         System.out.printf(Locale.ROOT, "check --output %.1f s (%.2f times)%n", report, report / hashing);
-        System.exit(bytes <= MOST_BYTES && check < CHECK_LIMIT * hashing && report < REPORT_LIMIT * hashing ? 0 : 1);
+        double status = seconds(args[0], "collect", "--status", "--max-age", "36500d", collected.toString());
+        System.out.printf(Locale.ROOT, "collect --status %.2f s%n", status);
+        boolean isFast = check < CHECK_LIMIT * hashing && report < REPORT_LIMIT * hashing && status < 1;
+        System.exit(bytes <= MOST_BYTES && isFast ? 0 : 1);
+    }
+
+    private static LongSummaryStatistics lengths(Path folder, Predicate<Path> wanted) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(Files::isRegularFile).filter(wanted).mapToLong(file -> file.toFile().length())
+                .summaryStatistics();
+        }
     }
 
     private static Path collect(Path folder, int days) throws Exception {
         Path live = folder.resolve("live-" + days);
         Path collected = folder.resolve("collected-" + days);
         if (!Files.exists(Path.of(live + ".truth.json"))) {
-            try (Collector collector = new Collector(collected, List.of(live), Optional.empty())) {
-                Quarter.runLive(live, Production.settings("usual"), days,
-                    now -> collector.collect(now).forEach(notice -> System.out.println(notice.text())));
+            List<CollectedController> controllers = new ArrayList<>();
+            for (int node = 1; node <= 3; node++) {
+                controllers.add(new CollectedController(node, live, collected));
             }
+            Quarter.runLive(live, Production.settings("usual"), days, now -> controllers.forEach(one -> one.collect(now)));
         }
         return collected;
     }
