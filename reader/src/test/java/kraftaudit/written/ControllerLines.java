@@ -28,8 +28,9 @@ public final class ControllerLines {
 
     public static List<String> role(int node, int leader, int epoch, long epochStart) {
         String state = node == leader
-            ? "Leader(localVoterNode=VoterNode(voterKey=ReplicaKey(id=" + node + ", directoryId=" + WrittenVoter.directory(node, 1)
-                + ")), epoch=" + epoch + ", epochStartOffset=" + epochStart + ", highWatermark=Optional.empty)"
+            ? "Leader(localVoterNode=VoterNode(voterKey=ReplicaKey(id=" + node + ", directoryId="
+                + WrittenVoter.directory(node, 1) + ")), epoch=" + epoch + ", epochStartOffset=" + epochStart
+                + ", highWatermark=Optional.empty)"
             : "FollowerState(fetchTimeoutMs=2000, epoch=" + epoch + ", leader=" + leader
                 + ", votedKey=Optional.empty, voters=[1, 2, 3], highWatermark=Optional.empty, fetchingSnapshot=Optional.empty)";
         return List.of("[RaftManager id=" + node + "] Completed transition to " + state + " from UnattachedState(epoch=" + epoch

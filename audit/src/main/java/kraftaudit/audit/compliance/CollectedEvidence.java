@@ -110,7 +110,9 @@ final class CollectedEvidence {
     /** Sentences for a period that has passed. */
     List<String> remarks(QuorumTable period) {
         List<String> sentences = new ArrayList<>();
-        List<Seal> seals = inventory.seals(period.coverage().from(), period.coverage().inclusive(period.coverage().until()));
+        long from = period.coverage().from();
+        long until = period.coverage().inclusive(period.coverage().until());
+        List<Seal> seals = inventory.seals(from, until);
         if (!seals.isEmpty()) {
             sentences.add("The " + (inventory.comparedHashes() ? "hashes" : "lengths") + " of the sealed files match "
                 + Names.count(seals.size(), "seal") + ".");
@@ -119,6 +121,10 @@ final class CollectedEvidence {
         if (!late.isEmpty()) {
             sentences.add(Names.some(late.stream()) + (late.size() == 1 ? " was" : " were")
                 + " sealed late, and a seal shows no change from before it was made.");
+        }
+        List<String> leftOut = inventory.leftOut(from, until);
+        if (!leftOut.isEmpty()) {
+            sentences.add("The copies do not include " + Names.some(leftOut.stream()) + ".");
         }
         cluster.copies().stream().filter(this::hasZerosThatKafkaCut).map(copy -> copy.id().name())
             .filter(name -> files.ofCopy(name).overlaps(period.period().extent()))

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A collected folder gives the same answers as Kafka's own files, however it is copied, and a finished month does so by itself.
- * The histories pass hour by hour across the end of a month; every fourth one spans a whole month. The seed chooses the time zone,
- * the rotation, the events, the rounds and the kills of the collectors.
+ * The histories pass hour by hour across the end of a month; every fourth one spans a whole month. The seed chooses the
+ * time zone, the rotation, the events, the rounds and the kills of the collectors.
  */
 class CollectedAnswersTest {
     /** These name copies and files, or count them. */
@@ -58,13 +58,14 @@ class CollectedAnswersTest {
             run(quorum, end, random);
             Path own = quorum.writeOwnFiles();
             List<Map<String, String>> expected = answers(own);
-            assertEquals("PASS", expected.get(0).get("verdict"));
+            assertEquals("PASS", expected.get(0).get("verdict"), expected::toString);
             assertIterableEquals(expected, answers(quorum.evidence()));
             assertIterableEquals(expected, answers(downloaded(quorum.evidence(), "", random)));
             assertIterableEquals(expected, answers(zipped(quorum.evidence())));
 
             LocalDate lastDay = endDay.minusDays(1);
-            String[] period = {"check", "--since", "" + (lastDay.isBefore(firstDay) ? lastDay : firstDay), "--until", "" + lastDay};
+            LocalDate since = lastDay.isBefore(firstDay) ? lastDay : firstDay;
+            String[] period = {"check", "--since", "" + since, "--until", "" + lastDay};
             assertIterableEquals(rows(own, period),
                 rows(downloaded(quorum.evidence(), YearMonth.from(lastDay) + "/", random), period));
         }

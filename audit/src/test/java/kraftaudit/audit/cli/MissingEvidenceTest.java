@@ -88,6 +88,8 @@ class MissingEvidenceTest {
     void oldMonthsMayBeDeletedButAHoleIsNamed() throws Exception {
         Utils.delete(find("host1/2024-02").toFile());
         assertVerdict("INCOMPLETE", "2024-02", "host1/2024-02 is missing");
+        Utils.delete(find("host1/2024-01").toFile());
+        assertVerdict("PASS", "2024-02", "The copies do not include host1/2024-02.");
         for (Path month : all("host./2024-0[12]")) {
             Utils.delete(month.toFile());
         }

@@ -54,6 +54,16 @@ record CollectedMonth(Path folder, String prefix, Journal journal, Optional<Stri
         return Stream.concat(seal.flatMap(Seal::previous).stream(), journal.seals().stream()).distinct().toList();
     }
 
+    /** The months before and after this one in which its collector ran. A month is only sealed once a later one has begun. */
+    Stream<YearMonth> neighbours() {
+        return Stream.concat(links().stream().map(Seal.Link::month), seal.map(own -> own.month().plusMonths(1)).stream());
+    }
+
+    /** Identifies a month of the same collector, also if each month lies in an archive of its own. */
+    String identityOf(YearMonth other) {
+        return prefix.replaceAll(Months.NAME, "") + other;
+    }
+
     /** The name in reports of a month beside this one. */
     String nameOf(YearMonth other) {
         return prefix.substring(0, prefix.lastIndexOf('/', prefix.length() - 2) + 1) + other;

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.collect.LastRound.Node;
 import kraftaudit.reader.collect.Notice.Kind;
+import kraftaudit.reader.stored.StoredFiles;
 
 /** Adds what is new in a node's files to a folder, one round at a time. It only reads Kafka's files, and locks none of them. */
 public final class Collector implements AutoCloseable {
@@ -178,14 +179,21 @@ public final class Collector implements AutoCloseable {
         Map<String, Optional<Notice>> failures = new HashMap<>();
         for (Node node : nodes.values()) {
             if (directories.isEmpty() || sources.includes(node) && !directories.containsKey(node.name())) {
-                Notice failure = ofSearch.orElse(new Notice(Kind.FAILURE, sources.includes(node)
-                    ? node.source() + " no longer has a metadata log" : "no PATH has a folder " + FileNames.METADATA_FOLDER
-                        + "; give metadata.log.dir, or else the first folder of log.dirs"));
+                Notice failure = ofSearch.orElse(new Notice(Kind.FAILURE, whyAbsent(node, directories.isEmpty())));
                 notices.add(failure);
                 failures.put(node.name(), Optional.of(failure));
             }
         }
         return failures;
+    }
+
+    private String whyAbsent(Node node, boolean foundNothing) {
+        if (foundNothing) {
+            return "no PATH has a folder " + FileNames.METADATA_FOLDER
+                + "; give metadata.log.dir, or else the first folder of log.dirs";
+        }
+        return node.source() + " no longer has a metadata log; if that node was retired, stop the collector and delete "
+            + destination.root().resolve(StoredFiles.COLLECTOR_WORK_FOLDER).resolve(LastRound.FILE);
     }
 
     private void compareFileSystems(Collection<Path> directories) {

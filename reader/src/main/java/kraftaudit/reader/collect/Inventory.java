@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +44,10 @@ public final class Inventory {
 
         static Span at(Instant time) {
             return new Span(time.toEpochMilli(), time.toEpochMilli());
+        }
+
+        boolean overlaps(long from, long until) {
+            return first <= until && from <= last;
         }
 
         Span with(Span other) {
@@ -78,7 +83,17 @@ public final class Inventory {
     /** The seals of the months that overlap a time. */
     public List<Seal> seals(long from, long until) {
         return months.stream().flatMap(month -> month.seal().stream())
-            .filter(seal -> Span.of(seal.month()).first() <= until && Span.of(seal.month()).last() >= from).toList();
+            .filter(seal -> Span.of(seal.month()).overlaps(from, until)).toList();
+    }
+
+    /** The months within a time that one collector had and that are not here, although other collectors' are. */
+    public List<String> leftOut(long from, long until) {
+        Set<YearMonth> given = months.stream().flatMap(month -> month.month().stream()).collect(Collectors.toSet());
+        Set<String> present = months.stream().flatMap(month -> month.month().map(month::identityOf).stream())
+            .collect(Collectors.toSet());
+        return months.stream().flatMap(month -> month.neighbours()
+            .filter(other -> given.contains(other) && Span.of(other).overlaps(from, until))
+            .filter(other -> !present.contains(month.identityOf(other))).map(month::nameOf)).distinct().toList();
     }
 
     public boolean comparedHashes() {
