@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.FileState;
 import kraftaudit.audit.evidence.Difference.Change;
@@ -22,6 +23,7 @@ import kraftaudit.audit.report.Escape;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.collect.Seal;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -47,7 +49,8 @@ record EvidenceCheck(long hashed, long partly, long unrecorded, List<Difference>
             capture.others().stream()).toList();
         List<EvidenceFile> found = seen.parallelStream().flatMap(EvidenceCheck::identify)
             .map(file -> file.named(Escape.text(file.name()))).toList();
-        return compare(new Alignment(recorded, found));
+        Set<String> seals = seen.stream().filter(Seal::isSeal).map(file -> Escape.text(file.name())).collect(Collectors.toSet());
+        return compare(new Alignment(recorded, found), seals);
     }
 
     private static Stream<EvidenceFile> identify(CapturedFile file) {
@@ -82,7 +85,8 @@ record EvidenceCheck(long hashed, long partly, long unrecorded, List<Difference>
         return cell.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(cell));
     }
 
-    private static EvidenceCheck compare(Alignment aligned) {
+    /** @param seals a collector can add these to a finished month after the audit, which changes no evidence */
+    private static EvidenceCheck compare(Alignment aligned, Set<String> seals) {
         SortedMap<String, EvidenceFile> recorded = aligned.recorded();
         SortedMap<String, EvidenceFile> found = aligned.found();
         List<Difference> differences = new ArrayList<>();
@@ -114,7 +118,7 @@ record EvidenceCheck(long hashed, long partly, long unrecorded, List<Difference>
             }
             if (Alignment.folders(key).anyMatch(closed::contains)) {
                 unrecorded++;
-            } else {
+            } else if (!seals.contains(entry.getValue().name())) {
                 differences.add(new Difference(Part.EVIDENCE, Change.ADDED, entry.getValue().name(), ""));
             }
         }

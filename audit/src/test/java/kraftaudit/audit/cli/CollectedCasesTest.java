@@ -50,9 +50,11 @@ class CollectedCasesTest {
         Captures.unpack(archive("month-splits-logs"), folder);
         Path evidence = folder.resolve("evidence/host1");
         assertSays(1, "last good round 2026-11-01", "collect", "--status", "--max-age", "1m", evidence.toString());
+        Ran.run("check", "--output", folder + "/report", evidence + "/2026-10");
         try (Collector collector = new Collector(evidence, List.of(folder.resolve("own/node1")), Optional.empty())) {
             collector.collect(Instant.parse("2026-11-01T00:05:00Z"));
         }
+        assertSays(0, "VERIFIED", "verify", folder + "/report", evidence + "/2026-10");
         assertSays(0, "2026-10 was sealed late", "check", "--strict", folder + "/evidence");
     }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.Hashes;
+import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.stored.StoredFiles;
 
 /**
@@ -46,6 +47,14 @@ public record Seal(YearMonth month, Instant made, boolean isLate, Optional<Link>
     }
 
     record Entry(String name, long length, String sha256) {
+    }
+
+    public static boolean isSeal(CapturedFile file) {
+        try {
+            return file.ownName().equals(FILE) && textOf(file.path()).flatMap(Seal::parse).isPresent();
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /** True for the name of every file that a collector writes. */
