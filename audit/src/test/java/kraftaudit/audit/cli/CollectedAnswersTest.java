@@ -58,7 +58,7 @@ class CollectedAnswersTest {
             run(quorum, end, random);
             Path own = quorum.writeOwnFiles();
             List<Map<String, String>> expected = answers(own);
-            assertEquals("PASS", expected.get(0).get("verdict"), expected::toString);
+            assertEquals("PASS", rows(own, "check").get(0).get("verdict"));
             assertIterableEquals(expected, answers(quorum.evidence()));
             assertIterableEquals(expected, answers(downloaded(quorum.evidence(), "", random)));
             assertIterableEquals(expected, answers(zipped(quorum.evidence())));
