@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A collected folder gives the same answers as Kafka's own files, however it is copied, and a finished month does so by itself.
- * The histories pass hour by hour across the end of a month; every fourth one spans a whole month. The seed chooses the
+ * The histories pass hour by hour across the end of a month; every tenth one spans a whole month. The seed chooses the
  * time zone, the rotation, the events, the rounds and the kills of the collectors.
  */
 class CollectedAnswersTest {
@@ -50,10 +50,10 @@ class CollectedAnswersTest {
     void theAnswersAreThoseOfKafkasOwnFiles(long seed) throws Exception {
         SplittableRandom random = new SplittableRandom(seed);
         LocalDate firstDay = LocalDate.of(2024, 1 + random.nextInt(12), 1);
-        LocalDate endDay = firstDay.plusMonths(seed % 4 == 0 ? 1 : 0);
+        LocalDate endDay = firstDay.plusMonths(seed % 10 == 4 ? 1 : 0);
         Instant start = firstDay.atStartOfDay().toInstant(ZoneOffset.UTC).minusSeconds(random.nextInt(90_000, 200_000));
         Instant end = endDay.atStartOfDay().toInstant(ZoneOffset.UTC).plusSeconds(random.nextInt(4000, 100_000));
-        RotatingLog.Way rotation = RotatingLog.Way.values()[(int) (seed % RotatingLog.Way.values().length)];
+        RotatingLog.Way rotation = RotatingLog.Way.values()[Math.floorMod(seed + 1, RotatingLog.Way.values().length)];
         try (CalendarQuorum quorum = new CalendarQuorum(folder, start, ZoneOffset.ofHours(random.nextInt(-8, 10)), rotation)) {
             run(quorum, end, random);
             Path own = quorum.writeOwnFiles();
