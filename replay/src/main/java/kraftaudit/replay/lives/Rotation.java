@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kraftaudit.reader.collect.Months;
 import kraftaudit.replay.cluster.LogTime;
 
 /** Decides from the names and times of a node's text logs whether a rotated file may be missing between two others. */
@@ -38,10 +39,12 @@ final class Rotation {
         }
         // By default, Kafka begins a new server.log every hour.
         Matcher dated = BY_TIME.matcher(earlier);
-        if (!dated.find()) {
+        boolean isDated = dated.find();
+        if (!isDated && Months.commonFolder(earlier).isEmpty()) {
             return silence.compareTo(Duration.ofHours(1)) > 0;
         }
-        long period = PERIODS.get(dated.group(1).length() / "-00".length() - 2).toMillis();
+        // The name of a collected file does not show how Kafka rotated it, so the default applies.
+        long period = (isDated ? PERIODS.get(dated.group(1).length() / "-00".length() - 2) : Duration.ofHours(1)).toMillis();
         boolean skipsPeriod = (last.written() + silence.toMillis()) / period - last.written() / period > 1;
         return skipsPeriod && !earlier.equals(later);
     }
