@@ -259,7 +259,11 @@ public final class FileNames {
                     return Optional.of(original);
                 }
             }
-            stripped = ADDED.matcher(stripped).replaceFirst("");
+            String shorter = ADDED.matcher(stripped).replaceFirst("");
+            if (shorter.equals(stripped)) {
+                break;
+            }
+            stripped = shorter;
         }
         return Optional.empty();
     }

@@ -46,6 +46,9 @@ record LineWidth(int columns, int tab, String glue) {
     }
 
     private static int columns(String line, int tab) {
+        if (line.indexOf('\t') < 0) {
+            return Math.min(line.length(), WIDEST + 1);
+        }
         int columns = 0;
         for (int i = 0; i < line.length() && columns <= WIDEST; i++) {
             columns += line.charAt(i) == '\t' ? tab - columns % tab : 1;
