@@ -13,6 +13,7 @@ import java.util.Properties;
 import kraftaudit.production.Agenda;
 import kraftaudit.production.Nodes;
 import kraftaudit.reader.collect.Collector;
+import kraftaudit.reader.collect.Notice;
 import kraftaudit.written.ControllerLines;
 import kraftaudit.written.RotatingLog;
 
@@ -44,7 +45,12 @@ final class CollectedController {
     void collect(Instant now) {
         try (Collector collector = new Collector(evidence, List.of(data), Optional.of(logs))) {
             logUntil(now);
-            collector.collect(now).forEach(notice -> System.out.println(notice.text()));
+            for (Notice notice : collector.collect(now)) {
+                if (notice.kind() != Notice.Kind.EVENT) {
+                    throw new IOException(notice.text());
+                }
+                System.out.println(notice.text());
+            }
         } catch (IOException | Collector.Refused failure) {
             throw new IllegalStateException(failure);
         }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import kraftaudit.reader.batch.BatchHeader;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.capture.FileKind;
@@ -66,7 +67,7 @@ final class CollectedCopy {
         Optional<Chunk> next = Chunk.at(file, base, 0, true);
         while (next.isPresent()) {
             last = next.get();
-            noteLastRecord(last);
+            noteLastRecord(last, Chunk.read(file, last.lastPosition(), BatchHeader.LENGTH));
             next = Chunk.at(file, base, last.to(), true);
         }
         length = last.to();
@@ -79,11 +80,12 @@ final class CollectedCopy {
         }
     }
 
-    private void noteLastRecord(Chunk chunk) throws IOException {
+    /** @param header of the chunk's last batch */
+    private void noteLastRecord(Chunk chunk, byte[] header) {
         if (chunk.last().isPresent()) {
             Batch batch = chunk.last().get();
             lastRecord = Optional.of(new CheckpointId(batch.end(), batch.epoch()));
-            newest = Optional.of(NewestRecord.of(files.segments().lastEntry().getValue(), batch));
+            newest = Optional.of(NewestRecord.of(batch, header));
         }
     }
 
@@ -149,7 +151,7 @@ final class CollectedCopy {
         }
         length += bytes.length;
         tail = Arrays.copyOfRange(bytes, (int) (chunk.lastPosition() - chunk.from()), bytes.length);
-        noteLastRecord(chunk);
+        noteLastRecord(chunk, tail);
     }
 
     /** Replaces {@code quorum-state}, after adding the old version to a list. */

@@ -16,6 +16,10 @@ public record NewestRecord(long offset, Instant time) {
         if (header.length < BatchHeader.LENGTH) {
             throw new FileSystemException(segment.toString(), null, "it was truncated while it was read");
         }
+        return of(batch, header);
+    }
+
+    static NewestRecord of(SoundBatches.Batch batch, byte[] header) {
         return new NewestRecord(batch.end() - 1, Instant.ofEpochMilli(BatchHeader.baseTimestamp(ByteBuffer.wrap(header), 0)));
     }
 

@@ -145,6 +145,19 @@ class CollectorTest {
     }
 
     @Test
+    void aMonthThatBeginsWithinASegmentTakesManyChunksInOneRound() throws Exception {
+        collect(node(LOG.upTo(20)).checkpoint(15, 1, CHECKPOINT));
+        now = now.plus(Duration.ofDays(3));
+        collect(node(LOG.upTo(20)));
+        // Damage ends a chunk, so this small log has more chunks than a round has attempts.
+        byte[] damaged = LOG.bytes();
+        List.of(22, 24, 26).forEach(end -> damaged[LOG.bytes(0, end).length - 1] ^= 1);
+        assertEquals(List.of(Kind.FINDING, Kind.FINDING, Kind.FINDING), collect(node(LOG).segment(0, damaged)));
+        assertEquals(Optional.of(new NewestRecord(29, Instant.ofEpochMilli(WrittenLog.START).plusSeconds(29))),
+            CollectedNotes.nodeOf(copies().get(1)).orElseThrow().newest());
+    }
+
+    @Test
     void keepsTheStateOfAStaticLeaderWhoseElectionIsGone() throws Exception {
         NodeDirectory leading = node(LOG, 20).without(FIRST).checkpoint(22, 1, CHECKPOINT);
         byte[] state = leading.bytes(NodeState.QUORUM_STATE);
