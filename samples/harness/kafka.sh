@@ -33,8 +33,9 @@ releases() {
     done
 }
 
-# tests: the class path of the tests, which the build knows
+# tests: the class path of the tests, which the build knows, unless CLASSES names one
 tests() {
+    if [ -n "${CLASSES-}" ]; then printf %s "$CLASSES"; return; fi
     mvn -B -q -f "$root/pom.xml" -pl audit -am test-compile dependency:build-classpath -Dmdep.outputFile=target/test-classpath.txt >&2 || return
     printf '%s:%s:%s' "$root/audit/target/test-classes" "$root/audit/target/classes" "$(cat "$root/audit/target/test-classpath.txt")"
 }

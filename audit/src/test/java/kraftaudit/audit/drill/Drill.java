@@ -81,6 +81,9 @@ public final class Drill {
 
     private List<String> run(Scenario scenario, boolean follow) throws Exception {
         begin();
+        if (Operator.HAS_COLLECTORS) {
+            Operator.runCollectors(machines);
+        }
         faults.strike(scenario.disaster());
         Operator operator = new Operator(machines, clients, random, machines.capture("before"), scenario.mishap());
         if (follow) {

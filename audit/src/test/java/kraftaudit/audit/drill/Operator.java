@@ -29,6 +29,8 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Asks the product without options, and does what its plan says. */
 final class Operator {
+    /** Whether the product also gets the folders of {@code collect --into}, from before the disaster and after it. */
+    static final boolean HAS_COLLECTORS = System.getenv("COLLECTED") != null;
 
     private static final Pattern PRODUCT = Pattern.compile("kraft-audit (\\w+) COPIES (.*)");
 
@@ -109,6 +111,20 @@ final class Operator {
         return collects ? Path.of(capture + "-archives") : capture;
     }
 
+    private Stream<String> input() {
+        Stream<Path> evidence = HAS_COLLECTORS ? Stream.of(machines.work().resolve("evidence")) : Stream.empty();
+        return Stream.concat(Stream.of(copies()), evidence).map(Path::toString);
+    }
+
+    static void runCollectors(Machines machines) {
+        for (int node : machines.layout().controllers()) {
+            if (Files.isDirectory(machines.data(node).resolve("__cluster_metadata-0"))) {
+                product(Stream.of("collect", "--into", machines.work().resolve("evidence/node" + node).toString(),
+                    machines.data(node).toString()));
+            }
+        }
+    }
+
     private void collect() throws IOException {
         done.add(withSettings ? "COLLECT" : "COLLECT_WITHOUT_SETTINGS");
         for (int node : machines.layout().nodes()) {
@@ -127,7 +143,10 @@ final class Operator {
         if (collects) {
             collect();
         }
-        String[] audit = Stream.concat(Stream.of("audit", copies().toString()), options.stream()).toArray(String[]::new);
+        if (HAS_COLLECTORS) {
+            runCollectors(machines);
+        }
+        String[] audit = Stream.of(Stream.of("audit"), input(), options.stream()).flatMap(part -> part).toArray(String[]::new);
         JsonNode answer = ask(audit);
         answer.get("diagnoses").forEach(diagnoses::add);
         Files.writeString(Path.of(capture + ".txt"), product(Stream.of(audit)));
@@ -369,7 +388,7 @@ final class Operator {
     }
 
     private Stream<String> arguments(Matcher product, String more) {
-        return Stream.concat(Stream.of(product.group(1), copies().toString()), Stream.of(more.split(" ")));
+        return Stream.of(Stream.of(product.group(1)), input(), Stream.of(more.split(" "))).flatMap(part -> part);
     }
 
     /** The disks are gone for good, so the operator accepts what may be lost with them. */

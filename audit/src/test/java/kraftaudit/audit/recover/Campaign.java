@@ -59,6 +59,8 @@ public final class Campaign {
         new Named("quick", true, Campaign::quick),
         new Named("sasl", true, Campaign::sasl),
         new Named("only-a-broker-left", true, Campaign::onlyABrokerLeft),
+        new Named("collected-and-broker", true, Campaign::collectedAndBroker),
+        new Named("running-brokers-copied", true, Campaign::runningBrokersCopied),
         new Named("formatted-again", true, Campaign::formattedAgain),
         new Named("static-combined", false, Campaign::quick),
         new Named("unreplayable", true, Campaign::unreplayable),
@@ -299,6 +301,54 @@ public final class Campaign {
         plan.restartBrokers(List.of(11));
         plan.addControllers(List.of(2));
         works(facts);
+    }
+
+    /** Every controller's disk is gone. Their collectors last ran before the newest topic, which only the broker knows. */
+    private void collectedAndBroker() throws Exception {
+        begin(THREE_AND_A_BROKER);
+        String evidence = runCollectors();
+        cluster.createTopic("late");
+        produce("late", "after the last collection");
+        Set<String> facts = cluster.facts();
+        for (int node : List.of(1, 2, 3)) {
+            cluster.destroy(node);
+        }
+        cluster.stop(11);
+        FollowedPlan plan = recover(List.of(11), "1,2,3", "--accept-loss", evidence);
+        plan.startVoters(List.of(1, 2, 3));
+        plan.restartBrokers(List.of(11));
+        works(facts);
+    }
+
+    /** The brokers outlive the only controller's disk, and take a message between the copy of one and that of the other. */
+    private void runningBrokersCopied() throws Exception {
+        begin(Map.of(1, "controller", 11, "broker", 12, "broker"));
+        cluster.createTopicOn("mirrored", 11, 12);
+        produce("mirrored", "before both copies");
+        Set<String> facts = cluster.facts();
+        String evidence = runCollectors();
+        cluster.destroy(1);
+        cluster.withoutIdempotence();
+        capture("captured", List.of(11));
+        produce("mirrored", "between the copies");
+        FollowedPlan plan = recover(List.of(12), "1", "--accept-loss", "--running", evidence);
+        produce("mirrored", "after both copies");
+        plan.startVoters(List.of(1));
+        plan.restartBrokers(List.of(11, 12));
+        works(facts);
+    }
+
+    /** Returns the folder that has those of all controllers. */
+    private String runCollectors() {
+        Path evidence = cluster.recovered().resolveSibling("evidence");
+        for (int node : cluster.controllers()) {
+            StringWriter printed = new StringWriter();
+            String[] collect = {"collect", "--into", evidence.resolve("node" + node).toString(), cluster.data(node).toString()};
+            if (CommandLineTool.run(collect, new PrintWriter(printed), new PrintWriter(printed)) != 0) {
+                throw new IllegalStateException("collect failed: " + printed);
+            }
+        }
+        return evidence.toString();
     }
 
     private void onlyABrokerLeft() throws Exception {

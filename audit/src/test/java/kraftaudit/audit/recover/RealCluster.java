@@ -369,9 +369,9 @@ final class RealCluster implements AutoCloseable {
         createTopic(name, new NewTopic(name, 2, (short) 1));
     }
 
-    /** A topic with one partition, which only one broker holds. */
-    void createTopicOn(String name, int broker) throws Exception {
-        createTopic(name, new NewTopic(name, Map.of(0, List.of(broker))));
+    /** A topic with one partition, which these brokers hold. */
+    void createTopicOn(String name, Integer... brokers) throws Exception {
+        createTopic(name, new NewTopic(name, Map.of(0, List.of(brokers))));
     }
 
     private void createTopic(String name, NewTopic topic) throws Exception {
