@@ -14,6 +14,7 @@ module kraftaudit.replay {
     exports kraftaudit.replay.clusterid to kraftaudit.audit, kraftaudit.gui, com.fasterxml.jackson.databind;
     exports kraftaudit.replay.crash to kraftaudit.audit;
     exports kraftaudit.replay.equality to kraftaudit.audit;
+    exports kraftaudit.replay.lineage to kraftaudit.audit, kraftaudit.gui;
     exports kraftaudit.replay.lives to kraftaudit.audit;
     exports kraftaudit.replay.members to kraftaudit.audit;
     exports kraftaudit.replay.nodes to kraftaudit.audit, kraftaudit.gui;

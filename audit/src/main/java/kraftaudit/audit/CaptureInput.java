@@ -14,7 +14,7 @@ import kraftaudit.replay.cluster.TextLogs;
  * The input for rules about the whole capture.
  *
  * @param capture  every file seen
- * @param clusters every cluster
+ * @param clusters every cluster, without the generations that a restore or a wipe has ended
  * @param profile  says which record key and level KIP-1262 uses
  * @param schemas  record types that can be decoded, apart from those of the profile
  * @param files    the state of the files before and after they were read
@@ -60,12 +60,15 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
     /** The history of a cluster's metadata. */
     public Analysis analysis(CaptureHistory cluster) {
         return analyses.stream().filter(analysis -> analysis.cluster() == cluster).findFirst()
+            .or(() -> analyses.stream().flatMap(analysis -> analysis.generations().stream())
+                .filter(earlier -> earlier.cluster() == cluster).findFirst())
             .orElseGet(() -> new Analysis(cluster, schemas, profile));
     }
 
     /** The text logs of a cluster's nodes. */
     public TextLogs textLogsOf(CaptureHistory cluster) {
-        return ClusterLogs.of(textLogs, clusters, cluster);
+        Analysis own = analysis(cluster);
+        return own.generations().size() > 1 ? own.textLogs() : ClusterLogs.of(textLogs, clusters, cluster);
     }
 
     /** @deprecated use a constructor with schemas */

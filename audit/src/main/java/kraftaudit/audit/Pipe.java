@@ -18,11 +18,11 @@ import kraftaudit.reader.capture.TransitDamage;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.cluster.LogZones;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.lives.LoggedLists;
+import kraftaudit.replay.lineage.Lineage;
+import kraftaudit.replay.lineage.SortedCopies;
 import kraftaudit.replay.lives.NodeFolders;
 
 /** Loads a capture: finds its files, reads them and replays them. Every command and the window use this. */
@@ -144,14 +144,14 @@ public final class Pipe {
             : TextLogReading.read(textFiles, registrations, NodeFolders.of(scans), settings, progress::read);
         Witnessed files = look.again(taking, progress::read);
         progress.read(0);
-        List<CaptureHistory> replayed = CapturedNodes.withWholeNodes(Replay.replay(scans, reading, settings.options()),
-            capture.others());
-        List<CaptureHistory> clusters = replayed.stream().map(cluster -> LoggedLists.areWanted(cluster)
-            ? LoggedLists.addedTo(cluster, ClusterLogs.of(textLogs, replayed, cluster)) : cluster).toList();
-        List<Analysis> analyses = Analysis.ofEach(clusters, capture.others(), settings.schemas(),
+        SortedCopies sorted = new SortedCopies(scans, reading, settings.options());
+        List<CaptureHistory> replayed = CapturedNodes.withWholeNodes(sorted.present(), capture.others());
+        List<Lineage> lineages = replayed.stream()
+            .map(cluster -> sorted.lineageOf(cluster, ClusterLogs.of(textLogs, replayed, cluster))).toList();
+        List<Analysis> analyses = Analysis.ofLineages(lineages, capture.others(), settings.schemas(),
             cluster -> FoundProfile.of(settings.profile(), reading.apiKey(), cluster),
-            cluster -> ClusterLogs.settings(ClusterLogs.of(textLogs, clusters, cluster), registrations.keySet()),
-            cluster -> ClusterLogs.of(textLogs, clusters, cluster), progress::examined);
+            generation -> ClusterLogs.settings(generation.logs(), registrations.keySet()), progress::examined);
+        List<CaptureHistory> clusters = analyses.stream().map(Analysis::cluster).toList();
         Profile profile = analyses.size() == 1 ? analyses.get(0).profile() : reading;
         return new CaptureInput(capture, clusters, profile, settings.schemas(), files, analyses, textLogs);
     }

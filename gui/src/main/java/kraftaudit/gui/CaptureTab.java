@@ -27,6 +27,9 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.LastChange;
+import kraftaudit.audit.explore.Explorer;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.gui.model.Session;
 import kraftaudit.replay.Status;
@@ -176,7 +179,7 @@ final class CaptureTab extends Tab {
                 .collect(Collectors.joining(" ")), ""));
             return;
         }
-        List<String> names = result.report().clusters().stream().map(CaptureTab::named).toList();
+        List<String> names = result.choices().stream().map(Explorer::report).map(CaptureTab::named).toList();
         clusters.getSelectionModel().clearSelection();
         clusters.getItems().setAll(names);
         if (names.size() > 1) {
@@ -186,11 +189,14 @@ final class CaptureTab extends Tab {
             choose.setPadding(new Insets(4, 12, 4, 12));
             content.setTop(choose);
         }
-        clusters.getSelectionModel().select(session.map(s -> Math.min(s.cluster(), names.size() - 1)).orElse(0));
+        clusters.getSelectionModel().select(session.map(s -> SavedChoice.of(s, result)).orElse(0));
     }
 
     /** The name of a cluster in the chooser: how bad it is, its copies and its id. */
     private static String named(ClusterReport cluster) {
+        if (cluster.analysis().generations().size() > 1) {
+            return CanvasPen.printable(cluster.clusterId() + BreakWords.which(cluster.analysis()));
+        }
         String copies = cluster.cluster().copies().stream().map(copy -> copy.id().name()).collect(Collectors.joining(", "));
         List<String> found = new ArrayList<>();
         if (LastChange.of(cluster.cluster()).change().filter(change -> change.status() == Status.LOST).isPresent()) {
@@ -211,9 +217,13 @@ final class CaptureTab extends Tab {
 
     /** Restores the notes that were written about this cluster before, and saves every change to them. */
     private void keepNotes(CaptureView next, int index) {
-        String clusterId = loaded.orElseThrow().clusters().get(index).timeline().clusterId();
+        Explorer shown = loaded.orElseThrow().choices().get(index);
+        String clusterId = shown.timeline().clusterId() + Generations.key(shown.analysis());
         try {
-            next.model().notes().setAll(services.notes().with(next.model().notes(), paths, clusterId));
+            // Notes that name no generation show in each one, until it has notes of its own.
+            boolean hasOwn = !services.notes().with(List.of(), paths, clusterId).isEmpty();
+            next.model().notes().setAll(services.notes().with(next.model().notes(), paths,
+                hasOwn ? clusterId : shown.timeline().clusterId()));
         } catch (IOException unreadable) {
             services.status().accept("Earlier notes could not be read: " + unreadable.getMessage());
         }
@@ -229,11 +239,13 @@ final class CaptureTab extends Tab {
     private void cluster(int index) {
         Loading.Loaded all = loaded.orElseThrow();
         view.get().ifPresent(v -> v.exploration().close());
-        CaptureView next = new CaptureView(all, index, paths, services, run);
+        int present = all.clusters().size();
+        CaptureView next = index < present ? new CaptureView(all, index, paths, services, run)
+            : new CaptureView(all.earlier().get(index - present), 0, paths, services, run);
         next.theme(palette);
         next.timeline().textScale(textScale);
         content.setCenter(next);
-        Optional<Session> restored = session.filter(s -> s.cluster() == index);
+        Optional<Session> restored = session.filter(s -> SavedChoice.of(s, all) == index);
         if (restored.isPresent()) {
             next.model().restore(restored.get());
             selection.ifPresent(next::restore);

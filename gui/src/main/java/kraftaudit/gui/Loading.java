@@ -6,16 +6,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import javafx.concurrent.Task;
+import kraftaudit.audit.Audit;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.cli.WrongUsage;
+import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.compliance.LostChanges;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.Zone;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -27,7 +34,12 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
      *
      * @param archives unpacked files; to be closed when nothing reads them any more
      */
-    record Loaded(CaptureInput capture, AuditReport report, Answers answers, List<Explorer> clusters, Archives archives) {
+    record Loaded(CaptureInput capture, AuditReport report, Answers answers, List<Explorer> clusters, Archives archives,
+        List<Loaded> earlier) {
+        /** The present of each cluster, and then the generations that have ended. */
+        List<Explorer> choices() {
+            return Stream.concat(clusters.stream(), earlier.stream().map(one -> one.clusters.get(0))).toList();
+        }
     }
 
     private final List<Path> paths;
@@ -71,9 +83,11 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
             updateMessage("Arranging the timeline");
             Answers answers = Answers.of(report);
             Loaded loaded = new Loaded(capture, report, answers, report.clusters().stream()
-                .map(cluster -> new Explorer(capture, report, cluster, answers.triage(), services.verdict())).toList(), archives);
+                .map(cluster -> new Explorer(capture, report, cluster, answers.triage(), services.verdict())).toList(), archives,
+                Generations.all(capture).analyses().stream().filter(one -> Generations.of(one).endedBy().isPresent())
+                    .map(one -> earlier(one, report)).toList());
             Optional<String> unknown = LostChanges.unknownId(services.verdict(), loaded.clusters().stream()
-                .flatMap(cluster -> cluster.table().stream()).flatMap(LostChanges::of).map(LostChanges::id));
+                .flatMap(cluster -> cluster.history().stream()).flatMap(LostChanges::of).map(LostChanges::id));
             if (unknown.isPresent()) {
                 throw new WrongUsage("--accept: " + unknown.get());
             }
@@ -82,6 +96,15 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
         } finally {
             end(whole);
         }
+    }
+
+    /** Advice rests on the present, so the only diagnoses of an earlier generation are the breaks. */
+    private Loaded earlier(Analysis generation, AuditReport present) {
+        CaptureInput capture = Generations.alone(present, generation);
+        AuditReport report = ComplianceCheck.applyRules(capture);
+        Answers answers = Answers.of(Audit.audit(Rules.ALL.stream().filter(rule -> RuleId.R03.is(rule.id())).toList(), capture));
+        Explorer explorer = new Explorer(capture, present, report.clusters().get(0), answers.triage(), services.verdict());
+        return new Loaded(capture, report, answers, List.of(explorer), archives, List.of());
     }
 
     private synchronized void end(boolean whole) {

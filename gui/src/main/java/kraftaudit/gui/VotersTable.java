@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.explore.QuorumMarks;
@@ -25,7 +26,7 @@ final class VotersTable {
     }
 
     static RowTable<QuorumLine> of(Exploration exploration, WindowServices services) {
-        Optional<QuorumTable> quorum = exploration.explorer().table();
+        Optional<QuorumTable> quorum = exploration.explorer().history();
         List<Column<QuorumLine>> columns = new ArrayList<>(List.of(
             Column.time("From", QuorumLine::from),
             Column.text("High watermarks", QuorumLine::highWatermarks)
@@ -42,7 +43,7 @@ final class VotersTable {
         List<Transition> lost = quorum.map(QuorumTable::lost).orElse(List.of());
         QuorumMarks marks = exploration.explorer().quorumMarks();
         Consumer<QuorumLine> go = line -> line.cause().flatMap(marks::markOf).ifPresentOrElse(exploration.model()::show,
-            () -> first(line).ifPresent(first -> exploration.goTo(first - 1)));
+            () -> first(line).stream().filter(any -> isShown(line, exploration)).forEach(first -> exploration.goTo(first - 1)));
         Consumer<QuorumLine> open = line -> line.cause().flatMap(Reconfiguration::line).stream()
             .flatMap(cited -> exploration.explorer().references().citedIn(cited.toString()).stream()).findFirst()
             .ifPresentOrElse(entry -> exploration.inspect(new Focus.OfLog(entry)), () -> go.accept(line));
@@ -55,16 +56,23 @@ final class VotersTable {
         table.show(() -> new RowTable.Rows<>(lines, "in the whole capture. " + proven));
         Runnable follow = () -> table.follow(model.selected().get().flatMap(marks::change)
             .flatMap(change -> lines.stream().filter(line -> line.cause().equals(Optional.of(change))).findFirst())
-            .or(() -> atCursor(lines, lost, model)));
+            .or(() -> atCursor(lines.stream().filter(line -> isShown(line, exploration)).toList(), lost, model)));
         model.cursor().addListener((of, old, now) -> follow.run());
         model.selected().addListener((of, old, now) -> follow.run());
         return table;
     }
 
-    /** Empty for an aborted change, which has no place in the log. */
+    /** The high watermarks of another generation mean nothing on this timeline. */
+    private static boolean isShown(QuorumLine line, Exploration exploration) {
+        ClusterReport shown = exploration.explorer().report();
+        return shown.analysis().lineage().at(line.from()).history() == shown.cluster();
+    }
+
+    /** Empty for a break or an aborted change, which has no place in the log. */
     private static OptionalLong first(QuorumLine line) {
         return line.row().map(QuorumRow::first)
-            .orElseGet(() -> line.cause().orElseThrow().offset().stream().map(offset -> offset + 1).findFirst());
+            .orElseGet(() -> line.cause().stream().flatMapToLong(cause -> cause.offset().stream()).map(offset -> offset + 1)
+                .findFirst());
     }
 
     /** The record of a lost change, if a copy still holds it. */

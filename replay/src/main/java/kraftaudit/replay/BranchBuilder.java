@@ -22,8 +22,9 @@ final class BranchBuilder {
 
     /** @param copies copies of one cluster, sorted by node id */
     static CaptureHistory history(List<String> clusterIds, List<CopyHistory> copies, List<CaptureHistory.OtherDirectory> others,
-                                  List<String> tiedByIdOnly, ReplayOptions options, List<BranchRecords> branches) {
-        List<Proof> proofs = ProofFinder.proofs(copies, branches, options);
+                                  List<String> tiedByIdOnly, ReplayOptions options, List<BranchRecords> branches,
+                                  List<Proof> known) {
+        List<Proof> proofs = ProofFinder.with(ProofFinder.proofs(copies, branches, options), known);
         boolean conflict = ProofReach.conflict(proofs) || ProofReach.conflictWithinEpoch(branches, proofs);
         Series series = new Series(copies);
         List<Branch> bare = new ArrayList<>();
@@ -156,7 +157,7 @@ final class BranchBuilder {
     }
 
     private static Stream<CheckpointId> checkpoints(CaptureHistory half, Branch branch) {
-        return half.copies().stream().filter(r -> branch.copies().contains(r.id().name()))
+        return branch.copies().stream().flatMap(name -> half.copy(name).stream())
             .flatMap(r -> r.checkpoints().stream()).filter(CheckpointFacts::usable).map(CheckpointFacts::id);
     }
 

@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import kraftaudit.reader.capture.CheckpointId;
+import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
@@ -46,7 +47,7 @@ final class BranchFinder {
         for (CopyHistory copy : longestFirst) {
             boolean placed = false;
             for (int i = 0; i < groups.size(); i++) {
-                if (liesOn(copy, held.get(i), groups.get(i))) {
+                if (liesOn(copy, held.get(i), groups.get(i)) && !(placed && isBeforeCutTail(copy, groups.get(i).get(0)))) {
                     groups.get(i).add(copy);
                     held.set(i, join(held.get(i), copy.held()));
                     placed = true;
@@ -67,6 +68,11 @@ final class BranchFinder {
             formatted(nothing, clusterIdKey).ifPresent(branches::add);
         }
         return branches;
+    }
+
+    /** A collector keeps each truncated tail as a copy. With all earlier months on its branch, each would repeat their work. */
+    private static boolean isBeforeCutTail(CopyHistory copy, CopyHistory longest) {
+        return copy.held().endOffset() < longest.held().startOffset() && CollectedNotes.isExcerpt(longest.id().label());
     }
 
     /** The branches that a history was made from, in their original order. */
@@ -100,13 +106,20 @@ final class BranchFinder {
      * in the copy's last epoch. Agreement further down is not enough, because damage can hide where the copy left the branch.
      */
     private static boolean liesOn(CopyHistory copy, HeldOffsets held, List<CopyHistory> on) {
-        if (copy.held().divergence(held).isPresent() || !ordered(join(copy.held(), held))) {
-            return false;
-        }
         CheckpointId end = end(copy);
-        return held.endOfEpoch(end.epoch(), Long.MAX_VALUE - 1) >= end.endOffset()
-            || on.stream().flatMap(r -> r.checkpoints().stream()).map(CheckpointFacts::id)
-                .anyMatch(id -> id.epoch() == end.epoch() && id.endOffset() >= end.endOffset());
+        boolean reaches = held.endOfEpoch(end.epoch(), Long.MAX_VALUE - 1) >= end.endOffset() || hasCheckpointAt(end, on);
+        return reaches && copy.held().divergence(held).isEmpty() && ordered(join(copy.held(), held));
+    }
+
+    private static boolean hasCheckpointAt(CheckpointId end, List<CopyHistory> copies) {
+        for (CopyHistory copy : copies) {
+            for (CheckpointFacts checkpoint : copy.checkpoints()) {
+                if (checkpoint.id().epoch() == end.epoch() && checkpoint.id().endOffset() >= end.endOffset()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Where a copy's log ends, and in which epoch. Without records, those of its newest checkpoint. */

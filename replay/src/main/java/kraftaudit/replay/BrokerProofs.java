@@ -106,6 +106,9 @@ final class BrokerProofs {
         found.shutDownBrokers();
         found.shown.removeIf(shown -> !branch.belongs(shown.proof().shownAt(), shown.proof().endOffset()));
         found.shown.sort(Comparator.comparingLong(Shown::settledAt).thenComparingLong(shown -> shown.proof().endOffset()));
+        if (found.shown.isEmpty()) {
+            return List.of();
+        }
         long end = ProofReach.provenEnd(branch, others.stream().filter(Proof::isFirm).toList());
         List<Proof> proofs = new ArrayList<>();
         for (Shown shown : found.shown) {

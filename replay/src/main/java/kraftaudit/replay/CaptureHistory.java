@@ -58,6 +58,10 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
 
     /** The copy with a name, or with the long form {@code node1@LABEL}. */
     public Optional<CopyHistory> copy(String name) {
+        Optional<CopyHistory> known = branches.isEmpty() ? Optional.empty() : branches.get(0).series().named(name);
+        if (known.isPresent()) {
+            return known;
+        }
         return copies.stream().filter(r -> r.id().name().equals(name)).findFirst().or(() -> copies.stream()
             .filter(r -> name.equals("node" + r.id().nodeId().orElse(-1) + "@" + r.id().label())).findFirst());
     }

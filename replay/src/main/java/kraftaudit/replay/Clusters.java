@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.batch.Region;
@@ -45,41 +47,28 @@ final class Clusters {
 
     static List<Group> of(List<DirectoryScan> copies) {
         List<DirectoryScan> logs = copies.stream().filter(Clusters::holdsLog).toList();
-        List<Map<Long, Batch>> known = new ArrayList<>();
-        for (DirectoryScan log : logs) {
-            // There is nothing to compare a single log with.
-            known.add(logs.size() == 1 ? Map.of() : batches(log));
-        }
+        // There is nothing to compare a single log with.
+        List<Known> known = logs.stream().map(log -> new Known(log, logs.size() == 1 ? Map.of() : batches(log),
+            LogReading.held(log.segments()), clusterId(log), firstVoters(log))).toList();
         // A node with two logs can have kept one from an earlier setup, which is told by comparing them as branches.
         boolean oneLogEach = logs.stream().map(Clusters::nodeId).distinct().count() == logs.size();
-        Kinship[][] kinship = new Kinship[logs.size()][logs.size()];
         int[] group = new int[logs.size()];
         for (int i = 0; i < logs.size(); i++) {
             group[i] = i;
             for (int j = 0; j < i; j++) {
-                boolean twoIds = clusterId(logs.get(i)).isPresent() && clusterId(logs.get(j)).isPresent()
-                    && !clusterId(logs.get(i)).equals(clusterId(logs.get(j)));
-                kinship[i][j] = kinship(known.get(i), known.get(j), twoIds);
-                if (kinship[i][j] == Kinship.NO_COMMON_OFFSET && (beganApart(logs.get(i), logs.get(j))
-                    || oneLogEach && hadOtherFounders(logs.get(i), logs.get(j))
-                    || cannotFollow(logs.get(i), logs.get(j)) || cannotFollow(logs.get(j), logs.get(i)))) {
-                    kinship[i][j] = Kinship.DIFFERENT;
-                }
-                if (kinship[i][j] == Kinship.DIFFERENT && !twoIds
-                    && (StrayElection.yields(logs.get(i), logs.get(j)) || StrayElection.yields(logs.get(j), logs.get(i)))) {
-                    kinship[i][j] = Kinship.SAME;
-                }
-                kinship[j][i] = kinship[i][j];
-                if (kinship[i][j] == Kinship.SAME) {
+                if (group[i] != group[j] && kinship(known.get(i), known.get(j), oneLogEach) == Kinship.SAME) {
                     join(group, i, j);
                 }
             }
         }
         boolean[] tied = new boolean[logs.size()];
+        Set<List<Integer>> apart = new HashSet<>();
         for (int i = 0; i < logs.size(); i++) {
             for (int j = 0; j < i; j++) {
-                boolean oneId = clusterId(logs.get(i)).isPresent() && clusterId(logs.get(i)).equals(clusterId(logs.get(j)));
-                if (oneId && group[i] != group[j] && compatible(kinship, group, group[i], group[j])) {
+                boolean oneId = known.get(i).clusterId().isPresent() && known.get(i).clusterId().equals(known.get(j).clusterId());
+                // Groups only grow, so two that differ need not be compared again.
+                if (oneId && group[i] != group[j] && apart.add(List.of(group[i], group[j]))
+                    && compatible(members(known, group, group[i]), members(known, group, group[j]), oneLogEach)) {
                     tied[i] |= alone(group, group[i]);
                     tied[j] |= alone(group, group[j]);
                     join(group, i, j);
@@ -89,13 +78,32 @@ final class Clusters {
         return groups(copies, logs, group, tied);
     }
 
+    /** What each log is compared by, worked out once. */
+    private record Known(DirectoryScan scan, Map<Long, Batch> batches, HeldOffsets held, Optional<String> clusterId,
+        List<Voter> firstVoters) {
+    }
+
+    private static Kinship kinship(Known one, Known other, boolean oneLogEach) {
+        boolean twoIds = one.clusterId().isPresent() && other.clusterId().isPresent()
+            && !one.clusterId().equals(other.clusterId());
+        Kinship kinship = kinship(one.batches(), other.batches(), twoIds);
+        if (kinship == Kinship.NO_COMMON_OFFSET && (beganApart(one, other)
+            || oneLogEach && hadOtherFounders(one.scan(), other.scan())
+            || cannotFollow(one, other) || cannotFollow(other, one))) {
+            kinship = Kinship.DIFFERENT;
+        }
+        boolean differsByStrayElection = kinship == Kinship.DIFFERENT && !twoIds
+            && (StrayElection.yields(one.scan(), other.scan()) || StrayElection.yields(other.scan(), one.scan()));
+        return differsByStrayElection ? Kinship.SAME : kinship;
+    }
+
     /**
      * Whether the first voters of two logs have nobody in common. They come from formatting the cluster, so no election and
      * no lost disk can change them. An equal cluster id does not outweigh this, because many people copy the id from an
      * example.
      */
-    private static boolean beganApart(DirectoryScan one, DirectoryScan other) {
-        return areStrangers(firstVoters(one), firstVoters(other));
+    private static boolean beganApart(Known one, Known other) {
+        return areStrangers(one.firstVoters(), other.firstVoters());
     }
 
     /** Static voters have no directory ids, so for them it is enough that two logs were begun with different lists. */
@@ -115,12 +123,12 @@ final class Clusters {
      * Whether a log that begins after the end of another is in an older epoch, and has none of its voters. Time alone can replace
      * all voters, but it does not turn epochs back; and the two sides of a split quorum have had voters in common.
      */
-    private static boolean cannotFollow(DirectoryScan earlier, DirectoryScan later) {
-        HeldOffsets before = LogReading.held(earlier.segments());
-        HeldOffsets after = LogReading.held(later.segments());
+    private static boolean cannotFollow(Known earlier, Known later) {
+        HeldOffsets before = earlier.held();
+        HeldOffsets after = later.held();
         return !before.isEmpty() && !after.isEmpty() && before.endOffset() <= after.startOffset()
             && after.ranges().get(0).epoch() < before.lastEpoch().getAsInt()
-            && areStrangers(allVoters(earlier), allVoters(later));
+            && areStrangers(allVoters(earlier.scan()), allVoters(later.scan()));
     }
 
     private static List<Voter> allVoters(DirectoryScan log) {
@@ -155,15 +163,13 @@ final class Clusters {
         return members == 1;
     }
 
-    private static boolean compatible(Kinship[][] kinship, int[] group, int one, int other) {
-        for (int i = 0; i < group.length; i++) {
-            for (int j = 0; j < group.length; j++) {
-                if (group[i] == one && group[j] == other && kinship[i][j] == Kinship.DIFFERENT) {
-                    return false;
-                }
-            }
-        }
-        return true;
+    private static List<Known> members(List<Known> known, int[] group, int one) {
+        return IntStream.range(0, group.length).filter(i -> group[i] == one).mapToObj(known::get).toList();
+    }
+
+    private static boolean compatible(List<Known> some, List<Known> others, boolean oneLogEach) {
+        return some.stream().noneMatch(one -> others.stream()
+            .anyMatch(other -> kinship(one, other, oneLogEach) == Kinship.DIFFERENT));
     }
 
     /**
@@ -328,9 +334,10 @@ final class Clusters {
     static List<CopyId> names(List<DirectoryScan> copies, List<DirectoryScan> all) {
         List<CopyId> names = new ArrayList<>();
         Map<String, String> tags = tags(copies, all);
+        Map<OptionalInt, Long> claims = all.stream().collect(Collectors.groupingBy(Clusters::nodeId, Collectors.counting()));
         for (DirectoryScan copy : copies) {
             OptionalInt nodeId = nodeId(copy);
-            boolean claimedTwice = all.stream().filter(other -> nodeId(other).equals(nodeId)).count() > 1;
+            boolean claimedTwice = claims.get(nodeId) > 1;
             String label = copy.directory().label();
             String name = nodeId.isEmpty() ? label
                 : "node" + nodeId.getAsInt() + (claimedTwice ? "@" + tags.getOrDefault(label, label) : "");

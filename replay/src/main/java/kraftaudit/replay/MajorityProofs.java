@@ -8,11 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
@@ -38,21 +42,23 @@ final class MajorityProofs {
      *                majorities prove nothing
      */
     List<Proof> proofs(long firmEnd) {
-        if (jumpsAbove(firmEnd)) {
-            return List.of();
-        }
         List<Proof> proofs = new ArrayList<>();
-        TreeSet<Integer> epochs = new TreeSet<>();
-        quorum.copies().forEach(r -> Quorum.quorumState(r).ifPresent(state -> epochs.add(state.leaderEpoch())));
-        for (int epoch : epochs) {
-            for (Electorate electorate : electorates()) {
+        Set<Integer> held = quorum.branch().held().ranges().stream().map(EpochRange::epoch).collect(Collectors.toSet());
+        Map<Integer, List<CopyHistory>> byEpoch = new TreeMap<>();
+        for (CopyHistory copy : quorum.copies()) {
+            Quorum.quorumState(copy).filter(state -> held.contains(state.leaderEpoch()) && stayedIn(copy, state.leaderEpoch()))
+                .ifPresent(state -> byEpoch.computeIfAbsent(state.leaderEpoch(), first -> new ArrayList<>()).add(copy));
+        }
+        List<Electorate> electorates = electorates();
+        for (int epoch : byEpoch.keySet()) {
+            for (Electorate electorate : electorates) {
                 if (electorate.fixed() && !electedBy(electorate.voters(), epoch)) {
                     continue;
                 }
-                majority(electorate, epoch).ifPresent(proofs::add);
+                majority(electorate, epoch, byEpoch.get(epoch)).ifPresent(proofs::add);
             }
         }
-        return proofs;
+        return proofs.isEmpty() || jumpsAbove(firmEnd) ? List.of() : proofs;
     }
 
     /** Whether no leader from an epoch on was elected by other voters. The voters of a static quorum can be reconfigured. */
@@ -64,10 +70,10 @@ final class MajorityProofs {
             && !new TreeSet<>(StaticVoterFinder.listed(change)).equals(new TreeSet<>(fixed.ids())));
     }
 
-    private Optional<Proof> majority(Electorate electorate, int epoch) {
+    private Optional<Proof> majority(Electorate electorate, int epoch, List<CopyHistory> stayed) {
         Map<Integer, Held> held = new LinkedHashMap<>();
         for (Voter voter : electorate.voters().voters()) {
-            holder(voter, epoch).ifPresent(h -> held.put(voter.id(), h));
+            holder(voter, stayed).ifPresent(h -> held.put(voter.id(), h));
         }
         int needed = electorate.voters().majority();
         if (electorate.voters().voters().isEmpty() || held.size() < needed) {
@@ -109,8 +115,8 @@ final class MajorityProofs {
     }
 
     /** The most that a voter held of this branch before it left the epoch. What it did later takes nothing back. */
-    private Optional<Held> holder(Voter voter, int epoch) {
-        return quorum.copiesOf(voter).stream().filter(copy -> stayedIn(copy, epoch)).map(c -> new Held(c, quorum.heldEnd(c)))
+    private Optional<Held> holder(Voter voter, List<CopyHistory> stayed) {
+        return Quorum.copiesOf(voter, stayed).stream().map(c -> new Held(c, quorum.heldEnd(c)))
             .max(Comparator.comparingLong(Held::endOffset));
     }
 

@@ -28,7 +28,12 @@ public record Proof(ProofKind kind, long endOffset, OptionalInt epoch, long show
 
     /** Whether none of its assumptions can be broken by Kafka itself without a trace in the files. */
     public boolean isFirm() {
-        return assumptions.stream().noneMatch(Assumption::canBreakUnseen);
+        for (Assumption assumption : assumptions) {
+            if (assumption.canBreakUnseen()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Written out because the generated method costs a short run some milliseconds. */

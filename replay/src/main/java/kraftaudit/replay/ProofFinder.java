@@ -23,9 +23,10 @@ final class ProofFinder {
             proofs.addAll(FileProofs.logStart(copy, copies));
             proofs.addAll(FileProofs.cutEpoch(copy, copies));
         }
+        Optional<Set<Integer>> controllers = Quorum.allControllers(copies);
         for (BranchRecords branch : branches) {
             // A change that follows a record which never had its majority was not waiting for it.
-            Quorum quorum = new Quorum(branch, copies, StaticVoterFinder.of(branch, options));
+            Quorum quorum = new Quorum(branch, copies, StaticVoterFinder.of(branch, options), controllers);
             LogProofs.of(branch).stream()
                 .filter(proof -> proof.isFirm() || !options.stopped() || !quorum.lacksMajority(proof.endOffset() - 1))
                 .forEach(proofs::add);
@@ -34,12 +35,13 @@ final class ProofFinder {
         // A stale leader can have given a broker the same epoch number as its successor.
         ProofReach.leaveOutContradicted(proofs, Set.of(ProofKind.BROKER_EVENT));
         List<Proof> ofCopies = new ArrayList<>();
+        List<Proof> firm = proofs.stream().filter(Proof::isFirm).toList();
+        // A majority also assumes that no voter change was queued.
+        List<Proof> byChange = proofs.stream().filter(p -> p.kind() == ProofKind.LATER_CHANGE).toList();
         for (BranchRecords branch : branches) {
-            long firmEnd = ProofReach.provenEnd(branch, proofs.stream().filter(Proof::isFirm).toList());
-            // A majority also assumes that no voter change was queued.
-            long changedEnd = ProofReach.provenEnd(branch,
-                proofs.stream().filter(p -> p.kind() == ProofKind.LATER_CHANGE).toList());
-            Quorum quorum = new Quorum(branch, copies, StaticVoterFinder.of(branch, options));
+            long firmEnd = ProofReach.provenEnd(branch, firm);
+            long changedEnd = ProofReach.provenEnd(branch, byChange);
+            Quorum quorum = new Quorum(branch, copies, StaticVoterFinder.of(branch, options), controllers);
             ofCopies.addAll(new MajorityProofs(quorum).proofs(Math.max(firmEnd, changedEnd)));
             if (options.stopped()) {
                 WholeQuorumProof.of(quorum, firmEnd).ifPresent(ofCopies::add);

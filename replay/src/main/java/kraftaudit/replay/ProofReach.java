@@ -2,6 +2,7 @@ package kraftaudit.replay;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -9,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 
 /** Decides which proofs apply to which branch, how far they reach, and which of them are worth keeping. */
@@ -44,9 +46,12 @@ final class ProofReach {
             OptionalInt epoch = fork == 0 ? OptionalInt.empty() : branch.held().epochAt(fork - 1);
             if (epoch.isPresent() && other.held().epochAt(fork - 1).equals(epoch)) {
                 long end = other.contradictions().stream().filter(at -> at >= fork).findFirst().orElse(Long.MAX_VALUE);
+                // They all end at the fork, so only the earliest of each kind is needed.
+                Map<List<Object>, Long> earliest = new HashMap<>();
                 for (Proof proof : proofs) {
-                    long covered = heldOn(other, proof);
-                    if (covered > fork && covered <= end) {
+                    long covered = proof.endOffset() > fork ? heldOn(other, proof) : 0;
+                    if (covered > fork && covered <= end
+                        && earliest.merge(List.of(proof.kind(), proof.isFirm()), proof.shownAt(), Math::min) == proof.shownAt()) {
                         shared.add(new Proof(proof.kind(), fork, epoch, proof.shownAt(), proof.timestamp(), proof.evidence(),
                             proof.assumptions()));
                     }
@@ -94,7 +99,14 @@ final class ProofReach {
     }
 
     private static boolean ownCopy(BranchRecords branch, Proof proof) {
-        return proof.evidence().stream().anyMatch(e -> branch.on().stream().anyMatch(r -> r.id().name().equals(e.copy())));
+        for (Evidence evidence : proof.evidence()) {
+            for (CopyHistory copy : branch.on()) {
+                if (copy.id().name().equals(evidence.copy())) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /**

@@ -26,15 +26,17 @@ final class Quorum {
     private final List<CopyHistory> copies;
     private final StaticVoters staticVoters;
     private final boolean votersCanBeMissed;
-    /** The ids of all controllers; empty if the files may not show them all. */
     private final Optional<Set<Integer>> controllers;
 
-    Quorum(BranchRecords branch, List<CopyHistory> copies, StaticVoters staticVoters) {
+    /** @param controllers from {@link #allControllers}, which is the same for every branch */
+    Quorum(BranchRecords branch, List<CopyHistory> copies, StaticVoters staticVoters, Optional<Set<Integer>> controllers) {
+        boolean allKnown = branch.held().gaps().isEmpty() && (branch.held().startOffset() == 0
+            || branch.on().stream().flatMap(copy -> copy.checkpoints().stream()).anyMatch(CheckpointFacts::usable));
+        this.controllers = allKnown ? controllers : Optional.empty();
         this.branch = branch;
         this.copies = copies;
         this.staticVoters = staticVoters;
         votersCanBeMissed = branch.votersCanBeMissed();
-        controllers = allControllers();
     }
 
     BranchRecords branch() {
@@ -50,6 +52,10 @@ final class Quorum {
     }
 
     List<CopyHistory> copiesOf(Voter voter) {
+        return copiesOf(voter, copies);
+    }
+
+    static List<CopyHistory> copiesOf(Voter voter, List<CopyHistory> copies) {
         return copies.stream().filter(r -> r.id().nodeId().equals(OptionalInt.of(voter.id())))
             .filter(r -> voter.directoryId().isZero() || r.id().directoryId().equals(Optional.of(voter.directoryId()))).toList();
     }
@@ -105,19 +111,25 @@ final class Quorum {
 
     private boolean isHeldByEveryController(long end) {
         Set<Integer> holders = new HashSet<>();
-        copies.stream().filter(copy -> heldEnd(copy) >= end).forEach(copy -> copy.id().nodeId().ifPresent(holders::add));
+        for (CopyHistory copy : controllers.isPresent() ? copies : List.<CopyHistory>of()) {
+            int node = copy.id().nodeId().orElse(-1);
+            if (!holders.contains(node) && copy.held().endOffset() >= end && heldEnd(copy) >= end) {
+                holders.add(node);
+            }
+        }
         return controllers.filter(holders::containsAll).isPresent();
     }
 
-    /** Controllers register when they start, also those that only observe. Checkpoints keep the registrations. */
-    private Optional<Set<Integer>> allControllers() {
+    /**
+     * The ids of all controllers; empty if the files may not show them all. Controllers register when they start, also those
+     * that only observe. Checkpoints keep the registrations.
+     */
+    static Optional<Set<Integer>> allControllers(List<CopyHistory> copies) {
         Set<Integer> registered = registeredControllers(copies);
-        boolean allKnown = branch.held().gaps().isEmpty() && (branch.held().startOffset() == 0
-            || branch.on().stream().flatMap(copy -> copy.checkpoints().stream()).anyMatch(CheckpointFacts::usable));
         boolean hasAllVoters = copies.stream()
             .flatMap(copy -> copy.state().voters().steps().stream()).flatMap(step -> step.value().stream())
             .allMatch(set -> registered.containsAll(set.ids()));
-        return allKnown && hasAllVoters ? Optional.of(registered) : Optional.empty();
+        return hasAllVoters ? Optional.of(registered) : Optional.empty();
     }
 
     static Set<Integer> registeredControllers(List<CopyHistory> copies) {

@@ -1,9 +1,13 @@
 package kraftaudit.replay;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Profile;
@@ -31,18 +35,39 @@ public final class Replay {
      * @return one history for each cluster, in the order of its first copy
      */
     public static List<CaptureHistory> replay(List<DirectoryScan> scans, Profile profile, ReplayOptions options) {
-        List<CaptureHistory> histories = new ArrayList<>();
         List<Clusters.Group> groups = Clusters.of(scans);
         List<DirectoryScan> allLogs = groups.stream().flatMap(group -> group.logs().stream()).toList();
+        return histories(groups, logs -> Clusters.names(logs, allLogs), profile, options, List.of());
+    }
+
+    /**
+     * Replays some of the copies without the rest. They keep their names.
+     *
+     * @param known proofs about these copies that needed the rest
+     */
+    public static List<CaptureHistory> regroup(List<CopyHistory> copies, List<CaptureHistory.OtherDirectory> others,
+        Profile profile, ReplayOptions options, List<Proof> known) {
+        Map<DirectoryScan, CopyId> names = new IdentityHashMap<>();
+        copies.forEach(copy -> names.put(copy.scan(), copy.id()));
+        others.forEach(other -> names.put(other.scan(), other.id()));
+        List<DirectoryScan> scans = names.keySet().stream().sorted(Comparator.comparing(scan -> scan.directory().label()))
+            .toList();
+        return histories(Clusters.of(scans), logs -> logs.stream().map(names::get).toList(), profile, options, known);
+    }
+
+    private static List<CaptureHistory> histories(List<Clusters.Group> groups, Function<List<DirectoryScan>, List<CopyId>> naming,
+        Profile profile, ReplayOptions options, List<Proof> known) {
+        List<CaptureHistory> histories = new ArrayList<>();
         for (Clusters.Group group : groups) {
             List<DirectoryScan> logs = group.logs().stream().sorted(Clusters.byNode()).toList();
             List<DirectoryScan> others = group.others().stream().sorted(Clusters.byNode()).toList();
-            List<CopyId> names = Clusters.names(logs, allLogs);
+            List<CopyId> names = naming.apply(logs);
             List<CopyHistory> copies = new ArrayList<>();
             List<String> tied = new ArrayList<>();
+            Set<DirectoryScan> tiedById = Set.copyOf(group.tiedByIdOnly());
             for (int i = 0; i < logs.size(); i++) {
                 copies.add(copy(names.get(i), logs.get(i), firstElection(logs.get(i), logs, names), profile.apiKey()));
-                if (group.tiedByIdOnly().contains(logs.get(i))) {
+                if (tiedById.contains(logs.get(i))) {
                     tied.add(names.get(i).name());
                 }
             }
@@ -53,7 +78,7 @@ public final class Replay {
             }
             List<CopyHistory> compared = Variants.marked(copies);
             histories.add(BranchBuilder.history(Clusters.clusterIds(group), compared, rest, tied, options,
-                BranchFinder.of(compared, profile.apiKey())));
+                BranchFinder.of(compared, profile.apiKey()), known));
         }
         return histories;
     }
@@ -61,7 +86,8 @@ public final class Replay {
     /** Replays the copies of one cluster with other options. Reuses everything that does not depend on them. */
     public static CaptureHistory again(CaptureHistory history, ReplayOptions options) {
         return withLoggedLists(BranchBuilder.history(history.clusterIds(), history.copies(), history.others(),
-            history.tiedByIdOnly(), options, BranchFinder.of(history)), history.main().map(Branch::loggedLists).orElse(Map.of()));
+            history.tiedByIdOnly(), options, BranchFinder.of(history), List.of()),
+            history.main().map(Branch::loggedLists).orElse(Map.of()));
     }
 
     /** The same history with the static voters that its leaders wrote to their text logs, by epoch. */
@@ -74,7 +100,8 @@ public final class Replay {
     private static Optional<LogState.Sourced> firstElection(DirectoryScan log, List<DirectoryScan> logs, List<CopyId> names) {
         DirectoryScan best = log;
         Optional<LogState.Sourced> election = Optional.empty();
-        for (int i = 0; i < logs.size(); i++) {
+        boolean beginsAtZero = LogReading.held(log.segments()).startOffset() == 0;
+        for (int i = 0; beginsAtZero && i < logs.size(); i++) {
             if (StrayElection.yields(best, logs.get(i))) {
                 best = logs.get(i);
                 election = Optional.of(new LogState.Sourced(best.segments().get(0).events().get(0), names.get(i).name()));

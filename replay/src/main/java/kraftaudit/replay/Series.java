@@ -1,6 +1,8 @@
 package kraftaudit.replay;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
@@ -12,12 +14,14 @@ import kraftaudit.replay.order.Labels;
 /** Copies of one cluster from several times: which were taken together, and which is the newest of each node. */
 public final class Series {
     private final List<CopyHistory> copies;
+    private final Map<String, CopyHistory> byName = new HashMap<>();
     private final CopyOrder order;
     private final List<CopyHistory> current;
 
     /** Sorts the copies of one cluster. */
     public Series(List<CopyHistory> copies) {
         this.copies = List.copyOf(copies);
+        copies.forEach(copy -> byName.putIfAbsent(copy.id().name(), copy));
         order = new CopyOrder(copies, copy -> 0);
         current = copies.stream().filter(copy -> order.isCurrent(copy.id().name())).toList();
     }
@@ -26,6 +30,10 @@ public final class Series {
     public static boolean isShortName(String name, String node, String label) {
         return Stream.of(Labels.date(label).stream(), Labels.stamp(label).stream(), Stream.of(label.split("/")))
             .flatMap(tags -> tags).anyMatch(tag -> name.equals(node + "@" + tag));
+    }
+
+    Optional<CopyHistory> named(String name) {
+        return Optional.ofNullable(byName.get(name));
     }
 
     /** Whether the folders have different dates, even if no node was copied twice. */

@@ -40,6 +40,9 @@ final class Variants {
     }
 
     private static Optional<BatchComparison.Difference> difference(CopyHistory one, CopyHistory other) {
+        if (one.held().isApartFrom(other.held())) {
+            return Optional.empty();
+        }
         try {
             return new BatchComparison(one, other).firstDifference();
         } catch (IOException unreadable) {

@@ -35,6 +35,9 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.crash.AssumedRecovery;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Generation;
+import kraftaudit.replay.lineage.Lineage;
+import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.state.Change;
@@ -55,8 +58,7 @@ public final class Analysis {
     /** The settings that brokers printed into their text logs, by node id. */
     private final Map<Integer, ServerSettings> logged;
     private final TextLogs textLogs;
-    /** Those of all clusters of the capture. */
-    private final List<Analysis> all;
+    private final Company all;
     private final Elections elections = new Elections();
     private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
     private Walked walked;
@@ -64,12 +66,17 @@ public final class Analysis {
     private Set<String> lossAccepted = Set.of();
     private Scope scope = new Scope(this, Interval.ALWAYS, false);
 
+    /** The analyses of all clusters of the capture, and those of this cluster's generations. */
+    private record Company(List<Analysis> clusters, Optional<Lineage> lineage, List<Analysis> generations) {
+        static final Company NONE = new Company(List.of(), Optional.empty(), List.of());
+    }
+
     /** The part of a history that an analysis reports on. */
     private record Scope(Analysis whole, Interval times, boolean precedesTrouble) {
     }
 
     private Analysis(CaptureHistory cluster, Schemas schemas, Profile profile, IntConsumer progress, CapturedNodes nodes,
-        Optional<Release> upgrade, List<Analysis> all, Map<Integer, ServerSettings> logged, TextLogs textLogs) {
+        Optional<Release> upgrade, Company all, Map<Integer, ServerSettings> logged, TextLogs textLogs) {
         this.logged = logged;
         this.textLogs = textLogs;
         this.upgrade = upgrade;
@@ -83,7 +90,7 @@ public final class Analysis {
 
     public Analysis(CaptureHistory cluster, Schemas schemas, Profile profile) {
         this(cluster, schemas, profile, percent -> { }, new CapturedNodes(List.of(cluster), List.of()), Optional.empty(),
-            List.of(), Map.of(), TextLogs.NONE);
+            Company.NONE, Map.of(), TextLogs.NONE);
     }
 
     /**
@@ -114,11 +121,26 @@ public final class Analysis {
     public static List<Analysis> ofEach(List<CaptureHistory> clusters, List<CapturedFile> others, Schemas schemas,
         Function<CaptureHistory, Profile> profiles, Function<CaptureHistory, Map<Integer, ServerSettings>> logged,
         Function<CaptureHistory, TextLogs> textLogs, IntConsumer progress) {
-        CapturedNodes nodes = new CapturedNodes(clusters, others, textLogs);
+        return ofLineages(clusters.stream().map(cluster -> Lineage.of(cluster, textLogs.apply(cluster))).toList(), others,
+            schemas, profiles, generation -> logged.apply(generation.history()), progress);
+    }
+
+    /** One for the present of each cluster. The earlier generations are among its {@link #generations}. */
+    @SuppressWarnings("exports")
+    public static List<Analysis> ofLineages(List<Lineage> lineages, List<CapturedFile> others, Schemas schemas,
+        Function<CaptureHistory, Profile> profiles, Function<Generation, Map<Integer, ServerSettings>> logged,
+        IntConsumer progress) {
+        CapturedNodes nodes = CapturedNodes.ofLineages(lineages, others);
         List<Analysis> all = new ArrayList<>();
-        clusters.forEach(cluster -> all.add(
-            new Analysis(cluster, schemas, profiles.apply(cluster), progress, nodes, Optional.empty(), all,
-                logged.apply(cluster), textLogs.apply(cluster))));
+        for (Lineage lineage : lineages) {
+            List<Analysis> generations = new ArrayList<>();
+            for (Generation one : lineage.generations()) {
+                Company company = new Company(one == lineage.present() ? all : List.of(), Optional.of(lineage), generations);
+                generations.add(new Analysis(one.history(), schemas, profiles.apply(one.history()), progress, nodes,
+                    Optional.empty(), company, logged.apply(one), one.logs()));
+            }
+            all.add(generations.get(generations.size() - 1));
+        }
         return List.copyOf(all);
     }
 
@@ -127,7 +149,7 @@ public final class Analysis {
         CaptureHistory empty = new CaptureHistory(List.of(), List.of(), List.of(), List.of(), false, List.of(),
             ReplayOptions.NONE);
         return new Analysis(empty, schemas, profile, percent -> { }, CapturedNodes.ofSettings(empty, settings), Optional.empty(),
-            List.of(), Map.of(), TextLogs.NONE);
+            Company.NONE, Map.of(), TextLogs.NONE);
     }
 
     /** A new analysis that also asks what stands in the way of a release. */
@@ -183,7 +205,19 @@ public final class Analysis {
 
     /** The other clusters of the capture. */
     public List<Analysis> neighbours() {
-        return all.stream().filter(other -> other.cluster != cluster).toList();
+        return all.clusters().stream().filter(other -> other.cluster != cluster).toList();
+    }
+
+    /** Which copy of this cluster belongs where in time. */
+    @SuppressWarnings("exports")
+    public Lineage lineage() {
+        return all.lineage().orElseGet(() -> derived(Lineage.class, self -> Lineage.of(cluster, textLogs)));
+    }
+
+    /** One for each log of this cluster that has copies, the present last. A restore or a wipe begins a new one. */
+    public List<Analysis> generations() {
+        return all.generations().isEmpty() ? List.of(whole())
+            : all.generations().stream().map(other -> other.cluster == cluster ? whole() : other).toList();
     }
 
     /** A conclusion that is drawn once, from the {@link #whole} history, and then kept. */
@@ -246,7 +280,7 @@ public final class Analysis {
     /** Explains the times when nodes were away, with all sources. */
     @SuppressWarnings("exports")
     public Absences absences() {
-        return derived(Absences.class, self -> Absences.of(cluster, textLogs));
+        return derived(Absences.class, self -> Absences.of(cluster, textLogs, Standings.retirements(cluster, textLogs)));
     }
 
     /** Settings that belong to no copy. */

@@ -40,6 +40,8 @@ import kraftaudit.replay.health.HealthObserver;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Incidents;
 import kraftaudit.replay.health.QuorumHealth;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.ClusterState;
@@ -116,7 +118,8 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
                     other.held().endOffset() - fork));
             }
         }
-        List<Episode> quorum = QuorumHealth.of(cluster, health, journal.changes(), forks, analysis.textLogs());
+        List<Episode> quorum = QuorumHealth.of(cluster, health, journal.changes(), forks, analysis.textLogs()).stream()
+            .filter(episode -> analysis.lineage().breaks().stream().noneMatch(event -> isPartOf(event, episode))).toList();
         List<Incident> incidents = Incidents.of(cluster, health, quorum, made, result.last(), analysis.absences())
             .stream().map(incident -> withLostChanges(incident, forks.values())).toList();
         return new Walked(Optional.of(result.end()), result.last(), result.coverage().with(holes), health, journal,
@@ -152,5 +155,16 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
         return cluster.conflict() && cluster.copy(checkpoint.copy()).stream()
             .flatMapToLong(copy -> copy.held().forkWithinEpoch(branch.held()).stream())
             .anyMatch(fork -> fork < checkpoint.id().endOffset());
+    }
+
+    /** A restored log is silent from the backup on, although the quorum worked then, and all its controllers start again. */
+    private static boolean isPartOf(Break event, Episode episode) {
+        if (event.kind() != Break.Kind.RESTORE || event.fork().orElseThrow().byRecovery()) {
+            return false;
+        }
+        long sinceRestore = episode.ended().orElse(episode.began()).time() - event.time();
+        boolean isAtRestore = sinceRestore >= 0 && sinceRestore <= Absences.SLACK_MS;
+        return isAtRestore && (episode.type() == Episode.Type.CONTROLLER_RESTART
+            || episode.type() == Episode.Type.NO_QUORUM_LEADER && episode.began().time() < event.time());
     }
 }

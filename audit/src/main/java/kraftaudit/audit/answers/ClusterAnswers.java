@@ -65,7 +65,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         List<FindingLine> found) {
         CaptureHistory history = report.cluster();
         LastChange last = LastChange.of(history);
-        CommittedVoters voters = CommittedVoters.of(history, recovery);
+        CommittedVoters voters = CommittedVoters.of(history, recovery).afterBreaks(report.analysis());
         Nodes nodes = Nodes.of(report.analysis());
         Members members = Members.of(report.analysis());
         RecoverFrom from = members.isForeign() ? RecoverFrom.insteadOfMistaken(members.keptHistory())

@@ -1,20 +1,29 @@
 package kraftaudit.audit.answers;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.traces.StaticList;
 
 /**
@@ -23,6 +32,8 @@ import kraftaudit.replay.traces.StaticList;
  * @param ids node ids, ascending; empty if unknown
  */
 public record CommittedVoters(List<Integer> ids, String reason) implements Answer {
+    private static final String UNCHANGED = ", and unchanged throughout the log";
+
     public CommittedVoters {
         ids = List.copyOf(ids);
     }
@@ -39,6 +50,40 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
     /** The answer for the first line of a screen: one word for its certainty, and a time instead of an offset. */
     public static CommittedVoters brief(CaptureHistory history) {
         return brief(history, Recovering.recovery(history));
+    }
+
+    /** Like {@link #brief}, and takes restores and wipes into account. */
+    public static CommittedVoters ofPresent(Analysis analysis) {
+        return brief(analysis.cluster()).afterBreaks(analysis);
+    }
+
+    /** If it is open which log is in use, the voters are only known where all of those logs have the same. */
+    CommittedVoters afterBreaks(Analysis analysis) {
+        Lineage lineage = analysis.lineage();
+        if (lineage.present().history() != analysis.cluster() || ids.isEmpty()) {
+            return this;
+        }
+        if (lineage.doubt().isEmpty()) {
+            return lineage.breaks().stream().filter(event -> event.kind().isSuccession() && event.isCertain())
+                .reduce((earlier, later) -> later).map(last -> new CommittedVoters(ids,
+                    reason.replace(UNCHANGED, "") + "; this is the log since " + BreakWords.name(last))).orElse(this);
+        }
+        Break doubt = lineage.doubt().get();
+        Set<List<Integer>> candidates = new LinkedHashSet<>(List.of(ids));
+        Stream.concat(analysis.generations().stream(), analysis.neighbours().stream()).map(Analysis::cluster)
+            .flatMap(history -> doubt.sources().stream().flatMap(name -> history.copy(name).stream()))
+            .forEach(copy -> candidates.add(lastVotersOf(copy)));
+        if (candidates.size() == 1 && doubt.basis() != Break.Basis.TEXT_LOG) {
+            return new CommittedVoters(ids, "the same on both sides of " + BreakWords.name(doubt));
+        }
+        return new CommittedVoters(List.of(), "undecided because of " + BreakWords.name(doubt) + "; the copies have "
+            + candidates.stream().filter(some -> !some.isEmpty()).map(English::list).collect(Collectors.joining(" or ")));
+    }
+
+    private static List<Integer> lastVotersOf(CopyHistory copy) {
+        return copy.state().voters().at(copy.held().endOffset() - 1).value().map(set -> List.copyOf(set.ids()))
+            .orElseGet(() -> copy.scan().quorumState().flatMap(FileReading::value).stream()
+                .flatMap(state -> state.currentVoters().stream()).sorted().toList());
     }
 
     static CommittedVoters brief(CaptureHistory history, Recovery recovery) {
@@ -120,7 +165,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         }
         boolean checkpoint = record.get().kind() == Cause.Kind.CHECKPOINT;
         if (checkpoint && !main.held().isEmpty() && span.from() <= main.held().startOffset()) {
-            return "proven, and unchanged throughout the log";
+            return "proven" + UNCHANGED;
         }
         Watermarks watermarks = new Watermarks(history, main);
         if (watermarks.at(span.from()).filter(VoterAnswer::isOnlyDurable).isPresent()) {

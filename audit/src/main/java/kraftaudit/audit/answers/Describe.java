@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.audit.watermarks.Standing;
@@ -40,13 +41,27 @@ public final class Describe {
     }
 
     /**
-     * The answers now: for the highest high watermark that a leader is proven to have exposed. One for the main branch; more only
-     * where branches that exclude each other are both proven. Empty if no copy holds a log.
+     * The answers now: with the last voters that are proven, and a high watermark at which they hold. One for the main
+     * branch; more only where branches that exclude each other are both proven. Empty if no copy holds a log.
      */
     public static List<Description> now(CaptureHistory history) {
         return history.branches().stream()
             .filter(branch -> branch.isMain() || history.conflict() && branch.provenEnd() > branch.forkOffset().orElse(0))
             .map(branch -> new Describe(history, branch).now()).toList();
+    }
+
+    /** Like {@link #now}, but without an answer where a break leaves open which log is in use. A split has one for each side. */
+    static List<Description> present(Analysis analysis) {
+        CaptureHistory history = analysis.cluster();
+        List<Description> answers = now(history);
+        CommittedVoters voters = CommittedVoters.ofPresent(analysis);
+        if (analysis.lineage().doubt().isEmpty() || answers.size() != 1) {
+            return answers;
+        }
+        Describe describe = new Describe(history, history.main().orElseThrow());
+        Description plain = answers.get(0);
+        return List.of(voters.ids().isEmpty() ? describe.unknown(voters.reason()) : describe.description(plain.asked(),
+            plain.highWatermark(), OptionalInt.empty(), plain.committed(), plain.current(), plain.logEndOffset()));
     }
 
     /**
@@ -75,7 +90,10 @@ public final class Describe {
     }
 
     private Description notExamined(Outside outside) {
-        String why = Standing.NOT_EXAMINED.word() + ": " + outside.why();
+        return unknown(Standing.NOT_EXAMINED.word() + ": " + outside.why());
+    }
+
+    private Description unknown(String why) {
         return new Description(BranchName.of(branch), OptionalLong.empty(), 0, Optional.empty(), List.of(),
             new Description.Bounds(0, 0, Optional.empty(), Optional.empty(), List.of()), OptionalInt.empty(), Optional.empty(),
             new Description.Empty(why), new Description.Current(Optional.empty(), false, why), List.of(), OptionalLong.empty(),
@@ -92,10 +110,16 @@ public final class Describe {
         return branch.spans().isEmpty() ? branch.held().endOffset() : branch.spans().get(branch.spans().size() - 1).to();
     }
 
+    /**
+     * The high watermark is the one that a leader is proven to have exposed, unless the voters have changed since.
+     * Records that can no longer be lost are committed by whoever leads, so it is then the end of those.
+     */
     private Description now() {
-        long highWatermark = branch.exposedEnd();
         OptionalInt epoch = latestEpoch();
-        Description.Committed committed = emptyUntilExposed(epoch, highWatermark)
+        boolean isOutdated = !span(branch.exposedEnd()).flatMap(VoterSpan::voters)
+            .equals(span(branch.provenEnd()).flatMap(VoterSpan::voters));
+        long highWatermark = isOutdated ? branch.provenEnd() : branch.exposedEnd();
+        Description.Committed committed = emptyUntilExposed(epoch, branch.exposedEnd())
             .<Description.Committed>map(Description.Empty::new).orElseGet(() -> committed(highWatermark));
         return description(OptionalLong.empty(), highWatermark, epoch, committed, current(branch, end(branch) - 1),
             OptionalLong.of(end(branch)));
@@ -162,10 +186,12 @@ public final class Describe {
 
     /** Epoch of the latest leader that any copy names, in a record, a proof or its quorum-state. Lost records do not count. */
     private OptionalInt latestEpoch() {
-        Stream<Integer> logs = history.branches().stream().filter(other -> other == branch || !isLost(other))
+        Stream<Integer> logs = history.branches().stream().filter(other -> other == branch
+            || !isLost(other) && other.holders().stream().anyMatch(history.series()::isCurrent))
             .flatMap(other -> other.held().lastEpoch().stream().boxed());
         Stream<Integer> proven = branch.proofs().stream().flatMap(proof -> proof.epoch().stream().boxed());
-        Stream<Integer> elected = history.copies().stream().flatMap(node -> Leader.named(node).stream()).map(Leader::epoch);
+        Stream<Integer> elected = history.series().current().stream().flatMap(node -> Leader.named(node).stream())
+            .map(Leader::epoch);
         Stream<Integer> known = history.conflict() ? branch.held().lastEpoch().stream().boxed() : Stream.concat(logs, elected);
         Optional<Integer> latest = Stream.concat(known, proven).max(Comparator.naturalOrder());
         return latest.isPresent() ? OptionalInt.of(latest.get()) : OptionalInt.empty();

@@ -32,7 +32,8 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
         return reports.stream().map(report -> {
             CaptureHistory cluster = report.cluster();
             List<Finding> findings = report.findings();
-            return new Described(cluster, at.isPresent() ? Describe.at(cluster, at.getAsLong()) : Describe.now(cluster),
+            return new Described(cluster,
+                at.isPresent() ? Describe.at(cluster, at.getAsLong()) : Describe.present(report.analysis()),
                 Strain.of(cluster, findings), StoppedAnswer.of(cluster));
         }).toList();
     }

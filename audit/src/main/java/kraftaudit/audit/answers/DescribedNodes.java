@@ -16,6 +16,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.Standings;
 
 /**
  * Voters and observers of an answer. For a leader, observers are the nodes that fetched from it within five minutes and are not
@@ -109,7 +110,8 @@ final class DescribedNodes {
         for (CopyHistory copy : logEnd.isPresent() ? history.series().current() : history.copies()) {
             OptionalInt id = copy.id().nodeId();
             boolean voter = voters.stream().anyMatch(v -> Copies.of(history, v).contains(copy));
-            boolean reaches = logEnd.isPresent() || Copies.endOn(copy, branch) >= highWatermark && !isLaterDisk(copy);
+            boolean reaches = logEnd.isPresent() ? !Standings.of(history, copy).isOver()
+                : Copies.endOn(copy, branch) >= highWatermark && !isLaterDisk(copy);
             if (id.isPresent() && !voter && reaches) {
                 copies.computeIfAbsent(id.getAsInt(), i -> new ArrayList<>()).add(copy);
             }

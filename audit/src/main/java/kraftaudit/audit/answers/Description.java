@@ -13,7 +13,7 @@ import kraftaudit.replay.copy.VoterSet;
  * What DescribeQuorum with committed voters (KIP-1204) would have answered at a high watermark, as far as files can tell.
  *
  * @param branch        the branch
- * @param asked         the high watermark that was asked for; empty for the highest that a leader is proven to have exposed,
+ * @param asked         the high watermark that was asked for; empty for the present,
  *                      and for a time at which no leader is known to have had one
  * @param highWatermark exclusive; 0 if nothing is proven; {@link #answered} is what a server would have answered
  * @param status        of the record below the high watermark; empty at 0. For a time, this and the exposed end are what the

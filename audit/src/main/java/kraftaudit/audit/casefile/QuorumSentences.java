@@ -151,7 +151,7 @@ public final class QuorumSentences {
     }
 
     private String outcomes() {
-        List<Reconfiguration> changes = table.changes();
+        List<Reconfiguration> changes = table.allChanges();
         if (changes.isEmpty()) {
             return "";
         }

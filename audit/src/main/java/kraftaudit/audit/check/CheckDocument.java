@@ -53,39 +53,37 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
 
     /** @param raw whether text that a spreadsheet would take for a formula is left as it is */
     public String controlsCsv(boolean raw) {
-        Cells cells = table(raw, CONTROLS);
+        Cells cells = table(raw, CONTROLS, List.of());
         for (Cluster cluster : clusters) {
             for (ControlRow row : cluster.controls()) {
                 cells.text(cluster.clusterId()).text(row.control()).text(row.title()).text(row.result().name())
                     .text(cluster.from()).text(cluster.until()).text(cluster.coveredPercent().map(String::valueOf))
                     .text(row.details()).text(row.evidence()).text(cluster.verdict().name());
-                end(cells, cluster);
+                cluster.capture().ifPresent(cells::text);
+                cells.end();
             }
         }
         return cells.toString();
     }
 
     public String historyCsv(boolean raw) {
-        Cells cells = table(raw, HISTORY);
+        Cells cells = table(raw, HISTORY, List.of("generation", "event"));
         for (Cluster cluster : clusters) {
             for (HistoryRow row : cluster.history()) {
                 cells.text(cluster.clusterId()).text(row.from()).text(row.until()).number(row.highWatermarkFrom())
                     .number(row.highWatermarkTo()).text(row.committedVoters().map(QuorumDocument::joined)).text(row.change())
                     .text(row.outcome().name()).text(row.metadataVersion()).text(row.clusterIdCheck().map(Enum::name))
                     .text(row.evidence());
-                end(cells, cluster);
+                cluster.capture().ifPresent(cells::text);
+                cells.number(row.generation()).text(row.event()).end();
             }
         }
         return cells.toString();
     }
 
-    private Cells table(boolean raw, List<String> columns) {
+    private Cells table(boolean raw, List<String> columns, List<String> afterCapture) {
         boolean named = clusters.stream().anyMatch(cluster -> cluster.capture().isPresent());
-        return new Cells(raw, named ? Stream.concat(columns.stream(), Stream.of("capture")).toList() : columns).quotingLists();
-    }
-
-    private static void end(Cells cells, Cluster cluster) {
-        cluster.capture().ifPresent(cells::text);
-        cells.end();
+        List<String> capture = named ? List.of("capture") : List.of();
+        return new Cells(raw, Stream.of(columns, capture, afterCapture).flatMap(List::stream).toList()).quotingLists();
     }
 }

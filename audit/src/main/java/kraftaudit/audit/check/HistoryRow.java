@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.compliance.ClusterVerdict;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
@@ -14,6 +15,7 @@ import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.traces.StaticList;
 
 /**
@@ -22,13 +24,21 @@ import kraftaudit.replay.traces.StaticList;
  */
 public record HistoryRow(Optional<String> from, Optional<String> until, OptionalLong highWatermarkFrom,
     OptionalLong highWatermarkTo, Optional<List<Integer>> committedVoters, String change, Outcome outcome,
-    Optional<String> metadataVersion, Optional<Result> clusterIdCheck, String evidence) {
-    /** What became of the voters or the change in a row. */
+    Optional<String> metadataVersion, Optional<Result> clusterIdCheck, String evidence, int generation,
+    Optional<String> event) {
+
+    /** What became of the voters or the change in a row. A restore or a wipe is LOST, and {@code event} says which. */
     public enum Outcome { COMMITTED, LOST, ABORTED, UNDECIDED, SPLIT, NOT_EXAMINED }
 
     static HistoryRow of(QuorumLine line, ClusterVerdict verdict) {
+        int generation = verdict.history().cluster().analysis().lineage().numberAt(line.from());
+        if (line.event().isPresent()) {
+            return ofBreak(line.event().get(), generation);
+        }
+        String undone = line.cause().flatMap(verdict.history()::undoing).map(event -> "; undone by " + BreakWords.name(event))
+            .orElse("");
         if (line.row().isEmpty()) {
-            return ofChange(line.cause().orElseThrow(), verdict.acceptance(line));
+            return ofChange(line.cause().orElseThrow(), verdict.acceptance(line) + undone, generation);
         }
         QuorumRow row = line.row().get();
         Optional<Facts> facts = row.facts();
@@ -38,20 +48,29 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
         return new HistoryRow(Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(), voters,
             facts.isPresent() ? line.change() : "", outcome,
             facts.filter(known -> known.level().isPresent()).map(Facts::levelName),
-            facts.map(known -> check(row)), facts.isPresent() ? evidence(line, row, verdict.history()) : line.change());
+            facts.map(known -> check(row)),
+            facts.isPresent() ? evidence(line, row, verdict.history().partWith(row)) + undone : line.change(), generation,
+            Optional.empty());
+    }
+
+    private static HistoryRow ofBreak(Break event, int generation) {
+        Outcome outcome = event.kind().isSuccession() ? Outcome.LOST : Outcome.SPLIT;
+        return new HistoryRow(Times.iso(event.time()), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
+            Optional.empty(), BreakWords.clause(event), event.isCertain() ? outcome : Outcome.UNDECIDED, Optional.empty(),
+            Optional.empty(), BreakWords.evidence(event), generation, Optional.of(BreakWords.label(event)));
     }
 
     static HistoryRow notExamined(String reason) {
         return new HistoryRow(Optional.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(), Optional.empty(),
-            "", Outcome.NOT_EXAMINED, Optional.empty(), Optional.empty(), reason);
+            "", Outcome.NOT_EXAMINED, Optional.empty(), Optional.empty(), reason, 1, Optional.empty());
     }
 
-    private static HistoryRow ofChange(Reconfiguration change, String acceptance) {
+    private static HistoryRow ofChange(Reconfiguration change, String remarks, int generation) {
         Outcome outcome = Outcome.valueOf(change.outcome().name());
         return new HistoryRow(Times.iso(change.timestamp()), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
             outcome == Outcome.COMMITTED ? Optional.of(change.after()) : Optional.empty(), change.summary(), outcome,
             Optional.empty(), Optional.empty(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence()
-                + acceptance);
+                + remarks, generation, Optional.empty());
     }
 
     private static Outcome outcome(VoterAnswer answer) {

@@ -18,6 +18,7 @@ import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.changes.Rows;
+import kraftaudit.audit.quorum.GenerationPeriod;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.access.AccessQuery;
@@ -141,14 +142,23 @@ final class AccessCommand extends CaptureCommand {
         Rows rows = format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, output().csvRaw(), AccessRow.HEADER)
             : Rows.json(this::print);
         List<String> notes = new ArrayList<>();
-        for (Analysis analysis : capture.analyses()) {
+        ChosenGenerations chosen = ChosenGenerations.at(at.orElse(Moment.END), capture);
+        Moment moment = chosen.moment();
+        List<GenerationPeriod> shares = new ArrayList<>();
+        for (Analysis one : chosen.capture().analyses()) {
+            shares.addAll(isPeriod() ? GenerationPeriod.of(one, Period.between(since, until, one.cluster()))
+                : List.of(new GenerationPeriod(one, Period.at(moment, one.cluster()))));
+        }
+        List<List<String>> unknown = new ArrayList<>();
+        for (GenerationPeriod share : shares) {
+            Analysis analysis = share.generation();
             CaptureHistory history = analysis.cluster();
-            Moment moment = at.orElse(Moment.END);
-            Period period = isPeriod() ? Period.between(since, until, history) : Period.at(moment, history);
+            Period period = share.period();
+            notes.addAll(isPeriod() ? share.notes() : chosen.notes());
             ClusterAccess access = isPeriod() ? ClusterAccess.during(analysis, query(), authorizer.given(), period)
                 : ClusterAccess.at(analysis, query(), authorizer.given(), moment);
             if (format.format() == FormatOption.Format.TEXT) {
-                print(analysis == capture.analyses().get(0) ? "" : "\n");
+                print(share == shares.get(0) ? "" : "\n");
                 new AccessText(this::print, output().style()).write(access, isPeriod() ? period.given()
                     : moment.equals(Moment.END) ? " at the end of the log" + When.text(", ", analysis.last().timestamp())
                     : period.timeFrom().isPresent() ? When.text(" at ", period.timeFrom().getAsLong())
@@ -158,11 +168,13 @@ final class AccessCommand extends CaptureCommand {
             }
             notes.addAll(MissingLog.outside(history, period.timeFrom(), period.timeTo()));
             notes.addAll(MissingLog.beginsWithin(history, period.timeFrom(), period.timeTo()));
-            notes.addAll(access.unknownNames());
+            unknown.add(access.unknownNames());
         }
+        unknown.stream().flatMap(List::stream).filter(note -> unknown.stream().allMatch(own -> own.contains(note)))
+            .forEach(notes::add);
         rows.flush();
         spec().commandLine().getOut().flush();
-        tellOfMissing(notes);
+        tellOfMissing(notes.stream().distinct().toList());
         return ExitCode.NOTHING;
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
@@ -19,6 +20,13 @@ final class AtOption {
     @Option(names = "--at", paramLabel = "MOMENT", converter = MomentConverter.class,
         description = "the answer at this moment")
     private Optional<Moment> at = Optional.empty();
+
+    /** Chooses the generations that the other methods are then asked about. */
+    ChosenGenerations choose(CaptureInput capture) throws IOException {
+        ChosenGenerations chosen = ChosenGenerations.at(at.orElse(Moment.END), capture);
+        at = at.map(given -> chosen.moment());
+        return chosen;
+    }
 
     /** Sentences about a time that the logs do not reach; none if all is well. */
     List<String> outside(List<CaptureHistory> clusters) throws IOException {

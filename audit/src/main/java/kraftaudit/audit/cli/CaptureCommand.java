@@ -11,10 +11,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.changes.NothingFits;
-import kraftaudit.audit.controllers.SuccessiveLogs;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.process.ProgressLine;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
@@ -26,7 +27,6 @@ import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.lives.LoggedLists;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -77,12 +77,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         return true;
     }
 
-    /** Whether it shows the voters. Those of an old static quorum can need the text logs, even if nothing else does. */
-    boolean showsVoters() {
-        return false;
-    }
-
-    /** Whether the answer itself says what could not be read, and that a log began again. */
+    /** Whether the answer itself says what could not be read. */
     boolean tellsUnread() {
         return false;
     }
@@ -144,16 +139,9 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     /** Runs the command after its options were checked. */
     int run(Pipe.Settings settings) throws Exception {
         try (Archives archives = input.archives()) {
-            Capture found = find(archives);
-            CaptureInput capture = load(found, settings, hashes());
-            if (showsVoters() && !settings.readsTextLogs() && !found.textLogs().isEmpty()
-                && capture.clusters().stream().anyMatch(LoggedLists::areWanted)) {
-                capture = load(found, input.settings(), hashes());
-            }
+            CaptureInput capture = load(find(archives), settings, hashes());
             if (!tellsUnread()) {
                 tellOfMissing(Rules.unread(capture).stream().toList());
-                tellOfMissing(capture.analyses().stream().flatMap(one -> SuccessiveLogs.of(one).restartWithoutConflict().stream())
-                    .map(SuccessiveLogs.Restart::warning).toList());
             }
             int code = answer(capture);
             tellOfMissing(aboutOptions(capture));
@@ -172,7 +160,8 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
             mixins.add(mixin.userObject());
         }
         List<String> sentences = new ArrayList<>();
-        for (CaptureHistory cluster : capture.clusters()) {
+        for (Analysis analysis : capture.analyses().stream().filter(one -> one.generations().size() == 1).toList()) {
+            CaptureHistory cluster = analysis.cluster();
             sentences.addAll(MomentNotes.of(spec, cluster, mixins.stream().anyMatch(PeriodOptions.class::isInstance)));
         }
         capture.clusters().stream().limit(1).map(CaptureHistory::options)
@@ -182,7 +171,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
                 + " lists node " + id + ", but these files have no node with that id."));
         for (Object mixin : mixins) {
             if (mixin instanceof WantedOptions options && !output.quiet()) {
-                sentences.addAll(NothingFits.inCapture(capture, options.wanted()));
+                sentences.addAll(NothingFits.inCapture(Generations.all(capture), options.wanted()));
             }
         }
         return sentences;

@@ -17,6 +17,7 @@ import kraftaudit.audit.changes.OutageRow;
 import kraftaudit.audit.changes.OutageText;
 import kraftaudit.audit.changes.Rows;
 import kraftaudit.audit.changes.Wanted;
+import kraftaudit.audit.quorum.GenerationPeriod;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.shell.Formats;
@@ -85,10 +86,11 @@ final class ChangesCommand extends CaptureCommand {
         PrintWriter out = spec().commandLine().getOut();
         Rows rows = format.format() == FormatOption.Format.CSV
             ? Rows.csv(out::print, output().csvRaw(), outages ? OutageRow.HEADER : ChangeRow.HEADER) : Rows.json(out::print);
-        for (CaptureHistory cluster : capture.clusters()) {
-            Period part = period.of(cluster).withGap(cluster);
+        for (GenerationPeriod share : period.shares(capture)) {
+            CaptureHistory cluster = share.generation().cluster();
+            Period part = share.period().withGap(cluster);
             ClusterChanges changes = new ClusterChanges(capture, cluster, wanted.wanted(), part);
-            List<String> missing = Stream.of(
+            List<String> missing = Stream.of(share.notes().stream(),
                 MissingLog.split(cluster, "the changes of both are listed, each with the copies that contain it.").stream(),
                 MissingLog.outside(cluster, part.timeFrom(), part.timeTo()).stream(),
                 MissingLog.sentences(cluster, part.from(), part.to()).stream(),

@@ -8,6 +8,7 @@ import kraftaudit.audit.compare.CompareCsv;
 import kraftaudit.audit.compare.CompareDocuments;
 import kraftaudit.audit.compare.CompareText;
 import kraftaudit.audit.compare.Comparison;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.rules.Rules;
@@ -33,6 +34,7 @@ final class CompareCommand extends CaptureCommand {
 
     @Override
     int answer(CaptureInput capture) throws WrongUsage {
+        tellOfMissing(BreakWords.leftOut(capture));
         Schemas schemas = input().settings().schemas().with(capture.profile());
         List<Comparison> clusters = Rules.checkCheckpoints(capture).stream()
             .map(report -> Compare.compare(report.cluster(), schemas, report.wrongCheckpoints())).toList();

@@ -8,12 +8,14 @@ import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.Described;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.DescribeCsv;
 import kraftaudit.audit.report.DescribeDocuments;
 import kraftaudit.audit.report.DescribeText;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
+import kraftaudit.audit.report.Words;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
 import picocli.CommandLine.Command;
@@ -25,8 +27,8 @@ import picocli.CommandLine.Option;
     header = "what kafka-metadata-quorum describe would have shown, with committed voters", synopsisHeading = "Usage: ",
     customSynopsis = "kraft-audit describe [options] PATH...",
     description = {"", "What DescribeQuorum with committed voters (KIP-1204) would have answered, in the layout of",
-        "kafka-metadata-quorum. By default it answers for the highest high watermark that was provably",
-        "reached. Use --at for another moment.", ""},
+        "kafka-metadata-quorum. By default it answers for the end of the log, as far as that is proven.",
+        "Use --at for another moment.", ""},
     footer = {"", "Examples:", "  kraft-audit describe /captures/incident-42",
     "  kraft-audit describe --at 100 --status node1 node2 node3"})
 final class DescribeCommand extends CaptureCommand {
@@ -47,17 +49,10 @@ final class DescribeCommand extends CaptureCommand {
     }
 
     @Override
-    boolean readsTextLogs() {
-        return false;
-    }
-
-    @Override
-    boolean showsVoters() {
-        return true;
-    }
-
-    @Override
-    int answer(CaptureInput capture) throws WrongUsage, IOException {
+    int answer(CaptureInput present) throws WrongUsage, IOException {
+        ChosenGenerations chosen = at.choose(present);
+        CaptureInput capture = chosen.capture();
+        tellOfMissing(chosen.notes());
         OptionalLong high = at.highWatermark(capture.clusters(),
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
         List<Described> described = new ArrayList<>();
@@ -67,14 +62,14 @@ final class DescribeCommand extends CaptureCommand {
         }
         tellOfMissing(at.outside(capture.clusters()));
         print(switch (format.format()) {
-            case TEXT -> text(described, high);
+            case TEXT -> text(described, high, capture);
             case CSV -> DescribeCsv.render(described, output().csvRaw());
             case JSON -> Json.write(DescribeDocuments.describe(described, high));
         });
         return ExitCode.NOTHING;
     }
 
-    private String text(List<Described> described, OptionalLong high) {
+    private String text(List<Described> described, OptionalLong high, CaptureInput capture) {
         Page page = new Page(output().style());
         DescribeText.Part part = status == replication ? DescribeText.Part.BOTH : status ? DescribeText.Part.STATUS
             : DescribeText.Part.REPLICATION;
@@ -86,7 +81,11 @@ final class DescribeCommand extends CaptureCommand {
             if (i > 0) {
                 page.blank();
             }
-            DescribeText.render(page, shown.get(i), part, shown.size() > 1);
+            String generation = BreakWords.which(capture.analysis(shown.get(i).cluster()));
+            if (!generation.isEmpty() && (part == DescribeText.Part.BOTH || shown.size() > 1)) {
+                page.line(0, 2, Words.cluster(shown.get(i).cluster()) + generation).blank();
+            }
+            DescribeText.render(page, shown.get(i), part, shown.size() > 1 && generation.isEmpty());
         }
         return page.toString();
     }

@@ -20,6 +20,7 @@ import kraftaudit.audit.dump.OutputFailed;
 import kraftaudit.audit.dump.RowType;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.process.StandardOutput;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.typed.MomentNotes;
@@ -114,7 +115,7 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
             Optional<Look> look = look(capture, given.locator());
             Optional<Period> offsets = period.ofOffsets();
             List<CaptureHistory> clusters = status || committed || offsets.isEmpty()
-                ? Pipe.load(capture, settings, Pipe.Progress.NONE).clusters() : List.of();
+                ? Generations.all(Pipe.load(capture, settings, Pipe.Progress.NONE)).clusters() : List.of();
             return dump(capture, given.locator(), look, status || committed ? clusters : List.of(), settings,
                 offsets.isPresent() ? offsets.get() : part(clusters));
         }

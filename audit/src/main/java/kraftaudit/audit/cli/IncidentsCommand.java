@@ -2,6 +2,7 @@ package kraftaudit.audit.cli;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import kraftaudit.audit.incidents.IncidentsCsv;
 import kraftaudit.audit.incidents.IncidentsDocument;
 import kraftaudit.audit.incidents.IncidentsDocument.ClusterIncidents;
 import kraftaudit.audit.incidents.IncidentsText;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.report.Json;
@@ -71,9 +73,17 @@ final class IncidentsCommand extends CaptureCommand {
     int answer(CaptureInput capture) throws IOException {
         List<ChosenIncidents> clusters = new ArrayList<>();
         Page page = new Page(output().style());
-        PeriodTables periods = period.tables(capture, Authorizer.UNKNOWN, output().csvRaw());
+        PeriodTables periods = period.tables(capture, Authorizer.UNKNOWN, output().csvRaw()).acrossGenerations();
         FaultFilter filter = wanted.filter();
-        for (PeriodAccount account : periods.accounts()) {
+        List<PeriodAccount> accounts = new ArrayList<>(periods.accounts());
+        if (accounts.size() > capture.clusters().size()) {
+            // The newest generation begins with the break, which is the worst incident.
+            Collections.reverse(accounts);
+            periods = new PeriodTables(Generations.only(capture, accounts.stream().map(PeriodAccount::analysis).toList()),
+                accounts, Authorizer.UNKNOWN, output().csvRaw());
+        }
+        CaptureInput narrowed = periods.narrowed();
+        for (PeriodAccount account : accounts) {
             Period part = account.period();
             ChosenIncidents chosen = ChosenIncidents.of(account.narrowed().orThrow(), filter);
             List<String> outside = MissingLog.outside(chosen.cluster(), part.timeFrom(), part.timeTo());
@@ -93,7 +103,7 @@ final class IncidentsCommand extends CaptureCommand {
             case CSV -> IncidentsCsv.render(clusters, output().csvRaw());
             case JSON -> Json.write(IncidentsDocument.of(clusters.stream().map(ClusterIncidents::of).toList()));
         });
-        return failOn.exitCodeFor(() -> severities(Rules.check(periods.narrowed()), clusters));
+        return failOn.exitCodeFor(() -> severities(Rules.check(narrowed), clusters));
     }
 
     private static Stream<Severity> severities(AuditReport audit, List<ChosenIncidents> shown) {

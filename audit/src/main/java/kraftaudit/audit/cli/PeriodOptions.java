@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.quorum.AskedPeriod;
+import kraftaudit.audit.quorum.GenerationPeriod;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.access.Authorizer;
 import picocli.CommandLine.Option;
@@ -121,5 +123,14 @@ final class PeriodOptions {
 
     private static long offset(Moment moment) {
         return ((Moment.Offset) moment).offset();
+    }
+
+    /** The period in each generation of each cluster that it reaches into. */
+    List<GenerationPeriod> shares(CaptureInput capture) throws IOException {
+        List<GenerationPeriod> shares = new ArrayList<>();
+        for (Analysis present : capture.analyses()) {
+            shares.addAll(GenerationPeriod.of(present, of(present.cluster())));
+        }
+        return shares;
     }
 }

@@ -10,6 +10,8 @@ import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.OutputFolder;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.recover.PlanDocument;
 import kraftaudit.audit.recover.PlanText;
 import kraftaudit.audit.recover.Planner;
@@ -131,7 +133,11 @@ final class RecoverCommand extends CaptureCommand {
     }
 
     @Override
-    int answer(CaptureInput capture) throws Exception {
+    int answer(CaptureInput present) throws Exception {
+        boolean goesBack = from.filter(name -> present.analyses().stream().flatMap(one -> one.lineage().earlier().stream())
+            .anyMatch(earlier -> earlier.history().copy(name).isPresent())).isPresent();
+        CaptureInput capture = goesBack ? Generations.together(present) : present;
+        tellOfMissing(BreakWords.leftOut(capture));
         Optional<String> copy = from.map(text -> {
             List<String> names = capture.clusters().stream()
                 .flatMap(cluster -> cluster.copy(CopyName.of(text, cluster)).stream()).map(one -> one.id().name()).toList();

@@ -62,7 +62,11 @@ final class StateCommand extends CaptureCommand {
     }
 
     @Override
-    int answer(CaptureInput capture) throws IOException {
+    int answer(CaptureInput present) throws IOException {
+        ChosenGenerations chosen = ChosenGenerations.at(at, present);
+        CaptureInput capture = chosen.capture();
+        at = chosen.moment();
+        tellOfMissing(chosen.notes());
         PrintWriter out = spec().commandLine().getOut();
         Rows rows = format.format() == FormatOption.Format.CSV ? Rows.csv(out::print, output().csvRaw(), StateRow.HEADER)
             : Rows.json(out::print);

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.quorum.GenerationPeriod;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.TimelineCsv;
 import kraftaudit.audit.report.TimelineDocuments;
@@ -95,7 +98,9 @@ final class TimelineCommand extends CaptureCommand {
     }
 
     @Override
-    int answer(CaptureInput capture) throws IOException {
+    int answer(CaptureInput present) throws IOException {
+        List<Analysis> shown = period.shares(present).stream().map(GenerationPeriod::generation).distinct().toList();
+        CaptureInput capture = Generations.only(present, shown);
         List<Timeline> whole = Rules.check(capture).clusters().stream().map(cluster -> ClusterLanes.of(capture, cluster))
             .toList();
         List<Period> parts = period.isGiven() ? period.of(capture.clusters()) : List.of();

@@ -11,8 +11,11 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.answers.Describe;
+import kraftaudit.audit.compliance.WholeHistory;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
@@ -79,29 +82,21 @@ final class VotersCommand extends CaptureCommand {
         }
     }
 
-    /** They mainly show changes, which the answer for one moment does not list. */
-    @Override
-    boolean readsTextLogs() {
-        return !isGiven("--at");
-    }
-
     @Override
     Capture find(Archives archives) throws WrongUsage, ArchiveRefused, NothingFound {
         return CaptureFinder.findGiven(archives.givenAsSeries(input().paths(), input().jobs()));
     }
 
     @Override
-    boolean showsVoters() {
-        return true;
-    }
-
-    @Override
-    int answer(CaptureInput capture) throws WrongUsage, IOException {
+    int answer(CaptureInput present) throws WrongUsage, IOException {
+        ChosenGenerations chosen = at.choose(present);
+        CaptureInput capture = isGiven("--at") ? chosen.capture() : Generations.all(present);
+        tellOfMissing(chosen.notes());
         OptionalLong high = at.highWatermark(capture.clusters(),
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
         tellOfMissing(at.outside(capture.clusters()));
         tellOfMissing(at.beforeChange(capture.clusters()));
-        AuditReport report = Rules.auditQuorum(capture);
+        AuditReport report = Rules.auditQuorum(chosen.capture());
         List<QuorumTable> tables = tables(report);
         AskedFor asked = at.asked(capture.clusters(), high);
         List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(asked)),
@@ -109,6 +104,8 @@ final class VotersCommand extends CaptureCommand {
         if (format.format() != FormatOption.Format.TEXT) {
             tellOfMissing(asked.then().stream().filter(AnswerThen::isOpen).map(QuorumWords::bounds).toList());
             tellOfMissing(QuorumText.whyItFails(failing));
+            tellOfMissing(tables.stream().flatMap(whole -> whole.breaks().stream()).filter(event -> event.kind().isSuccession())
+                .map(BreakWords::sentence).toList());
         }
         print(changes ? changes(capture, tables, failing) : switch (format.format()) {
             case TEXT -> text(capture, new QuorumText(output().style(), asked, table, details).of(tables, failing), asked);
@@ -149,10 +146,10 @@ final class VotersCommand extends CaptureCommand {
         return QuorumDocument.csv(rows, output().csvRaw());
     }
 
-    private static List<QuorumTable> tables(AuditReport report) throws IOException {
+    private List<QuorumTable> tables(AuditReport report) throws IOException {
         List<QuorumTable> tables = new ArrayList<>();
         for (ClusterReport cluster : report.clusters()) {
-            tables.add(QuorumTable.of(cluster));
+            tables.add(isGiven("--at") ? QuorumTable.of(cluster) : WholeHistory.of(report, QuorumTable.of(cluster)));
         }
         return tables;
     }

@@ -112,11 +112,11 @@ final class ChangesCompleted implements PeriodControl {
 
     @Override
     public String passed(QuorumTable period) {
-        List<String> sentences = new ArrayList<>(List.of(QuorumWords.outcomes(period.changes())));
+        List<String> sentences = new ArrayList<>(List.of(QuorumWords.outcomes(period.allChanges())));
         LostChanges.of(period).forEach(lost -> Reconfigurations.of(analysis).retryOf(lost)
             .filter(retry -> retry.outcome() == Outcome.COMMITTED).ifPresent(retry -> sentences.add("The lost change ("
                 + lost.summary() + ") was repeated successfully" + When.text(" at ", retry.timestamp().orElse(-1))
-                + (period.changes().contains(retry) ? "." : ", outside the period."))));
+                + (period.allChanges().contains(retry) ? "." : ", outside the period."))));
         caveat(period).ifPresent(sentences::add);
         return String.join(" ", sentences);
     }

@@ -20,9 +20,7 @@ public record ClusterVerdict(Decision decision, QuorumTable history, ComplianceR
 
     /** The lines of the history. A lost change that was accepted has the operator's reason. */
     public List<QuorumLine> lines() {
-        return QuorumLines.ofHistory(history).stream().map(line -> new QuorumLine(line.from(), line.row(), line.cause(),
-            line.voters(), line.change(), line.standing(), line.outcome() + acceptance(line), line.level(), line.check()))
-            .toList();
+        return QuorumLines.ofHistory(history).stream().map(line -> line.adding(acceptance(line))).toList();
     }
 
     /** A clause to append, or nothing. */

@@ -11,23 +11,30 @@ import kraftaudit.audit.Audit;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.CommittedVoters;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.meaning.Control;
 import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.PeriodParts;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.lineage.Break;
 
 /**
  * Decides the verdict on one cluster:
  * <ol>
+ * <li>Divide the period among the cluster's generations, and take the next three steps for each.
  * <li>Collect what the files have against each control, with the part of the history that it affects.
  * <li>Cut the history to the period. Each of its rows is a stretch, also where no copy has the records.
  * <li>Judge each control in each stretch from named evidence, and add the objections that reach into the period.
+ * <li>Add the breaks between the generations.
  * <li>A control gets the worst of those results, and the verdict is the worst of the controls.
  * </ol>
  */
@@ -43,20 +50,16 @@ public final class ComplianceCheck {
     private final List<Ruling> doubts;
     /** The same for files that may have lost records. They do not excuse a failure that an intact copy shows. */
     private final List<Ruling> damage;
-    /** The wipes after this log, whose copies were left out. */
-    private final List<Ruling> wipes;
 
-    private ComplianceCheck(AuditReport report, QuorumTable whole, ComplianceRequest request, List<Ruling> wipes)
-            throws IOException {
+    private ComplianceCheck(AuditReport report, QuorumTable whole, ComplianceRequest request) throws IOException {
         this.whole = whole;
-        this.wipes = wipes;
         CaptureHistory cluster = whole.cluster().cluster();
         FileExtents files = new FileExtents(cluster);
         log = new Extents(cluster);
         majorities = new Majorities(whole);
         changes = new ChangesCompleted(whole, request, log);
         intact = new FilesIntact(cluster, files, log, new CollectedEvidence(report, cluster, files));
-        controls.put(Control.ONE_HISTORY, new OneHistory(whole, majorities, log, wipes));
+        controls.put(Control.ONE_HISTORY, new OneHistory(whole, majorities, log));
         controls.put(Control.VOTERS_KNOWN, new VotersKnown(whole));
         controls.put(Control.CHANGES_COMPLETED, changes);
         controls.put(Control.CLUSTER_ID_RECORDED, new ClusterIdRecorded(whole));
@@ -95,25 +98,24 @@ public final class ComplianceCheck {
 
     /** @param whole the table of one of the report's clusters, for all of its log */
     public static ClusterVerdict of(AuditReport report, QuorumTable whole, ComplianceRequest request) throws IOException {
-        Optional<CaptureInput> oneLog = LogOfPeriod.of(report, whole.cluster(), request);
-        Optional<CaptureInput> judged = oneLog.or(() -> LogOfPeriod.beforeWipe(report, whole.cluster()));
-        if (judged.isEmpty()) {
-            return of(report, whole, request, List.of(), List.of());
+        Analysis analysis = whole.cluster().analysis();
+        PeriodParts period = PeriodParts.of(analysis, request.since(), request.until());
+        List<ComplianceCheck> checks = new ArrayList<>();
+        List<Rulings> parts = new ArrayList<>();
+        for (PeriodParts.Part part : period.parts()) {
+            ComplianceCheck own = new ComplianceCheck(WholeHistory.reportOn(part.generation(), report),
+                WholeHistory.tableOf(part.generation(), report, whole), part.of(request));
+            checks.add(own);
+            parts.add(own.decide(part.of(request)));
         }
-        AuditReport own = applyRules(judged.get());
-        QuorumTable table = QuorumTable.of(own.clusters().get(0));
-        List<Ruling> wipe = new OtherHistories(whole.cluster().analysis()).secondLog().toList();
-        return oneLog.isPresent() ? of(own, table, request, List.of(), wipe) : of(own, table, request, wipe, List.of());
-    }
-
-    /** The two lists have the wipes that only copies outside the report show. */
-    private static ClusterVerdict of(AuditReport report, QuorumTable whole, ComplianceRequest request, List<Ruling> wipesInPeriod,
-            List<Ruling> wipesOutside) throws IOException {
-        ComplianceCheck check = new ComplianceCheck(report, whole, request, wipesInPeriod);
-        Rulings rulings = check.decide(request).withOutside(wipesOutside);
-        boolean mayPassInPart = rulings.verdict() == Result.INCOMPLETE && report.clusters().size() == 1;
+        List<Break> breaks = analysis.lineage().breaks().stream().filter(event -> event.isIn(period.time())).toList();
+        Rulings rulings = BreakRulings.addedTo(Rulings.joined(parts, breaks), period.time());
+        ComplianceCheck check = checks.get(checks.size() - 1);
+        boolean mayPassInPart = rulings.verdict() == Result.INCOMPLETE && report.clusters().size() == 1
+            && analysis.lineage().parts().size() == 1;
         List<NextStep> periods = mayPassInPart ? new PassingPeriods(check, check.log, request).within(rulings) : List.of();
-        return new VerdictWords(rulings, check.controls).verdict(whole, request, check.changes.caveat(rulings.period()), periods);
+        Optional<String> caveat = check.changes.caveat(parts.get(parts.size() - 1).period());
+        return new VerdictWords(rulings, check.controls).verdict(WholeHistory.of(report, whole), request, caveat, periods);
     }
 
     Rulings decide(ComplianceRequest request) throws IOException {
@@ -125,7 +127,7 @@ public final class ComplianceCheck {
             List<Ruling> own = new ArrayList<>();
             objections.get(control).forEach(one -> (one.extent().overlaps(period.period().extent()) ? own : outside).add(one));
             for (QuorumRow stretch : coverage.rows()) {
-                own.add(judge(control, stretch, coverage));
+                own.add(controls.get(control).judge(stretch, coverage));
             }
             inside.put(control, own);
         }
@@ -134,19 +136,16 @@ public final class ComplianceCheck {
             inside.put(Control.EXPECTED_VOTERS, List.of(expectedVoters(period, request.expectedVoters()).during(end)));
         }
         request.maxAge().ifPresent(age -> inside.put(Control.COPIES_RECENT,
-            List.of(Age.judge(whole.cluster().analysis(), age).during(Extent.ALWAYS))));
+            List.of(Age.judge(Generations.present(whole.cluster().analysis()), age).during(Extent.ALWAYS))));
         return new Rulings(period, inside, outside);
     }
 
-    private Ruling judge(Control control, QuorumRow stretch, HistoryCoverage coverage) throws IOException {
-        Ruling ruling = controls.get(control).judge(stretch, coverage);
-        if (wipes.isEmpty() || stretch.place() != QuorumRow.Place.AFTER_LOG || !ruling.judgement().preventsPass()) {
-            return ruling;
-        }
-        return MissingEvidence.afterWipe(stretch, wipes.get(0).judgement());
-    }
-
     private Judgement expectedVoters(QuorumTable period, List<Integer> expected) throws IOException {
+        Analysis analysis = whole.cluster().analysis();
+        Optional<Break> doubt = analysis.lineage().doubt().filter(event -> event.doubt() == Break.Doubt.WRONG_CLOCK);
+        if (doubt.isPresent() && period.period().until().isEmpty() && CommittedVoters.ofPresent(analysis).ids().isEmpty()) {
+            return BreakRulings.judgement(doubt.get());
+        }
         QuorumRow end = period.coverage().last();
         Judgement known = controls.get(Control.VOTERS_KNOWN).judge(end, period.coverage()).judgement();
         ExpectedVoters control = new ExpectedVoters(period, majorities, log);

@@ -1,7 +1,6 @@
 package kraftaudit.audit.compliance;
 
-import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Where;
@@ -10,7 +9,8 @@ import kraftaudit.audit.meaning.Subject;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 
 /** Decides which part of the history a finding affects. One that cannot be placed affects every period. */
@@ -31,8 +31,8 @@ record FindingExtents(CaptureHistory cluster, FileExtents files) {
         if (rule == RuleId.F01 && where.place().isEmpty()) {
             return cluster.copy(where.copy()).map(copy -> files.ofUncopied(copy, finding.subject())).orElse(Extent.ALWAYS);
         }
-        if (rule == RuleId.E02 && where.offset().isEmpty()) {
-            return ofSecondLeader(where);
+        if (rule == RuleId.C12) {
+            return cluster.copy(where.copy()).map(this::untilAdded).orElseGet(() -> ofFile(where));
         }
         if (rule == RuleId.O01 && where.offset().isPresent()) {
             return ofGap(where);
@@ -61,24 +61,18 @@ record FindingExtents(CaptureHistory cluster, FileExtents files) {
         return isAboutSet ? ofVoters(offset + 1) : Extent.of(offset + 1, offset + 1);
     }
 
-    private Extent ofFile(Where where) {
-        return where.place().flatMap(place -> files.ofFile(place.file())).orElseGet(() -> files.ofCopy(where.copy()));
+    /** The voters that a disk was formatted with no longer count once it has the committed record that makes it a voter. */
+    private Extent untilAdded(CopyHistory copy) {
+        Branch main = cluster.main().orElseThrow();
+        return main.spans().stream().filter(span -> span.status().equals(Optional.of(Status.PROVEN)))
+            .filter(span -> main.copies().contains(copy.id().name()) && span.from() <= copy.held().endOffset())
+            .filter(span -> span.voters().stream().flatMap(set -> set.voters().stream())
+                .anyMatch(voter -> copy.id().directoryId().equals(Optional.of(voter.directoryId()))))
+            .findFirst().map(span -> Extent.of(Long.MIN_VALUE, span.from())).orElseGet(() -> files.ofCopy(copy.id().name()));
     }
 
-    /** A quorum-state does not date its leader. If the copy continues the epoch after a gap, that leader was elected by then. */
-    private Extent ofSecondLeader(Where where) {
-        Branch main = cluster.main().orElseThrow();
-        Extent copy = files.ofCopy(where.copy());
-        List<EpochRange> parts = main.held().ranges().stream().filter(range -> range.epoch() == where.epoch().orElse(-1))
-            .toList();
-        if (parts.isEmpty()) {
-            return copy;
-        }
-        long first = parts.get(0).baseOffset();
-        OptionalLong afterGap = main.held().gaps().stream().mapToLong(EpochRange::endOffset).filter(end -> end > first
-            && end <= copy.first() && main.held().epochAt(end).equals(where.epoch()) && main.copies().contains(where.copy()))
-            .max();
-        return Extent.of(first, afterGap.orElse(copy.last()));
+    private Extent ofFile(Where where) {
+        return where.place().flatMap(place -> files.ofFile(place.file())).orElseGet(() -> files.ofCopy(where.copy()));
     }
 
     private Extent ofGap(Where where) {

@@ -14,7 +14,7 @@ public final class LostChanges {
     }
 
     public static Stream<Reconfiguration> of(QuorumTable table) {
-        return table.changes().stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST);
+        return table.allChanges().stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST);
     }
 
     /** Such as {@code add-4-at-54}, with the offset. It stays the same when only a text log still shows the change. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.CoverageSentences;
@@ -81,6 +82,15 @@ final class MissingEvidence {
         return new QuorumRow(first.from(), last.until(), first.first(), last.last(), stretch.place(), stretch.facts(), List.of());
     }
 
+    /** A new copy cannot show the end of a log that was replaced. */
+    static Ruling beforeBreak(Ruling ruling) {
+        if (ruling.extent().first() < Long.MAX_VALUE || ruling.judgement().result() != Compliance.Result.INCOMPLETE) {
+            return ruling;
+        }
+        return Judgement.incomplete(ruling.judgement().details(), NextStep.of("If you have a later copy of the log that was "
+            + "replaced, add it.")).during(ruling.extent());
+    }
+
     static Ruling records(QuorumRow stretch, HistoryCoverage period) {
         String missing = "No copy has the metadata log " + during(stretch, period) + ".";
         Judgement judgement = switch (stretch.place()) {
@@ -95,11 +105,6 @@ final class MissingEvidence {
             case NO_LOG, IN_LOG -> Judgement.incomplete("The copies contain no metadata records.", COPY_ALL);
         };
         return judgement.during(Extent.of(stretch));
-    }
-
-    static Ruling afterWipe(QuorumRow stretch, Judgement wipe) {
-        return Judgement.incomplete("The rest of the period was not examined, because the log began again.",
-            wipe.next().orElseThrow()).during(Extent.of(stretch));
     }
 
     /** Such as {@code from 2026-11-09 02:00:00Z to 12:00:00Z}. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.compliance.Majorities.Majority;
@@ -26,19 +27,17 @@ final class OneHistory implements PeriodControl {
     private final QuorumTable whole;
     private final Majorities majorities;
     private final Extents log;
-    private final List<Ruling> wipes;
 
-    /** @param wipes those that copies outside the table show */
-    OneHistory(QuorumTable whole, Majorities majorities, Extents log, List<Ruling> wipes) {
-        this.wipes = wipes;
+    OneHistory(QuorumTable whole, Majorities majorities, Extents log) {
         this.whole = whole;
         this.majorities = majorities;
         this.log = log;
     }
 
     @Override
-    public List<Ruling> objections() {
-        return Stream.concat(wipes.stream(), new OtherHistories(whole.cluster().analysis()).all().stream()).toList();
+    public List<Ruling> objections() throws IOException {
+        Analysis analysis = whole.cluster().analysis();
+        return Stream.concat(BreakRulings.inLog(analysis, log).stream(), new OtherHistories(analysis).all().stream()).toList();
     }
 
     @Override

@@ -16,13 +16,13 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
-import kraftaudit.audit.controllers.Rollback;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.watermarks.VoterAnswer;
@@ -32,6 +32,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.traces.StaticList;
@@ -79,34 +80,30 @@ final class OpenChanges {
     private Optional<Ruling> undecided(Reconfiguration change, Extent written) {
         long start = whole.coverage().rows().get(0).first().orElse(0);
         boolean isBeforeLog = change.source() == Reconfiguration.Source.TEXT_LOG
-            && (change.offset().orElse(start) + 1 < start || isReplacedBeforeLog(change, written));
-        if (change.outcome() != Reconfiguration.Outcome.UNDECIDED || isBeforeLog || isOfEarlierLog(change)) {
+            && (change.offset().orElse(start) + 1 < start || written.last() < start && isReplaced(change));
+        if (change.outcome() != Reconfiguration.Outcome.UNDECIDED || isBeforeLog) {
             return Optional.empty();
         }
         long last = lastOpen(change, analysis).orElse(Long.MAX_VALUE);
         return Optional.of(undecided(change, analysis).during(written.through(Extent.of(last, last))));
     }
 
+    /** The log can have committed another record at its offset, even if no file shows the restore. */
+    private boolean isReplaced(Reconfiguration change) {
+        return undoing(change, analysis).isPresent()
+            || change.offset().stream().anyMatch(offset -> log.holds(offset) && cluster.main().orElseThrow().isProven(offset));
+    }
+
     /** The high watermark after which later voters or a rollback have replaced a change; empty if it is still open. */
     private static OptionalLong lastOpen(Reconfiguration change, Analysis analysis) {
-        Branch main = analysis.cluster().main().orElseThrow();
         LongStream superseded = Watermarks.supersededAt(analysis.cluster(), change.offset().orElseThrow()).stream()
             .map(first -> first - 1);
-        LongStream undone = Rollback.all(analysis).stream().filter(rollback -> rollback.undid(change, main))
-            .mapToLong(Rollback::offset);
+        LongStream undone = undoing(change, analysis).flatMap(Break::fork).stream().mapToLong(Break.Fork::offset);
         return LongStream.concat(superseded, undone).min();
     }
 
-    /** After a restore, the log has committed another record at the offset of an older change. */
-    private boolean isReplacedBeforeLog(Reconfiguration change, Extent written) {
-        Branch main = cluster.main().orElseThrow();
-        return written.last() < main.held().startOffset()
-            && change.offset().stream().anyMatch(offset -> log.holds(offset) && main.isProven(offset));
-    }
-
-    private boolean isOfEarlierLog(Reconfiguration change) {
-        return change.source() == Reconfiguration.Source.TEXT_LOG
-            && change.timestamp().stream().anyMatch(new UncopiedLogs(analysis)::isOfEarlierLog);
+    private static Optional<Break> undoing(Reconfiguration change, Analysis analysis) {
+        return UndoneChanges.undoing(change, analysis).filter(event -> event.basis() == Break.Basis.TEXT_LOG);
     }
 
     static Judgement undecided(Reconfiguration change, Analysis analysis) {

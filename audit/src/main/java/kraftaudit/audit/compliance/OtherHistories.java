@@ -1,20 +1,15 @@
 package kraftaudit.audit.compliance;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.controllers.Rollback;
-import kraftaudit.audit.controllers.SuccessiveLogs;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.history.WipedMetadata;
 import kraftaudit.audit.members.DuplicateControllers;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
-import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
@@ -24,39 +19,33 @@ import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.NodeHistory;
-import kraftaudit.replay.order.CopyDates;
 
-/** The signs of a second history: a split, a log that may be one, a log that was wiped, and two machines with one node id. */
+/** The signs of a second history that lasts: a split, a log that may be one, stray partitions, and one node id twice. */
 final class OtherHistories {
     private static final NextStep AUDIT = RuleControls.AUDIT;
 
     private final Analysis analysis;
     private final CaptureHistory cluster;
-    private final SuccessiveLogs logs;
 
     OtherHistories(Analysis analysis) {
         this.analysis = analysis;
         cluster = analysis.cluster();
-        logs = SuccessiveLogs.of(analysis);
     }
 
     List<Ruling> all() {
         if (cluster.main().isEmpty()) {
             return List.of();
         }
-        Stream<Ruling> splits = Split.all(cluster).stream().filter(split -> !isWipe(split)).map(this::split);
-        UncopiedLogs uncopied = new UncopiedLogs(analysis);
-        return Stream.of(splits, secondLog(), rivals(), uncopied.wipes(), duplicates(), uncopied.ofOtherLists(),
-            StaticJumps.of(analysis), Rollback.all(analysis).stream().map(OtherHistories::rollback))
+        return Stream.of(Split.all(cluster).stream().map(this::split), rivals(), strays(), duplicates(), StaticJumps.of(analysis))
             .flatMap(Function.identity()).toList();
     }
 
-    /** The lost records were written during what this log shows as one long high watermark. */
-    private static Ruling rollback(Rollback rollback) {
-        Instant after = Instant.ofEpochMilli(Extents.startOfSecond(rollback.time())).plusSeconds(1);
-        return Judgement.fail(rollback.sentence(), NextStep.of("Find out which changes were lost, and repeat them. To check the "
-            + "time after that, begin with --since " + after + ".")).shownBy(rollback.evidence())
-            .during(Extent.of(rollback.offset(), rollback.offset()));
+    /** A wipe is not repaired while brokers still have the partitions of the earlier log. */
+    private Stream<Ruling> strays() {
+        boolean beginsAtZero = cluster.main().orElseThrow().held().epochAt(0).isPresent();
+        List<Integer> brokers = beginsAtZero ? WipedMetadata.brokersShowing(analysis) : List.of();
+        return brokers.stream().map(broker -> Judgement.fail("The cluster had an earlier metadata log, which was wiped.", AUDIT)
+            .shownBy("broker " + broker + " has partitions of topics that this log never had").during(Extent.ALWAYS));
     }
 
     /** A branch has ended once each of its nodes was copied again with the main history. */
@@ -65,55 +54,16 @@ final class OtherHistories {
         long fork = other.forkOffset().orElseThrow();
         long end = other.holders().stream().flatMap(name -> cluster.copy(name).stream())
             .mapToLong(holder -> FileExtents.laterCopies(holder, cluster).filter(later -> onMain.contains(later.id().name()))
-                // Without dates, the copies are sorted by their epochs, and a restore turns those back.
-                .filter(later -> CopyDates.lastWritten(later).orElse(-1) >= CopyDates.lastWritten(holder).orElse(-1))
                 .mapToLong(later -> later.held().endOffset()).filter(last -> last > fork).findFirst().orElse(Long.MAX_VALUE))
             .max().orElse(Long.MAX_VALUE);
         return Extent.of(fork == 0 ? Long.MIN_VALUE : fork, end);
     }
 
     private Ruling split(Split split) {
-        NextStep step = split.isBetweenCaptures(cluster) ? NextStep.of("If the controllers were restored from a backup, check "
-            + "the copies from before and after that separately.") : AUDIT;
         String where = split.other().branch().apart() ? ", and the copies do not show where they parted."
             : " from offset " + Names.number(split.offset()) + " on.";
-        return Judgement.fail(split.sentence() + " Both sides committed different records" + where, step)
+        return Judgement.fail(split.sentence() + " Both sides committed different records" + where, AUDIT)
             .during(extentOf(split.other().branch(), cluster));
-    }
-
-    private boolean isWipe(Split split) {
-        Set<String> other = Set.copyOf(split.other().branch().copies());
-        Set<String> main = Set.copyOf(split.main().branch().copies());
-        return logs.all().size() > 1 && logs.all().stream().noneMatch(log -> log.hasAnyOf(main) && log.hasAnyOf(other));
-    }
-
-    /** Conflicting records or a repeated election rule out a wrong clock. */
-    Stream<Ruling> secondLog() {
-        return logs.restart().stream().map(restart -> {
-            String again = restart.summary();
-            boolean isCertain = Split.all(cluster).stream().anyMatch(this::isWipe) || new UncopiedLogs(analysis).isAnyLogged();
-            Judgement judgement = isCertain ? Judgement.fail(again + ", so it was wiped.", separately())
-                : Judgement.incomplete(again + ". It was wiped, unless a clock was set back.", separately());
-            return judgement.shownBy(restart.evidence()).during(Extent.ALWAYS);
-        });
-    }
-
-    private NextStep separately() {
-        List<SuccessiveLogs.Log> all = logs.all();
-        if (all.size() < 2 || !LogOfPeriod.hasEnded(all.get(all.size() - 2), all.get(all.size() - 1))) {
-            return NextStep.of("Copy " + notCopiedAgain(all) + " again, with server.log, to see which log is in use now. Leave "
-                + "out the copies of nodes that no longer exist.");
-        }
-        return NextStep.of("Find out why the log began again. Check the first log with --until "
-            + Instant.ofEpochMilli(Extents.startOfSecond(all.get(0).last())) + ", and the newest with --since "
-            + Instant.ofEpochMilli(Extents.startOfSecond(all.get(all.size() - 1).first())) + ".");
-    }
-
-    private static String notCopiedAgain(List<SuccessiveLogs.Log> all) {
-        List<Integer> nodes = all.stream().flatMap(log -> log.nodes().stream())
-            .filter(node -> !all.get(all.size() - 1).nodes().contains(node)).flatMapToInt(OptionalInt::stream).distinct().sorted()
-            .boxed().toList();
-        return nodes.isEmpty() ? "every node" : Names.nodes("node", nodes);
     }
 
     private Stream<Ruling> rivals() {

@@ -7,7 +7,6 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
@@ -20,6 +19,7 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.traces.EmptiedVoters;
@@ -104,7 +104,8 @@ record ReplacedDisks(PeriodEnd end, Majorities majorities) {
 
     private boolean hasOtherDisk(Voter voter) {
         CaptureHistory cluster = end.analysis().cluster();
-        List<DirectoryId> disks = cluster.series().newest().stream().filter(copy -> !QuorumSigns.isOfFormerDisk(cluster, copy))
+        List<DirectoryId> disks = cluster.series().newest().stream()
+            .filter(copy -> Standings.of(cluster, copy) != Standings.Standing.FORMER_DISK)
             .map(CopyHistory::id)
             .filter(copy -> copy.nodeId().equals(OptionalInt.of(voter.id()))).flatMap(copy -> copy.directoryId().stream())
             .toList();

@@ -19,6 +19,7 @@ import kraftaudit.audit.meaning.Meaning.Bearing;
 import kraftaudit.audit.meaning.Meaning.IfIrregular;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.meaning.Subject;
+import kraftaudit.audit.quorum.BreakFindings;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.rules.Rules;
 
@@ -56,6 +57,8 @@ final class RuleControls {
             .filter(finding -> fails(finding) || ifIrregular(finding.rule()) == IfIrregular.INCOMPLETE)
             .filter(finding -> !OpenChanges.isAboutLists(finding, report.cluster()))
             .filter(finding -> !FilesIntact.isAboutEnd(finding, report.cluster()))
+            // BreakRulings knows when each break happened.
+            .filter(finding -> !BreakFindings.isAboutBreak(finding))
             .map(finding -> judgement(finding).during(extents.of(finding)));
         Stream<Ruling> defects = Stream.concat(report.outcomes().stream(), capture.shared().stream())
             .filter(one -> belongs.test(one.rule()) && one.outcome() instanceof Outcome.Undecided open && open.defect())
@@ -76,15 +79,15 @@ final class RuleControls {
         NextStep step = AUDIT;
         if (unread.isPresent()) {
             step = NextStep.of("Replace what could not be read with a new copy, or move it out of the folder.");
-        } else if (RuleId.R03.is(finding.ruleId())) {
-            step = NextStep.of("If the cluster was formatted again on purpose, check the copies from before and after that "
-                + "separately. Otherwise, follow the steps of `kraft-audit audit`.");
         } else if (RuleId.V22.is(finding.ruleId())) {
             step = NextStep.of("If this was a recovery, keep its manifest as evidence, and begin the period after the quorum "
                 + "came back. Otherwise, follow the steps of `kraft-audit audit`.");
         } else if (RuleId.R04.is(finding.ruleId())) {
             step = NextStep.of("If one of the two copies is of a replaced disk, put it in a folder that is named after its date, "
                 + "or leave it out. Otherwise, follow the steps of `kraft-audit audit`.");
+        } else if (RuleId.C12.is(finding.ruleId())) {
+            step = NextStep.of("If that node has been added to the voters since, begin the period after that. Otherwise, follow "
+                + "the steps of `kraft-audit audit`.");
         } else if ((subject == Subject.FILES || subject == Subject.CHECKPOINTS || lacksPart(finding)) && !copy.isEmpty()) {
             step = FilesIntact.copyAgain(copy);
         }
@@ -101,6 +104,9 @@ final class RuleControls {
         String copy = finding.where().copy().isEmpty() ? "" : " of " + finding.where().copy();
         if (lacksPart(finding)) {
             return "Part of the metadata log" + copy + " is missing or out of place.";
+        }
+        if (RuleId.C12.is(finding.ruleId())) {
+            return "The disk" + copy + " was formatted with other initial voters or directory ids than the rest of the quorum.";
         }
         String written = When.text(" from ", finding.where().timestamp().orElse(-1));
         String what = switch (subject) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Leader;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.reconfiguration.BlindSpot;
@@ -46,11 +47,19 @@ record UnloggedElection(RecordAt at, List<Integer> nodes, Extent extent) {
             long lastRecord = log.holds(at.offset() - 1) ? log.timeOf(at.offset() - 1) : at.timestamp();
             Interval handover = Interval.at(lastRecord).with(Interval.at(at.timestamp()));
             List<Integer> unlogged = writers.stream().filter(node -> analysis.textLogs().ofNode(node).isEmpty()
-                || spots.stream().anyMatch(spot -> spot.node() == node && spot.time().overlaps(handover))).toList();
+                || spots.stream().anyMatch(spot -> spot.node() == node && spot.time().overlaps(handover)
+                    && !endsWithItsNode(spot, at, analysis))).toList();
             if (!unlogged.isEmpty()) {
                 all.add(new UnloggedElection(at, unlogged, Extent.of(at.offset(), log.at(at.timestamp()).last())));
             }
         }
         return all;
+    }
+
+    /** A leader that died and was replaced has no later lines. It has truncated nothing, so its copy shows what it wrote. */
+    private static boolean endsWithItsNode(BlindSpot spot, RecordAt election, Analysis analysis) {
+        return spot.reason() == BlindSpot.Reason.ENDS_EARLIER && analysis.absences().isRetired(spot.node())
+            && Histories.of(analysis).chronicle().faults().stream().filter(analysis.absences()::endedWithRemoval)
+                .anyMatch(fault -> fault.node() == spot.node() && fault.from() <= election.timestamp());
     }
 }

@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.Control;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
@@ -22,6 +24,7 @@ import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
 
 /** Folds the rulings of a period into one reason for each control, and one for the verdict. */
@@ -39,6 +42,9 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
         }
         List<String> statements = controls.values().stream().flatMap(control -> control.statements(period).stream()).toList();
         String summary = rulings.verdict() == Result.PASS ? passed(coverage, caveat, statements.size()) : reason(coverage);
+        if (rulings.verdict() == Result.PASS && hasLostQuorum(period)) {
+            summary += " But the quorum has no leader at the end; `kraft-audit audit` shows why.";
+        }
         List<NextStep> steps = steps();
         Compliance compliance = new Compliance(period.cluster().clusterId(), summary, time(coverage.from()),
             time(coverage.until()), coverage.percent(), Decision.released(folded), notes(coverage),
@@ -46,6 +52,15 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
         Decision decision = new Decision(compliance, CoverageSentences.period(coverage), Collections.unmodifiableMap(folded),
             statements, steps, periods);
         return new ClusterVerdict(decision, period, request, LostChanges.of(whole).map(LostChanges::id).distinct().toList());
+    }
+
+    /** The full answer takes a walk over the whole log, so it is only asked for if the last election has no winner. */
+    private static boolean hasLostQuorum(QuorumTable period) {
+        Analysis analysis = period.cluster().analysis();
+        Optional<QuorumState> latest = QuorumSigns.states(analysis).values().stream().max(
+            Comparator.comparingInt(QuorumState::leaderEpoch).thenComparing(state -> state.leaderId().isPresent()));
+        return period.period().until().isEmpty() && latest.filter(state -> state.leaderId().isEmpty()).isPresent()
+            && Members.of(analysis).hasLostQuorum();
     }
 
     private static Optional<Instant> time(long timestamp) {

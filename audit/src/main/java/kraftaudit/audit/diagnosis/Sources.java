@@ -84,7 +84,7 @@ public final class Sources {
             missing.add("this history on " + nodes.brief(elsewhere) + ", whose copied metadata differs");
         }
         List<Integer> observers = nodes.controllers().stream().filter(id -> !nodes.all().contains(id))
-            .filter(id -> !Joint.inOtherHistories(analysis).contains(id)).toList();
+            .filter(id -> !Joint.inOtherHistories(analysis).contains(id) && !analysis.absences().isRetired(id)).toList();
         if (!observers.isEmpty() && !voters.isEmpty()) {
             missing.add("the files of " + nodes.brief(observers) + " (registered, but not voting)");
         }

@@ -26,6 +26,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.compliance.Decision;
+import kraftaudit.audit.compliance.WholeHistory;
 import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.ChosenLogs;
@@ -67,6 +68,7 @@ public final class Explorer {
     private final QuorumMarks quorumMarks;
     private final LogReferences references;
     private final Optional<QuorumTable> table;
+    private final Optional<QuorumTable> history;
     private final Decision compliance;
     private final List<Emergencies.Mark> emergencies;
 
@@ -95,6 +97,7 @@ public final class Explorer {
         references = new LogReferences(report.textLogs(), logs);
         Map<Branch, List<Change>> aside = changesAside();
         table = table(report);
+        history = history(whole);
         compliance = check(whole, request);
         emergencies = Emergencies.of(report, diagnoses);
         Map<String, Item> onNodes = new LinkedHashMap<>();
@@ -103,6 +106,19 @@ public final class Explorer {
         timeline = table.map(known -> WindowLanes.withAnswers(withLogs, known, onNodes)).orElse(withLogs);
         quorumMarks = new QuorumMarks(timeline);
         directory = new Directory(analysis(), aside.values().stream().flatMap(List::stream).toList(), logs, folders.keySet());
+    }
+
+    /** The same table across all generations, with the breaks between them. */
+    public Optional<QuorumTable> history() {
+        return history;
+    }
+
+    private Optional<QuorumTable> history(AuditReport whole) {
+        try {
+            return Optional.of(WholeHistory.of(whole, table.orElseThrow(IOException::new)));
+        } catch (IOException gone) {
+            return table;
+        }
     }
 
     private static Optional<QuorumTable> table(ClusterReport report) {

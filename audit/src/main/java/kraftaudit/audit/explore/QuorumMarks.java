@@ -15,11 +15,13 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.controllers.ControllerState;
 import kraftaudit.audit.controllers.Outage;
+import kraftaudit.audit.figures.BreakFigure;
 import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.figures.LeaderFigure;
 import kraftaudit.audit.figures.StateFigure;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.meaning.Subject;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Lane;
@@ -84,6 +86,9 @@ public final class QuorumMarks {
         Optional<Reconfiguration> change = change(item);
         if (change.isPresent()) {
             return story.diagnosis().filter(diagnosis -> reports(diagnosis, change.get())).isPresent();
+        }
+        if (figures.get(item) instanceof BreakFigure mark) {
+            return story.diagnosis().filter(one -> one.summary().equals(BreakWords.sentence(mark.event()))).isPresent();
         }
         if (figures.get(item) instanceof IncidentFigure band) {
             return story.incident().filter(incident -> incident == band.incident()).isPresent();

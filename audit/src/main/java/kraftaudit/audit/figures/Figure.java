@@ -7,7 +7,7 @@ import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.LogLine;
 
 /** The value behind a bar or a mark, and what is shown of it. */
-public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, CheckFigure, IncidentFigure {
+public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, CheckFigure, IncidentFigure, BreakFigure {
     /** A line of a tooltip. */
     record Field(String name, String value) {
         /** The fields of a period, in milliseconds since 1970. */
@@ -23,7 +23,8 @@ public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, 
 
     /** Its kind in CSV and JSON. No other row of a timeline has one of these. */
     enum RowKind {
-        LEADER, CONTROLLER_STATE, VOTER_CHANGE, INCIDENT, CHECK_PASSED, CHECK_FAILED, CHECK_NOT_APPLICABLE, CHECK_UNDECIDED
+        LEADER, CONTROLLER_STATE, VOTER_CHANGE, INCIDENT, CHECK_PASSED, CHECK_FAILED, CHECK_NOT_APPLICABLE, CHECK_UNDECIDED,
+        BREAK
     }
 
     RowKind kind();

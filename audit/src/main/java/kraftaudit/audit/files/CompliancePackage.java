@@ -136,7 +136,7 @@ public final class CompliancePackage {
         if (outputs.containsKey(Script.NAME)) {
             listed.add(writer.write(FixProgram.jar().name(), FixProgram.bytes()));
         }
-        listed.add(writer.stream(GAPS, period::gaps));
+        listed.add(writer.stream(GAPS, out -> period.acrossGenerations().gaps(out)));
         listed.addAll(evidence);
         for (Table table : more) {
             for (Map.Entry<String, Tabulated> file : table.files.entrySet()) {
@@ -227,7 +227,7 @@ public final class CompliancePackage {
         if (capture.analyses().stream().anyMatch(analysis -> analysis.upgrade().isPresent())) {
             triage.script().ifPresent(script -> outputs.put(Script.NAME, script));
         }
-        outputs.put("coverage.csv", period.coverage());
+        outputs.put("coverage.csv", period.acrossGenerations().coverage());
         outputs.put("outcomes.csv", AuditCsv.render(report, csvRaw));
         outputs.put("findings.csv", AuditCsv.findings(report, csvRaw));
         outputs.put("incidents.csv", IncidentsCsv.render(capture.analyses().stream()
@@ -235,7 +235,7 @@ public final class CompliancePackage {
         if (!capture.textLogs().files().isEmpty()) {
             outputs.put("logs.csv", period.logs());
         }
-        outputs.put("voters.csv", period.voters());
+        outputs.put("voters.csv", period.acrossGenerations().voters());
         outputs.put("timeline.csv", TimelineCsv.render(timelines, csvRaw));
         outputs.put("report.json", Json.write(Documents.audit(report, caseFile.options())));
         outputs.put("report.sarif", Sarif.render(report, caseFile.options()));

@@ -8,8 +8,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
@@ -20,11 +18,10 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.QuorumAtEnd;
@@ -32,7 +29,6 @@ import kraftaudit.replay.nodes.QuorumAtEnd.Ballot;
 import kraftaudit.replay.nodes.QuorumAtEnd.Voter;
 import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.traces.EmptiedVoters;
 import kraftaudit.replay.traces.StaticList;
 
 /** Reads what the copies show about the voters at the end. {@link QuorumAtEnd} draws the conclusions. */
@@ -133,7 +129,7 @@ public final class QuorumSigns {
         Optional<VoterSet> last = analysis.cluster().main().flatMap(Branch::lastVoters);
         for (kraftaudit.reader.event.Voter voter : last.map(VoterSet::voters).orElse(List.of())) {
             List<Optional<DirectoryId>> disks = analysis.cluster().series().current().stream()
-                .filter(copy -> !isOfFormerDisk(analysis.cluster(), copy)).map(CopyHistory::id)
+                .filter(copy -> !Standings.of(analysis.cluster(), copy).isOver()).map(CopyHistory::id)
                 .filter(id -> id.nodeId().equals(OptionalInt.of(voter.id()))).map(id -> id.directoryId()).toList();
             boolean mayBeSame = disks.contains(Optional.of(voter.directoryId())) || disks.contains(Optional.<DirectoryId>empty());
             if (!voter.directoryId().isZero() && !disks.isEmpty() && !mayBeSame) {
@@ -141,35 +137,6 @@ public final class QuorumSigns {
             }
         }
         return found;
-    }
-
-    /** Whether a copy is of an earlier disk, and ends before another disk took its place. It shows nothing of today. */
-    public static boolean isOfFormerDisk(CaptureHistory cluster, CopyHistory copy) {
-        if (cluster.main().isEmpty() || copy.id().directoryId().isEmpty() || copy.held().isEmpty()) {
-            return false;
-        }
-        Function<VoterSet, Optional<Boolean>> hasThisDisk = set -> set.voters().stream()
-            .filter(voter -> copy.id().nodeId().equals(OptionalInt.of(voter.id()))).findFirst()
-            .map(voter -> voter.directoryId().equals(copy.id().directoryId().get()));
-        boolean votedLast = copy.state().voters().steps().stream().flatMap(step -> step.value().flatMap(hasThisDisk).stream())
-            .reduce(false, (earlier, later) -> later);
-        Branch main = cluster.main().get();
-        return !main.lastVoters().flatMap(hasThisDisk).orElse(true) && (votedLast || precedesListedDisk(main, copy));
-    }
-
-    /** A new disk that is still catching up also ends before the voter was added, but was formatted after that. */
-    private static boolean precedesListedDisk(Branch main, CopyHistory copy) {
-        List<DirectoryId> listed = main.lastVoters().orElseThrow().voters().stream()
-            .filter(voter -> copy.id().nodeId().equals(OptionalInt.of(voter.id()))).map(voter -> voter.directoryId()).toList();
-        Predicate<Step<VoterSet>> listsIt = step -> step.value().stream().flatMap(set -> set.voters().stream())
-            .anyMatch(voter -> listed.contains(voter.directoryId()));
-        Optional<Cause> added = main.state().voters().steps().stream().filter(listsIt).findFirst()
-            .filter(step -> step.offset() >= copy.held().endOffset()).map(Step::cause);
-        if (added.isEmpty() || copy.state().voters().steps().stream().anyMatch(listsIt)) {
-            return false;
-        }
-        long formatted = EmptiedVoters.formatted(copy);
-        return formatted >= 0 && formatted < added.get().timestamp();
     }
 
     private static Optional<QuorumState> state(CopyHistory copy) {

@@ -2,11 +2,13 @@ package kraftaudit.audit.incidents;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
@@ -15,13 +17,20 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.MissedFetches;
+import kraftaudit.audit.controllers.Replacements;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.replicas.Replicas;
+import kraftaudit.audit.words.AbsenceWords;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.state.Change;
 
@@ -34,10 +43,13 @@ import kraftaudit.replay.state.Change;
  * @param brokers    the ids of all the cluster's brokers
  * @param lostMajorities for a period without a leader, sentences on the voters that the leader lacked
  * @param truncatedChanges how many lost voter changes of the period only the text logs still show
+ * @param breaks     the restores, wipes and splits that are in no incident, each with what it undid
  */
+@SuppressWarnings("exports")
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
     List<Unrecorded> unrecorded, List<Change> changes, Replicas replicas, List<Integer> brokers,
-                              Map<Incident, List<String>> lostMajorities, long truncatedChanges) {
+                              Map<Incident, List<String>> lostMajorities, long truncatedChanges,
+                              Map<Break, List<String>> breaks) {
 
     /** All of them, or those of the period to which the analysis was narrowed. */
     public static ChosenIncidents of(Analysis period) {
@@ -50,10 +62,38 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         Map<Incident, List<String>> lostMajorities = new IdentityHashMap<>();
         incidents.forEach(incident -> MissedFetches.before(incident, period.whole())
             .ifPresent(missed -> lostMajorities.put(incident, new MajorityWords(period.whole()).why(missed))));
+        for (Incident incident : incidents) {
+            List<Absence> faults = Histories.of(period).faultsBehind(incident);
+            List<String> replaced = Replacements.ending(faults, period.whole());
+            if (!replaced.isEmpty()) {
+                Stream<String> causes = AbsenceWords.clauses(faults, Nodes.of(period)::name).stream()
+                    .map(IncidentWords::sentence);
+                lostMajorities.put(incident, Stream.concat(causes, replaced.stream()).toList());
+            }
+        }
         return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(), incidents,
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),
             period.journal().changes().stream().filter(filter::wants).toList(), period.replicas(),
-            Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities), truncatedChanges(period));
+            Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities), truncatedChanges(period),
+            breaks(period, incidents));
+    }
+
+    private static Map<Break, List<String>> breaks(Analysis period, List<Incident> incidents) {
+        boolean hasSplit = incidents.stream().anyMatch(incident -> incident.type() == Incident.Type.SPLIT);
+        Map<Break, List<String>> breaks = new LinkedHashMap<>();
+        for (Break event : Generations.breaksOf(period)) {
+            boolean isThatSplit = hasSplit && !event.kind().isSuccession() && !event.during().hasEnd();
+            if (event.during().overlaps(period.times()) && !isThatSplit) {
+                breaks.put(event, UndoneChanges.sentences(event, period));
+            }
+        }
+        return Collections.unmodifiableMap(breaks);
+    }
+
+    /** A node that still has the log from before a restore makes the copies look split. That is the same event. */
+    boolean isToldAsBreak(Incident incident) {
+        return incident.type() == Incident.Type.SPLIT && breaks.keySet().stream()
+            .anyMatch(event -> event.kind().isSuccession() && event.basis() == Break.Basis.CURRENT_COPIES);
     }
 
     private static long truncatedChanges(Analysis period) {
@@ -65,7 +105,10 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     /** The highest severity that the audit gives these faults. Each of them is at least a note. */
     public Optional<Severity> worst(ClusterReport audit) {
-        if (unrecorded.isEmpty() && incidents.stream().allMatch(Incident::planned)) {
+        if (breaks.keySet().stream().anyMatch(event -> event.isCertain() && event.kind().isSuccession())) {
+            return Optional.of(Severity.VIOLATION);
+        }
+        if (unrecorded.isEmpty() && breaks.isEmpty() && incidents.stream().allMatch(Incident::planned)) {
             return Optional.empty();
         }
         Set<RootCause> shown = incidents.stream().map(RootCause::of).collect(Collectors.toSet());

@@ -8,10 +8,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.lineage.Break;
 
 /** Incidents and routine as a table, worst first, and then the faults that left no record. */
 public final class IncidentsCsv {
@@ -35,6 +37,7 @@ public final class IncidentsCsv {
                         + cause.line() + ")").collect(Collectors.joining(";"))).text(row.began()).empty(1).end();
             }
             addUnrecorded(cells, cluster);
+            addBreaks(cells, cluster);
         }
         return cells.toString();
     }
@@ -50,6 +53,19 @@ public final class IncidentsCsv {
                 .text(Status.UNPROVEN.name()).text(ids(fault.nodes().stream().filter(cluster.brokers()::contains).toList()))
                 .number(0).number(0).number(0).text(fault.clause()).number(0).empty(2).time(fault.time())
                 .text(ids(fault.nodes())).end();
+        }
+    }
+
+    private static void addBreaks(Cells cells, ChosenIncidents cluster) {
+        int rank = cluster.incidents().size() + cluster.unrecorded().size();
+        for (Break event : cluster.breaks().keySet()) {
+            long offset = event.fork().map(Break.Fork::offset).orElse(0L);
+            boolean isOver = event.during().hasEnd();
+            cells.text(cluster.clusterId()).number(++rank).text(event.kind().name()).text("false").time(event.time())
+                .time(isOver ? event.during().last() : -1).number(offset)
+                .number(isOver ? OptionalLong.of(offset) : OptionalLong.empty())
+                .text((event.isCertain() ? Status.PROVEN : Status.UNPROVEN).name()).empty(1).number(0).number(0).number(0)
+                .text(BreakWords.clause(event)).number(0).empty(2).time(event.time()).text(ids(event.nodes())).end();
         }
     }
 

@@ -8,6 +8,7 @@ import kraftaudit.audit.logs.trouble.StatedCause;
 import kraftaudit.audit.report.AnswersDocument;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.voters.BreakEntry;
 import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.LossWords;
@@ -25,11 +26,12 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
      * @param unrecorded    the faults that are in no incident
      */
     public record ClusterIncidents(String clusterId, AnswersDocument.CoverageAnswer coverage, boolean assumedMinIsr,
-        List<IncidentEntry> incidents, Optional<List<UnrecordedFault>> unrecorded) {
+        List<IncidentEntry> incidents, Optional<List<UnrecordedFault>> unrecorded, Optional<List<BreakEntry>> breaks) {
         public static ClusterIncidents of(ChosenIncidents cluster) {
             return new ClusterIncidents(cluster.clusterId(), AnswersDocument.CoverageAnswer.of(cluster.coverage()),
                 cluster.assumedMinIsr(), entries(cluster),
-                Optional.of(cluster.unrecorded().stream().map(UnrecordedFault::of).toList()));
+                Optional.of(cluster.unrecorded().stream().map(UnrecordedFault::of).toList()),
+                Optional.of(cluster.breaks().keySet().stream().map(one -> BreakEntry.of(cluster.clusterId(), one)).toList()));
         }
     }
 

@@ -1,8 +1,10 @@
 package kraftaudit.audit.incidents;
 
 import java.util.List;
+import java.util.Map;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Overview;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.logs.trouble.StatedCause;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
@@ -10,9 +12,11 @@ import kraftaudit.audit.words.CourseWords;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.IncidentFactSheet;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.RoutineWords;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
 
 /** Incidents for people. */
 public final class IncidentsText {
@@ -29,18 +33,30 @@ public final class IncidentsText {
      */
     public static void write(Page page, ChosenIncidents chosen, String chosenBy, boolean details) {
         List<String> unrecorded = chosen.unrecorded().stream().map(fault -> IncidentWords.sentence(fault.clause())).toList();
-        List<Incident> incidents = chosen.incidents().stream().filter(incident -> !incident.planned()).toList();
+        List<Incident> incidents = chosen.incidents().stream().filter(one -> !one.planned() && !chosen.isToldAsBreak(one))
+            .toList();
         page.line(0, 2, Words.cluster(chosen.cluster()) + Overview.period(chosen.coverage()).map(period -> ", " + period)
             .orElse(""));
         String none = "The metadata log records no incident, but other files do";
         if (unrecorded.isEmpty()) {
             none = chosen.coverage().from().isEmpty() ? "No record could be examined" : "No incident was found";
         }
-        page.line(0, 2, (incidents.isEmpty() ? none : English.count(incidents.size(), "incident")) + chosenBy
-            + (incidents.size() > 1 ? ", worst first." : "."));
+        int count = chosen.breaks().size() + incidents.size();
+        page.line(0, 2, (count == 0 ? none : English.count(count, "incident")) + chosenBy + (count > 1 ? ", worst first." : "."));
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));
-        for (int i = 0; i < incidents.size(); i++) {
-            incident(page, i + 1, incidents.get(i), chosen, details);
+        int rank = 0;
+        for (Map.Entry<Break, List<String>> event : chosen.breaks().entrySet()) {
+            page.blank().line(0, 3, ++rank + "  " + BreakWords.sentence(event.getKey()));
+            if (!event.getValue().isEmpty()) {
+                fact(page, "Lost", String.join(" ", event.getValue()));
+            }
+            if (!event.getKey().holders().isEmpty()) {
+                fact(page, "Ongoing", "the earlier log is still on " + Names.nodes("node", event.getKey().holders()));
+            }
+            fact(page, "Evidence", BreakWords.evidence(event.getKey()));
+        }
+        for (Incident incident : incidents) {
+            incident(page, ++rank, incident, chosen, details);
         }
         if (!unrecorded.isEmpty()) {
             page.heading("Not recorded in the metadata log");

@@ -9,6 +9,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.StatedCause;
 import kraftaudit.audit.logs.trouble.Stories;
@@ -42,9 +43,11 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
         Nodes nodes = Nodes.of(analysis);
         Chronicle chronicle = Histories.of(analysis).chronicle();
         Stream<Unrecorded> away = chronicle.unrecorded().stream().filter(fault -> !fault.isCausedByLeader())
+            .filter(fault -> !analysis.absences().endedWithRemoval(fault) || !Histories.of(analysis).stoppedQuorum(fault))
             .map(fault -> new Unrecorded(fault.blame(), List.of(fault.node()), Histories.of(analysis).interval(fault),
                 fault.lasts(),
-                StatedCause.error(fault).map(StatedCause::words).orElseGet(() -> AbsenceWords.dated(fault, nodes::name))));
+                StatedCause.error(fault).map(StatedCause::words).orElseGet(() -> AbsenceWords.dated(fault, nodes::name))
+                    + (analysis.absences().endedWithRemoval(fault) ? ", and was later removed from the voters" : "")));
         Stream<Unrecorded> logged = Troubles.of(analysis).stream().filter(trouble -> standsAlone(trouble, chronicle))
             .filter(trouble -> !LogTrouble.isOutdated(analysis.cluster(), trouble.node()))
             .map(trouble -> new Unrecorded(trouble.blame(), List.of(trouble.node().nodeId().getAsInt()),
@@ -74,9 +77,13 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
     /** The faults {@link #of} the nodes, and one for a quorum that is lost at the end. */
     static List<Unrecorded> withQuorum(Analysis analysis) {
         List<Unrecorded> faults = new ArrayList<>(of(analysis));
+        if (Generations.of(analysis).endedBy().isPresent()) {
+            return faults.stream().filter(fault -> !fault.lasts()).distinct().toList();
+        }
         Interval afterLog = Interval.since(analysis.last().timestamp());
         List<Integer> asking = Members.of(analysis).askingInVain();
-        if (QuorumEnd.of(analysis).isLeaderless() && afterLog.overlaps(analysis.times())) {
+        if ((QuorumEnd.of(analysis).isLeaderless() || asking.isEmpty() && Members.of(analysis).hasLostQuorum())
+            && afterLog.overlaps(analysis.times())) {
             faults.add(new Unrecorded(Blame.NONE, List.of(), afterLog, true, "the quorum has no leader at the end"));
         } else if (!asking.isEmpty() && afterLog.overlaps(analysis.times())) {
             faults.add(new Unrecorded(Blame.NONE, List.of(), afterLog, true,

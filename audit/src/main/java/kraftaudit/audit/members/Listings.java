@@ -144,7 +144,8 @@ final class Listings {
         if (isDynamic()) {
             return allVoters().anyMatch(voter -> voter.id() == id && disk.stream().allMatch(voter.directoryId()::equals));
         }
-        return elections.stream().flatMap(election -> election.voters().stream()).anyMatch(voter -> voter.id() == id);
+        return analysis.absences().isRetired(id)
+            || elections.stream().flatMap(election -> election.voters().stream()).anyMatch(voter -> voter.id() == id);
     }
 
     /** Whether a voter's last removal was undone at once, with the same disk and address, and it has not started since. */

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.ServerSettings;
@@ -19,6 +18,7 @@ import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.members.Ids;
 
 /** Decides which copied machine is which node. The node id on a disk does not settle that, because disks get cloned. */
@@ -43,7 +43,7 @@ final class Machines {
         boolean isSeries = copies.values().stream().filter(Machines::areOfOneMachine).count() > Math.max(1, copies.size() / 2);
         for (NodeCopy newest : analysis.nodes().stream().filter(copy -> copy.id() >= 0).toList()) {
             Machine machine = new Machine(newest, analysis);
-            if (!isSeries) {
+            if (!isSeries && (isCurrent(machine) || !analysis.absences().isRetired(newest.id()))) {
                 place(machine, copies.getOrDefault(newest.id(), List.of(machine)));
             } else if (isCurrent(machine)) {
                 place(machine, List.of(machine));
@@ -107,7 +107,8 @@ final class Machines {
             claimants.stream().max(Comparator.comparing((Machine machine) -> isLive(machine) && isCurrent(machine)
                 && !listings.hasOtherDisk(id, machine)).thenComparing(machine -> machine.copy() == newest.copy()))
                 .filter(machine -> !lacksMetadataDirectory(id, machine) && !machine.isUnread())
-                .filter(machine -> machine.log().filter(log -> QuorumSigns.isOfFormerDisk(analysis.cluster(), log)).isEmpty())
+                .filter(machine -> machine.log()
+                    .filter(log -> Standings.of(analysis.cluster(), log) == Standings.Standing.FORMER_DISK).isEmpty())
                 .ifPresent(machine -> byId.put(id, machine));
         }
     }

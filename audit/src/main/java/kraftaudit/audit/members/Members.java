@@ -4,8 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.settings.BorrowedDirectory;
@@ -91,6 +94,9 @@ public final class Members {
 
     /** Whether a controller was taken out of the quorum, and no longer runs. */
     public boolean isRetired(int id) {
+        if (analysis.absences().isRetired(id)) {
+            return true;
+        }
         return quorum.flatMap(known -> known.find(id)).filter(member -> member.has(Trait.RETIRED) && !member.isRunning()
             && member.role() == Role.CONTROLLER).isPresent();
     }
@@ -169,5 +175,13 @@ public final class Members {
     public List<Integer> askingInVain() {
         return quorum.filter(one -> one.phase() == Quorum.Phase.LEADERLESS && !one.voters(Member::isAway).isEmpty())
             .map(one -> one.voters(voter -> voter.isRunning() && lines.seeksLeader(voter.id()))).orElse(List.of());
+    }
+
+    /** Whether the quorum is shown to be without a leader at the end, and was not shut down on purpose. */
+    public boolean hasLostQuorum() {
+        boolean lacksVoters = quorum.filter(one -> one.phase() == Quorum.Phase.LEADERLESS)
+            .filter(one -> one.voters(Member::isAway).stream().anyMatch(id -> Histories.of(analysis).node(id).isAway()))
+            .isPresent();
+        return QuorumEnd.of(analysis).isLeaderless() || lacksVoters && !QuorumSigns.beyondOwnLog(analysis).isEmpty();
     }
 }

@@ -48,7 +48,9 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
         QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
         List<Integer> examined = analysis.nodes().stream().filter(NodeCopy::hasFolders).map(NodeCopy::id).toList();
         List<Integer> brokers = union(List.of(registered(analysis, Kind.BROKER), examined, brokersToBe(analysis)));
-        List<Integer> all = union(List.of(quorum.voters(), brokers, analysis.nodes().stream().map(NodeCopy::id).toList()));
+        List<Integer> copied = analysis.nodes().stream().map(NodeCopy::id).filter(id -> !analysis.absences().isRetired(id))
+            .toList();
+        List<Integer> all = union(List.of(quorum.voters(), brokers, copied));
         List<Integer> shutDown = analysis.incidents().stream().filter(Incident::planned)
             .flatMap(routine -> routine.of(Episode.Type.BROKER_DOWN).stream())
             .filter(down -> down.lasts() && down.began().type() != Cause.Type.REGISTERED).map(Episode::node)

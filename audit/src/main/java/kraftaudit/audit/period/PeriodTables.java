@@ -19,8 +19,10 @@ import kraftaudit.audit.changes.Rows;
 import kraftaudit.audit.changes.StateAt;
 import kraftaudit.audit.changes.StateRow;
 import kraftaudit.audit.changes.Tables;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.LogsDocument;
+import kraftaudit.audit.quorum.GenerationPeriod;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.PeriodSection;
 import kraftaudit.audit.report.VotersCsv;
@@ -136,7 +138,7 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
     }
 
     public String voters() {
-        return VotersCsv.render(capture.clusters(), accounts.stream().map(PeriodAccount::offsets).toList(), csvRaw);
+        return VotersCsv.during(capture.analyses(), accounts.stream().map(PeriodAccount::offsets).toList(), csvRaw);
     }
 
     /** The state at the last moment of the period that the copies cover. */
@@ -155,18 +157,33 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
     }
 
     public void changes(Consumer<String> out) throws IOException {
-        Tables.changes(capture, accounts.stream().map(PeriodAccount::offsets).toList(), csvRaw, out);
+        PeriodTables all = acrossGenerations();
+        Tables.changes(all.capture, all.accounts.stream().map(PeriodAccount::offsets).toList(), csvRaw, out);
     }
 
     public void sentences(Consumer<String> out) throws IOException {
-        Tables.sentences(capture, accounts.stream().map(PeriodAccount::offsets).toList(), out);
+        PeriodTables all = acrossGenerations();
+        Tables.sentences(all.capture, all.accounts.stream().map(PeriodAccount::offsets).toList(), out);
     }
 
     public void access(Consumer<String> out) throws IOException {
         Rows rows = Rows.csv(out, csvRaw, AccessRow.HEADER);
-        for (PeriodAccount account : accounts) {
+        for (PeriodAccount account : acrossGenerations().accounts) {
             ClusterAccess.during(account.analysis(), AccessQuery.ALL, authorizer, account.period()).write(rows);
         }
         rows.flush();
+    }
+
+    /** The same period, with an account for each generation that it reaches into. */
+    public PeriodTables acrossGenerations() throws IOException {
+        if (capture.analyses().stream().allMatch(analysis -> analysis.generations().size() == 1)) {
+            return this;
+        }
+        List<GenerationPeriod> shares = new ArrayList<>();
+        for (PeriodAccount account : accounts) {
+            shares.addAll(GenerationPeriod.of(account.analysis(), account.period()));
+        }
+        return of(Generations.only(capture, shares.stream().map(GenerationPeriod::generation).toList()),
+            shares.stream().map(GenerationPeriod::period).toList(), authorizer, csvRaw);
     }
 }

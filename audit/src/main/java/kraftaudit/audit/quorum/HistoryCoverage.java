@@ -52,6 +52,15 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
                 .toList());
     }
 
+    /** That of successive generations. */
+    static HistoryCoverage joined(List<HistoryCoverage> parts) {
+        HistoryCoverage first = parts.get(0);
+        return new HistoryCoverage(new AskedPeriod(first.period.since(), parts.get(parts.size() - 1).period.until()),
+            parts.stream().flatMap(part -> part.rows.stream()).toList(),
+            parts.stream().flatMap(part -> part.examined.stream()).toList(), first.leftOut,
+            parts.stream().flatMap(part -> part.blindSpots.stream()).distinct().toList());
+    }
+
     /** A checkpoint shows one high watermark within a gap. It does not divide the gap, and need not show the voters. */
     private static List<QuorumRow> withWholeGaps(List<QuorumRow> rows) {
         List<QuorumRow> joined = new ArrayList<>();
@@ -96,7 +105,7 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
     }
 
     public long until() {
-        return last().until();
+        return last().until() < 0 ? last().until() : Math.max(from(), last().until());
     }
 
     public QuorumRow last() {

@@ -3,9 +3,11 @@ package kraftaudit.audit.quorum;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
+import kraftaudit.replay.lineage.Break;
 
 /**
  * Cuts the rows of the main branch to a period, so that every moment of the period is in a row:
@@ -23,8 +25,12 @@ final class PeriodRows {
     /** The times for the outer rows, which use -1 for an unknown time and end where the next row would begin. */
     private final long from;
     private final long until;
+    /** The high watermarks up to this one are before the period, as the log that was restored from them shows. */
+    private final long commonPast;
 
-    PeriodRows(List<QuorumRow> rows, AskedPeriod period, Extents log) {
+    PeriodRows(List<QuorumRow> rows, AskedPeriod period, Extents log, Optional<Break.Fork> restoredTo) {
+        commonPast = restoredTo.filter(fork -> fork.offset() > 0 && fork.keptTime() < period.firstTime().orElse(-1))
+            .map(Break.Fork::offset).orElse(-1L);
         this.rows = rows;
         this.period = period;
         this.log = log;
@@ -80,6 +86,9 @@ final class PeriodRows {
     private QuorumRow cut(QuorumRow row) throws IOException {
         long first = Math.max(row.first().orElseThrow(), extent.first());
         long last = Math.min(row.last().orElseThrow(), extent.last());
+        if (row.place() == Place.BEFORE_LOG && first <= commonPast && commonPast < last) {
+            first = commonPast + 1;
+        }
         long begins = Math.max(from, row.from());
         long ends = endingInPeriod(row.until());
         if (period.firstTime().isEmpty() && first > row.first().orElseThrow() && row.place() == Place.IN_LOG) {

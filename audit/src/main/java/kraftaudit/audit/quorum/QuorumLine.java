@@ -5,6 +5,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.lineage.Break;
 
 /**
  * A line of the central table as people read it: rows with the same voters, or a change that begins no row. Words that do not
@@ -13,9 +14,20 @@ import kraftaudit.audit.words.Names;
  * @param from   milliseconds since 1970; -1 if unknown
  * @param cause  the change of the voters that it shows
  * @param change what is new in this line, and anything else that a reader has to know about it
+ * @param event  the break that it shows instead
  */
+@SuppressWarnings("exports")
 public record QuorumLine(long from, Optional<QuorumRow> row, Optional<Reconfiguration> cause, String voters, String change,
-    Standing standing, String outcome, String level, String check) {
+    Standing standing, String outcome, String level, String check, Optional<Break> event) {
+    QuorumLine(long from, Optional<QuorumRow> row, Optional<Reconfiguration> cause, String voters, String change,
+        Standing standing, String outcome, String level, String check) {
+        this(from, row, cause, voters, change, standing, outcome, level, check, Optional.empty());
+    }
+
+    /** The same line, with more words after its outcome. */
+    public QuorumLine adding(String words) {
+        return new QuorumLine(from, row, cause, voters, change, standing, outcome + words, level, check, event);
+    }
 
     public String highWatermarks() {
         return row.filter(inLog -> inLog.first().isPresent())

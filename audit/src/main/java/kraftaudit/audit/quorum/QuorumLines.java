@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -49,17 +50,22 @@ public final class QuorumLines {
 
     /** Every high watermark is in a line, and each new metadata.version begins one. */
     public static List<QuorumLine> all(QuorumTable table) {
-        return new QuorumLines(table, AskedFor.ALL).withOtherChanges(JoinedRows.byLevel(table.allRows()));
+        return ofParts(table, part -> JoinedRows.byLevel(part.allRows()));
     }
 
     /** A line begins only where the voters or the cluster id check change. Its level is the last one in it. */
     public static List<QuorumLine> ofVoters(QuorumTable table) {
-        return new QuorumLines(table, AskedFor.ALL).withOtherChanges(JoinedRows.byVoters(table));
+        return ofParts(table, JoinedRows::byVoters);
     }
 
     /** The history behind the compliance check: the same lines, and one for each new metadata.version. */
     public static List<QuorumLine> ofHistory(QuorumTable table) {
-        return new QuorumLines(table, AskedFor.ALL).withOtherChanges(JoinedRows.byVotersAndLevel(table));
+        return ofParts(table, JoinedRows::byVotersAndLevel);
+    }
+
+    private static List<QuorumLine> ofParts(QuorumTable table, Function<QuorumTable, List<QuorumRow>> rows) {
+        return BreakLines.addedTo(table, table.parts().stream()
+            .flatMap(part -> new QuorumLines(part, AskedFor.ALL).withOtherChanges(rows.apply(part)).stream()).toList());
     }
 
     /** The lines of one moment. */
@@ -109,9 +115,11 @@ public final class QuorumLines {
                 Standing.AS_FORMATTED, Standing.AS_FORMATTED.word(), "", ClusterIdWords.result(table));
         } else if (row.facts().isEmpty()) {
             Optional<VoterAnswer> unchanged = table.votersAcross(row);
+            boolean isBetweenLogs = row.from() >= 0 && row.until() >= 0 && table.cluster().analysis().generations().size() > 1;
+            String missing = QuorumWords.missing(isBetweenLogs ? QuorumRow.Place.GAP : row.place());
             return new QuorumLine(row.from(), Optional.of(row), Optional.empty(),
                 unchanged.map(answer -> QuorumWords.voters(answer.span())).orElse(""),
-                QuorumWords.missing(row.place()) + (unchanged.isPresent() ? ", but the voters cannot have changed" : ""),
+                missing + (unchanged.isPresent() ? ", but the voters cannot have changed" : ""),
                 standing, standing.word(), "", "");
         }
         Facts facts = row.facts().get();

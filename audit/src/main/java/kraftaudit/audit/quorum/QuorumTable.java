@@ -21,6 +21,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.controllers.Controllers;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.rows.CheckedLog;
 import kraftaudit.audit.quorum.rows.ClusterIdNow;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -33,6 +34,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.lineage.Break;
 
 /**
  * The history of one cluster's quorum. The text, the tables, the window, the picture and the compliance check all print this.
@@ -41,9 +43,12 @@ import kraftaudit.replay.clusterid.ClusterIdCheck;
  * @param others the rows of the other branches from their forks on, as far as they are examined and not lost
  * @param lost   the changes of the voters that were written and never committed, as far as copies hold them
  * @param changes every change of the voters, from all sources
+ * @param earlier the tables of the earlier generations in the same period, the oldest first
+ * @param breaks  those of the period
  */
+@SuppressWarnings("exports")
 public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<QuorumRow> others, List<Transition> lost,
-    List<Reconfiguration> changes, AskedPeriod period) implements CheckedLog {
+    List<Reconfiguration> changes, AskedPeriod period, List<QuorumTable> earlier, List<Break> breaks) implements CheckedLog {
 
     public QuorumTable {
         rows = CheckedLog.atLeastOne(rows);
@@ -67,7 +72,41 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         others.removeIf(row -> row.facts().isEmpty());
         List<Transition> lost = history.branches().stream().flatMap(branch -> Transitions.of(history, branch).stream())
             .filter(change -> change.status() == Status.LOST).toList();
-        return new QuorumTable(cluster, rows, others, lost, Reconfigurations.of(cluster.analysis()).all(), AskedPeriod.UNBOUNDED);
+        return new QuorumTable(cluster, rows, others, lost, Reconfigurations.of(cluster.analysis()).all(), AskedPeriod.UNBOUNDED,
+            List.of(), List.of());
+    }
+
+    /** The tables of successive generations as one history. What is about a single log is then about the last of them. */
+    public static QuorumTable joined(List<QuorumTable> parts, List<Break> breaks) {
+        QuorumTable last = parts.get(parts.size() - 1);
+        return new QuorumTable(last.cluster, last.rows, last.others, last.lost, last.changes, last.period,
+            List.copyOf(parts.subList(0, parts.size() - 1)), List.copyOf(breaks));
+    }
+
+    /** The table of each generation by itself. */
+    public List<QuorumTable> parts() {
+        return Stream.concat(earlier.stream(), Stream.of(joined(List.of(this), List.of()))).toList();
+    }
+
+    /** The part that a row, or a piece of it, is from. */
+    public QuorumTable partWith(QuorumRow row) {
+        return earlier.stream().filter(part -> row.facts()
+            .map(facts -> part.cluster.cluster().branches().contains(facts.voters().branch()))
+            .orElseGet(() -> row.from() < part.period.lastTime().orElse(-1))).findFirst().orElse(this);
+    }
+
+    /** The changes of all generations. */
+    public List<Reconfiguration> allChanges() {
+        return parts().stream().flatMap(part -> part.changes.stream()).toList();
+    }
+
+    /** The break that took back a committed change. */
+    public Optional<Break> undoing(Reconfiguration change) {
+        if (change.outcome() != Reconfiguration.Outcome.COMMITTED || cluster.analysis().lineage().breaks().isEmpty()) {
+            return Optional.empty();
+        }
+        return parts().stream().filter(part -> part.changes.contains(change)).findFirst()
+            .flatMap(part -> UndoneChanges.undoing(change, part.cluster.analysis())).filter(event -> event.fork().isPresent());
     }
 
     /** The cluster id check of nodes that were only formatted. No row has it, because there is no record yet. */
@@ -84,7 +123,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
 
     /** Whether some change shows only in the text logs. */
     public boolean hasLoggedChanges() {
-        return changes.stream().anyMatch(change -> change.line().isPresent());
+        return allChanges().stream().anyMatch(change -> change.line().isPresent());
     }
 
     /** A sentence if changes can be missing for want of text logs. */
@@ -93,7 +132,8 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
     }
 
     public HistoryCoverage coverage() {
-        return HistoryCoverage.of(this);
+        return earlier.isEmpty() ? HistoryCoverage.of(this)
+            : HistoryCoverage.joined(parts().stream().map(HistoryCoverage::of).toList());
     }
 
     /** Whether the copies have at most checkpoints. */
@@ -134,13 +174,18 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
                 beside.add(row);
             }
         }
-        return new QuorumTable(cluster, new PeriodRows(rows, asked, log).all(), beside, lostThen, chosen, asked);
+        Optional<Break.Fork> restoredTo = Generations.of(cluster.analysis()).endedBy().flatMap(Break::fork);
+        List<QuorumRow> cut = new PeriodRows(rows, asked, log, restoredTo).all();
+        return new QuorumTable(cluster, cut, beside, lostThen, chosen, asked, earlier, breaks);
     }
 
     /** The voters during a gap, if the quorum is static and one leader wrote the records on both sides of it. */
     public Optional<VoterAnswer> votersAcross(QuorumRow gap) {
         if (gap.place() != Place.GAP) {
             return Optional.empty();
+        }
+        if (partWith(gap) != this) {
+            return partWith(gap).votersAcross(gap);
         }
         Branch main = cluster.cluster().main().orElseThrow();
         long missing = gap.first().orElseThrow() - 1;

@@ -9,11 +9,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.lineage.Break;
 
 /**
  * Two quorums that committed different records.
@@ -34,6 +36,13 @@ public record Split(long offset, Side main, Side other) {
 
     public static List<Split> all(CaptureHistory cluster) {
         return cluster.branches().stream().flatMap(branch -> of(cluster, branch).stream()).toList();
+    }
+
+    /** A sentence for each split. Two logs of the same controllers are named by their break, and not by their copies. */
+    public static List<String> sentences(Analysis analysis) {
+        List<String> splits = all(analysis.cluster()).stream().map(Split::sentence).toList();
+        return analysis.lineage().doubt().filter(event -> event.kind() == Break.Kind.CLONE && !splits.isEmpty())
+            .map(clone -> List.of(BreakWords.sentence(clone))).orElse(splits);
     }
 
     /** Empty unless the branch is proven beyond the offset at which it leaves the main one. */
@@ -70,21 +79,6 @@ public record Split(long offset, Side main, Side other) {
     private static Stream<Integer> votersEver(Branch branch) {
         return Stream.concat(elections(branch).flatMap(election -> election.voters().stream()).map(VoterKey::id),
             branch.spans().stream().flatMap(span -> span.voters().stream()).flatMap(voters -> voters.ids().stream()));
-    }
-
-    /** Whether the sides are two captures of the same nodes, so that no copied node still has the earlier one. */
-    public boolean isBetweenCaptures(CaptureHistory cluster) {
-        return isCopiedAgain(cluster, main, other) && isCopiedAgain(cluster, other, main);
-    }
-
-    private boolean isCopiedAgain(CaptureHistory cluster, Side one, Side opposite) {
-        return copiesOf(cluster, one).allMatch(copy -> copiesOf(cluster, opposite).anyMatch(again -> again != copy
-            && again.id().nodeId().equals(copy.id().nodeId()) && cluster.series().areOfTwoTimes(copy, again)));
-    }
-
-    private Stream<CopyHistory> copiesOf(CaptureHistory cluster, Side side) {
-        return side.branch().holders().stream().flatMap(name -> cluster.copy(name).stream())
-            .filter(copy -> copy.held().endOffset() > offset || side.branch().held().endOffset() <= offset);
     }
 
     /** It is not so if one controller wrote both histories, as it does when it is restored from an older disk. */

@@ -33,7 +33,8 @@ record RunningBrokers(Analysis analysis, List<Integer> gone, boolean lostLeaders
             throw RecoveryRefused.input("this recovery has to repair partitions, and cannot do that from copies of running "
                 + "brokers; stop " + brokers + ", which takes their partitions offline, copy them again, and add --stopped");
         }
-        if (!lostLeaders) {
+        boolean mayDifferByCopying = !lostLeaders && copied().size() > 1;
+        if (mayDifferByCopying) {
             throw RecoveryRefused.usage("the replicas differ, and the files do not show whether " + brokers + " ran during the "
                 + "copy; add --running if the brokers have kept running, or --stopped if they were down");
         }

@@ -27,6 +27,8 @@ import kraftaudit.reader.settings.SettingsUse;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.lineage.Generation;
+import kraftaudit.replay.lineage.Lineage;
 
 /** The nodes of a capture, by cluster. The directories of one node can have different cluster ids. Thread-safe. */
 public final class CapturedNodes {
@@ -34,6 +36,8 @@ public final class CapturedNodes {
     private final List<CapturedFile> others;
     private final Function<CaptureHistory, TextLogs> textLogs;
     private final Map<CaptureHistory, Map<Integer, ServerSettings>> printed = new IdentityHashMap<>();
+    /** The generations that have ended. Their nodes only claim the settings that lie beside them. */
+    private List<CaptureHistory> earlier = List.of();
     private NodeCopies found;
 
     /** @param others the files outside the clusters' directories */
@@ -46,6 +50,17 @@ public final class CapturedNodes {
         this.textLogs = textLogs;
         this.clusters = List.copyOf(clusters);
         this.others = List.copyOf(others);
+    }
+
+    /** The nodes of all generations. */
+    @SuppressWarnings("exports")
+    public static CapturedNodes ofLineages(List<Lineage> lineages, List<CapturedFile> others) {
+        Map<CaptureHistory, TextLogs> logs = new IdentityHashMap<>();
+        lineages.forEach(lineage -> lineage.generations().forEach(one -> logs.put(one.history(), one.logs())));
+        CapturedNodes nodes = new CapturedNodes(lineages.stream().map(lineage -> lineage.present().history()).toList(), others,
+            history -> logs.getOrDefault(history, TextLogs.NONE));
+        nodes.earlier = lineages.stream().flatMap(lineage -> lineage.earlier().stream()).map(Generation::history).toList();
+        return nodes;
     }
 
     /** Nodes of which there is nothing but their settings. */
@@ -109,7 +124,8 @@ public final class CapturedNodes {
 
     private synchronized NodeCopies found() {
         if (found == null) {
-            NodeCopies byPlace = NodeCopies.of(clusters.stream().flatMap(CapturedNodes::scans).toList(), others);
+            NodeCopies byPlace = NodeCopies.of(Stream.concat(clusters.stream(), earlier.stream()).flatMap(CapturedNodes::scans)
+                .distinct().toList(), others);
             List<String> notOwn = new ArrayList<>(byPlace.notOwn());
             List<NodeCopy> nodes = new ArrayList<>();
             for (NodeCopy node : byPlace.nodes()) {
@@ -125,7 +141,8 @@ public final class CapturedNodes {
 
     private CaptureHistory clusterOf(NodeCopy node) {
         Optional<DirectoryScan> first = node.disks().stream().flatMap(disk -> disk.scan().stream()).findFirst();
-        return clusters.stream().filter(cluster -> scans(cluster).anyMatch(scan -> scan == first.orElse(null))).findFirst()
+        return Stream.concat(clusters.stream(), earlier.stream())
+            .filter(cluster -> scans(cluster).anyMatch(scan -> scan == first.orElse(null))).findFirst()
             .orElse(clusters.get(0));
     }
 

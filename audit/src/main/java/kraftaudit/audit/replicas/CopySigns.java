@@ -34,6 +34,7 @@ import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.Value;
+import kraftaudit.replay.traces.EmptiedVoters;
 
 /** Reads the signs of life and death off the copies. {@link NodeStates} draws the conclusions. */
 final class CopySigns {
@@ -121,7 +122,7 @@ final class CopySigns {
         List<String> registered = registration.get().value("logDirs") instanceof Value.Names ids ? ids.names() : List.of();
         return node.disks().stream()
             .filter(disk -> disk.meta().isPresent() && !disk.servedBroker() && !disk.hasMetadataLog())
-            .filter(disk -> !node.isOutsideLogDirs(disk))
+            .filter(disk -> !node.isOutsideLogDirs(disk) && !isUnused(disk, node))
             .anyMatch(disk -> registered.isEmpty() ? copy.metadataEnd() == 0
                 : disk.id().filter(id -> !registered.contains(id.toString())).isPresent());
     }
@@ -180,5 +181,11 @@ final class CopySigns {
     private static long lastStart(TextLogs logs, int node) {
         return logs.ofNode(node).stream().flatMap(log -> log.processes().stream()).filter(KafkaProcess::startSeen)
             .flatMapToLong(process -> process.first().utc().stream()).max().orElse(-1);
+    }
+
+    /** A directory that was formatted before the node's last record, and never written to, has replaced none. */
+    private static boolean isUnused(Disk disk, NodeCopy node) {
+        long formatted = disk.scan().map(EmptiedVoters::formatted).orElse(-1L);
+        return formatted >= 0 && formatted < node.lastTime() && node.configured().isEmpty();
     }
 }

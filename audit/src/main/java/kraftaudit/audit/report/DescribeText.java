@@ -66,7 +66,8 @@ public final class DescribeText {
                 page.line(0, 2, Words.cluster(cluster) + ", " + QuorumWords.whose(cluster, branch(cluster, answer)));
                 page.blank();
             }
-            if (described.ofTime() && answer.highWatermark() == 0 && answer.committed() instanceof Description.Empty outside) {
+            boolean hasNoMoment = answer.asked().isEmpty() && answer.logEndOffset().isEmpty() || described.ofTime();
+            if (hasNoMoment && answer.highWatermark() == 0 && answer.committed() instanceof Description.Empty outside) {
                 page.line(0, 2, English.sentences(List.of(outside.why())) + ".");
                 continue;
             }
@@ -115,12 +116,12 @@ public final class DescribeText {
             }
             return;
         }
+        if (answer.logEndOffset().isPresent()) {
+            page.line(0, 2, "The committed voters are " + voters.get() + "." + inProgress(answer)).blank();
+            return;
+        }
         String when = described.ofTime() ? "At that time" : "At high watermark " + Names.number(answer.highWatermark());
-        Description.Bounds bounds = answer.bounds();
-        String later = bounds.durableVoters().filter(span -> answer.asked().isEmpty() && span.from() > answer.highWatermark())
-            .map(span -> " The later change to " + QuorumWords.voters(span) + source(span) + ", is also proven, but the "
-                + "files do not show when it took effect.").orElse("");
-        page.line(0, 2, when + ", the committed voters were " + voters.get() + "." + later + inProgress(answer)).blank();
+        page.line(0, 2, when + ", the committed voters were " + voters.get() + "." + inProgress(answer)).blank();
     }
 
     private static String inProgress(Description answer) {
@@ -155,8 +156,9 @@ public final class DescribeText {
         boolean inferred = answer.asked().isEmpty() && answer.answered().isPresent();
         boolean open = answer.asked().isPresent() && answer.highWatermark() > 0 && !answer.exposed();
         String condition = described.ofTime() ? " (at most)" : " (if it was reached)";
-        field(page, "HighWatermark", text(answer.answered()) + (open ? condition : "")
-            + (inferred ? " (at least; Kafka does not store the exact value)" : ""));
+        String bound = answer.exposed() ? " (at least; Kafka does not store the exact value)"
+            : " (these records are final; a leader is shown to have reached " + answer.bounds().exposedEnd() + ")";
+        field(page, "HighWatermark", text(answer.answered()) + (open ? condition : "") + (inferred ? bound : ""));
         if (inferred && part == Part.BOTH && answer.bounds().durableEnd() > answer.highWatermark()) {
             page.line(NAME, NAME, "(it may have reached " + answer.bounds().durableEnd()
                 + ": the earlier records can no longer be lost)");

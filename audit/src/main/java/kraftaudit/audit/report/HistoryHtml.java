@@ -74,7 +74,7 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
             List<QuorumLine> lines = QuorumLines.all(cluster.table());
             lines(page, lines.subList(0, Math.min(TABLE_ROWS, lines.size())));
             more(lines.size() - TABLE_ROWS, "quorum.csv has them all");
-            List<Reconfiguration> changes = cluster.table().changes();
+            List<Reconfiguration> changes = cluster.table().allChanges();
             changes(page, changes.subList(0, Math.min(TABLE_ROWS, changes.size())));
             more(changes.size() - TABLE_ROWS, "voter-changes.csv has them all");
             CoverageSentences.all(cluster.table()).forEach(page::prose);

@@ -38,7 +38,8 @@ final class VerdictHtml {
         page.close("div").close("header");
         section("history", "The history of the quorum", this::history);
         section("controls", "The controls in detail", verdict -> ControlsHtml.full(page, verdict.decision()));
-        section("copies", "The copies", verdict -> CopiesHtml.write(page, verdict.history().cluster().cluster()));
+        section("copies", "The copies", verdict -> verdict.history().cluster().analysis().generations()
+            .forEach(generation -> CopiesHtml.write(page, generation.cluster())));
         page.section("files", "How to check this folder").prose("`controls.csv` and `quorum-history.csv` have the results and "
             + "the history for a spreadsheet. `evidence.csv` lists every file that was examined. `kraft-audit verify FOLDER "
             + "COPIES` names each file that was changed, removed or added since, in this folder or in the copies. Add "
@@ -84,7 +85,7 @@ final class VerdictHtml {
     private void history(ClusterVerdict verdict) {
         page.prose("A high watermark is a position in the metadata log, up to which the voters had committed its records.");
         HistoryHtml.lines(page, verdict.lines());
-        HistoryHtml.changes(page, verdict.history().changes());
+        HistoryHtml.changes(page, verdict.history().allChanges());
         CoverageSentences.all(verdict.history()).forEach(page::prose);
     }
 }

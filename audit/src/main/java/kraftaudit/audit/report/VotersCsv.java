@@ -6,11 +6,15 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Profiles;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSource;
@@ -21,7 +25,7 @@ import kraftaudit.replay.copy.Cause;
 public final class VotersCsv {
     public static final List<String> HEADER = List.of("cluster_id", "high_watermark_from", "high_watermark_to", "status", "proof",
         "source", "voters_offset", "voters_epoch", "voters_timestamp", "kraft_version", "voter_id", "directory_id", "endpoints",
-        "copies", "replicas", "proven_to", "outcome");
+        "copies", "replicas", "proven_to", "outcome", "generation");
 
     private VotersCsv() {
     }
@@ -34,7 +38,7 @@ public final class VotersCsv {
     /** The same, with a high watermark for each branch. */
     public static String render(CaptureInput input, Function<Branch, OptionalLong> at, boolean raw) {
         Cells cells = new Cells(raw, HEADER);
-        input.clusters().forEach(cluster -> rows(cells, cluster, at, span -> true, AskedFor.ALL));
+        input.clusters().forEach(cluster -> rows(cells, input.analysis(cluster), at, span -> true, AskedFor.ALL));
         return cells.toString();
     }
 
@@ -45,15 +49,21 @@ public final class VotersCsv {
         for (CaptureHistory cluster : input.clusters()) {
             if (asked.isBeyondRows()) {
                 cells.text(Words.clusterId(cluster)).empty(4).text(VoterSource.UNKNOWN.name()).empty(10)
-                    .text(Standing.NOT_EXAMINED.word()).end();
+                    .text(Standing.NOT_EXAMINED.word()).empty(1).end();
             }
-            rows(cells, cluster, asked::on, span -> true, asked);
+            rows(cells, input.analysis(cluster), asked::on, span -> true, asked);
         }
         return cells.toString();
     }
 
     /** The spans that overlap a period of each cluster. */
     public static String render(List<CaptureHistory> clusters, List<Period> periods, boolean raw) {
+        return during(clusters.stream().map(cluster -> new Analysis(cluster, Schemas.builtIn(), Profiles.builtIn().get(0)))
+            .toList(), periods, raw);
+    }
+
+    /** The same for histories that were loaded with their generations. */
+    public static String during(List<Analysis> clusters, List<Period> periods, boolean raw) {
         Cells cells = new Cells(raw, HEADER);
         for (int i = 0; i < clusters.size(); i++) {
             Period period = periods.get(i);
@@ -63,8 +73,9 @@ public final class VotersCsv {
         return cells.toString();
     }
 
-    private static void rows(Cells cells, CaptureHistory cluster, Function<Branch, OptionalLong> at,
+    private static void rows(Cells cells, Analysis analysis, Function<Branch, OptionalLong> at,
         Predicate<VoterSpan> wanted, AskedFor asked) {
+        CaptureHistory cluster = analysis.cluster();
         for (Branch branch : cluster.branches()) {
             Watermarks watermarks = new Watermarks(cluster, branch);
             for (VoterSpan span : watermarks.rows(at.apply(branch)).stream().filter(wanted).toList()) {
@@ -72,22 +83,25 @@ public final class VotersCsv {
                 boolean examined = span.voters().isPresent() || branch.held().epochAt(Math.max(0, highWatermark - 1)).isPresent();
                 Standing standing = examined ? asked.standing(watermarks.evenIfLost(highWatermark).orElseThrow())
                     : Standing.NOT_EXAMINED;
-                rows(cells, cluster, span, watermarks.reachedTo(span), standing.word());
+                rows(cells, analysis, span, watermarks.reachedTo(span), standing.word());
             }
         }
     }
 
-    private static void rows(Cells cells, CaptureHistory cluster, VoterSpan span, OptionalLong provenTo, String outcome) {
+    private static void rows(Cells cells, Analysis analysis, VoterSpan span, OptionalLong provenTo, String outcome) {
+        CaptureHistory cluster = analysis.cluster();
+        int generation = Generations.numberAt(analysis, span.to());
         String copies = String.join(";", Words.inOrder(span.copies(), cluster));
         List<Voter> voters = span.voters().map(set -> set.voters()).orElse(List.of());
         if (voters.isEmpty()) {
-            head(cells, Words.clusterId(cluster), span).empty(3).text(copies).text(copies).number(provenTo).text(outcome).end();
+            head(cells, Words.clusterId(cluster), span).empty(3).text(copies).text(copies).number(provenTo).text(outcome)
+                .number(generation).end();
         }
         for (Voter voter : voters) {
             head(cells, Words.clusterId(cluster), span).number(voter.id())
                 .text(voter.directoryId().isZero() ? "" : voter.directoryId().toString())
                 .text(String.join(";", voter.endpoints().stream().map(Object::toString).toList()))
-                .text(copies).text(copies).number(provenTo).text(outcome).end();
+                .text(copies).text(copies).number(provenTo).text(outcome).number(generation).end();
         }
     }
 

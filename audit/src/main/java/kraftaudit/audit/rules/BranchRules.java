@@ -17,16 +17,14 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
-import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
-import kraftaudit.audit.controllers.Rollback;
-import kraftaudit.audit.controllers.SuccessiveLogs;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.quorum.BreakFindings;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.replay.Branch;
@@ -110,34 +108,14 @@ final class BranchRules {
                 .forEach(copy -> verdict.broken(NOTE, Where.copy(copy.id().name()).atOffset(0), "cluster id " + id, "one history",
                     "the log of " + copy.id().name() + " begins with the election of another leader",
                     List.of(ownElection(copy, 1))));
-            clusters.stream().filter(cluster -> joints.isEmpty())
-                .flatMap(cluster -> SuccessiveLogs.of(input.analysis(cluster)).restartWithoutConflict().stream())
-                .forEach(restart -> verdict.broken(NOTE, Where.copy(restart.later().copy().id().name()), "cluster id " + id,
-                    "one history", restart.evidence(), List.of(begunAgain(restart))));
-            clusters.stream().filter(cluster -> clusters.size() == 1)
-                .flatMap(cluster -> Rollback.all(input.analysis(cluster)).stream())
-                .forEach(rollback -> verdict.broken(NOTE, Where.nowhere().atOffset(rollback.offset()), "cluster id " + id,
-                    "one history", rollback.evidence(), List.of(rolledBack(rollback))));
+            clusters.stream().filter(cluster -> joints.isEmpty() && cluster.clusterIds().get(0).equals(id))
+                .forEach(cluster -> BreakFindings.report(input.analysis(cluster), verdict));
             if (clusters.size() > 1 && joints.isEmpty()) {
                 verdict.broken(Where.nowhere(), "cluster id " + id, "one history",
                     clusters.size() + " histories that share no record: "
                     + String.join(" versus ", clusters.stream().map(BranchRules::labels).toList()));
             }
         });
-    }
-
-    private static Assessment rolledBack(Rollback rollback) {
-        return Assessment.of(Urgency.OVER, Rollback.class, rollback.sentence()).at(rollback.time())
-            .because("The line " + rollback.evidence() + ".")
-            .needs(Action.of(Action.Type.CHECK, "Add the brokers' log directories and any earlier copies to the audit. They may "
-                + "still have the lost records."));
-    }
-
-    private static Assessment begunAgain(SuccessiveLogs.Restart restart) {
-        return Assessment.of(Urgency.AT_RISK, SuccessiveLogs.class, restart.summary() + ". It was wiped, unless a clock was set "
-                + "back.").at(restart.later().first()).because("The copy " + restart.evidence() + ".")
-            .needs(Action.of(Action.Type.CHECK, "Keep the earlier copies. Audit them and the later ones separately, because the "
-                + "other results here can mix both logs."));
     }
 
     private static Assessment ownElection(CopyHistory copy, long sameFrom) {

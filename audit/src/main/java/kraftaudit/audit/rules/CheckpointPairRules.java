@@ -6,6 +6,7 @@ import static kraftaudit.audit.Severity.VIOLATION;
 import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -138,6 +139,11 @@ final class CheckpointPairRules {
                 && b.voters().isPresent())
                 .forEach(b -> zeros.add(new Zero(copy, b)));
         }
+        // The others are compared with those that the committed log confirms.
+        Optional<VoterSet> first = cluster.main().stream().flatMap(main -> main.state().voters().steps().stream())
+            .flatMap(step -> step.value().stream()).findFirst();
+        zeros.sort(Comparator.comparing(zero -> first.filter(set -> set.voters().stream()
+            .allMatch(voter -> zero.voters().voters().stream().anyMatch(voter::sameVoter))).isEmpty()));
         return zeros;
     }
 

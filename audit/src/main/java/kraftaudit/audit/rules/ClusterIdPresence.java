@@ -9,6 +9,7 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.clusterid.ClusterIdSpans.Missing;
 import kraftaudit.replay.clusterid.ClusterIdWrites;
@@ -22,8 +23,9 @@ final class ClusterIdPresence {
     }
 
     static void present(ClusterInput input, Verdict verdict) {
+        ClusterIdRequirement requirement = ClusterIdRequirement.of(input.profile(), input.cluster());
         for (ClusterInput.Own own : input.lineages()) {
-            ClusterIdSpans spans = new ClusterIdSpans(input.cluster(), own.branch(), input.profile());
+            ClusterIdSpans spans = new ClusterIdSpans(input.cluster(), own.branch(), requirement);
             for (ClusterIdWrites.Support support : spans.supported()) {
                 if (own.has(support.from().offset()) && !isLost(input, support.from())) {
                     verdict.examined();
@@ -99,8 +101,9 @@ final class ClusterIdPresence {
     }
 
     static void beside(ClusterInput input, Verdict verdict) {
+        ClusterIdRequirement requirement = ClusterIdRequirement.of(input.profile(), input.cluster());
         for (ClusterInput.Own own : input.lineages()) {
-            ClusterIdSpans spans = new ClusterIdSpans(input.cluster(), own.branch(), input.profile());
+            ClusterIdSpans spans = new ClusterIdSpans(input.cluster(), own.branch(), requirement);
             for (ClusterIdWrites.Support support : spans.supported()) {
                 Optional<RecordAt> level = spans.writes().levelRecord(support.from());
                 Step<String> there = own.branch().state().clusterId().at(support.from().offset());

@@ -30,6 +30,7 @@ import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.clusterid.UnnamedVoters;
 import kraftaudit.replay.copy.CheckpointFacts;
@@ -156,8 +157,9 @@ final class ClusterIdRules {
 
     private static void notPremature(ClusterInput input, Verdict verdict) {
         int firstLevel = input.profile().firstLevel();
+        ClusterIdRequirement requirement = ClusterIdRequirement.of(input.profile(), input.cluster());
         for (ClusterInput.Own own : input.lineages()) {
-            ClusterIdSpans spans = new ClusterIdSpans(input.cluster(), own.branch(), input.profile());
+            ClusterIdSpans spans = new ClusterIdSpans(input.cluster(), own.branch(), requirement);
             for (LogState.Sourced sourced : spans.writes().applied()) {
                 RecordAt at = sourced.event().at();
                 if (!own.has(at.offset())) {

@@ -7,7 +7,9 @@ import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -28,7 +30,6 @@ import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
-import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
@@ -46,8 +47,7 @@ import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.order.CopyDates;
-import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.lineage.Standings;
 
 /** R04 to R08: how copies relate to each other and to the quorum. */
 final class CopyRules {
@@ -81,7 +81,8 @@ final class CopyRules {
                 boolean oneDirectory = copies.stream().map(r -> r.id().directoryId()).distinct().count() == 1
                     && copies.get(0).id().directoryId().isPresent();
                 CopyHistory second = copies.get(1);
-                boolean oneInUse = copies.stream().filter(copy -> !wasReplaced(input.cluster(), copy, copies)).count() <= 1;
+                boolean oneInUse = copies.stream()
+                    .filter(copy -> Standings.of(input.cluster(), copy) != Standings.Standing.FORMER_DISK).count() <= 1;
                 verdict.broken(oneDirectory || oneInUse ? NOTE : IRREGULAR,
                     second.scan().metaProperties().map(r -> Where.file(second.id().name(), r.file()))
                     .orElse(Where.copy(second.id().name())), "node id " + id, "one copy", copies.stream().map(r -> r.id().label()
@@ -90,14 +91,6 @@ final class CopyRules {
             }
         });
         verdict.otherwise("no copy names its node");
-    }
-
-    /** Whether its log ends before another disk took its place among the voters, or was formatted and went on from there. */
-    private static boolean wasReplaced(CaptureHistory cluster, CopyHistory copy, List<CopyHistory> sameId) {
-        long lastWritten = CopyDates.lastWritten(copy).orElse(Long.MAX_VALUE);
-        return QuorumSigns.isOfFormerDisk(cluster, copy) || sameId.stream()
-            .filter(other -> EmptiedVoters.formatted(other) > lastWritten)
-            .anyMatch(other -> other.held().endOffset() > copy.held().endOffset());
     }
 
     // ---- R06 ----
@@ -113,11 +106,14 @@ final class CopyRules {
                 continue;
             }
             verdict.examined(proven.copies().size());
+            Map<Proof, Integer> epochs = new LinkedHashMap<>();
+            proven.proofs().forEach(proof -> committedBy(cluster, proof).ifPresent(epoch -> epochs.put(proof, epoch)));
             for (Branch other : cluster.branches()) {
-                if (other != proven && !cluster.conflict()) {
-                    proven.proofs().stream().filter(proof -> moved(cluster, proof, other).isPresent())
-                        .max(Comparator.comparingLong(Proof::endOffset))
-                        .ifPresent(proof -> lost(verdict, proven, proof, other, moved(cluster, proof, other).get()));
+                if (other != proven && !cluster.conflict() && other.held().startOffset() < proven.provenEnd()) {
+                    epochs.entrySet().stream().flatMap(proof -> moved(cluster, proof.getKey(), proof.getValue(), other)
+                        .map(range -> Map.entry(proof.getKey(), range)).stream())
+                        .max(Comparator.comparingLong(found -> found.getKey().endOffset()))
+                        .ifPresent(found -> lost(verdict, proven, found.getKey(), other, found.getValue()));
                 }
             }
         }
@@ -125,18 +121,16 @@ final class CopyRules {
     }
 
     /** The part of another branch that cannot exist if what a proof covers was committed: its first range of a later epoch. */
-    private static Optional<EpochRange> moved(CaptureHistory cluster, Proof proof, Branch other) {
-        OptionalInt epoch = committedBy(cluster, proof);
-        if (epoch.isEmpty()) {
+    private static Optional<EpochRange> moved(CaptureHistory cluster, Proof proof, int epoch, Branch other) {
+        List<EpochRange> ranges = other.held().ranges();
+        int first = Sorted.first(ranges.size(), i -> ranges.get(i).epoch() > epoch);
+        if (first == ranges.size() || ranges.get(first).baseOffset() >= proof.endOffset()) {
             return Optional.empty();
         }
-        List<EpochRange> ranges = other.held().ranges();
-        int first = Sorted.first(ranges.size(), i -> ranges.get(i).epoch() > epoch.getAsInt());
         // A repair with which a branch ends had no leader, so nobody went on from it.
         long led = other.copies().stream().flatMap(name -> cluster.copy(name).stream()).mapToLong(Traces::startOfRepairs).max()
             .orElse(Long.MAX_VALUE);
-        boolean moved = first < ranges.size() && ranges.get(first).baseOffset() < Math.min(led, proof.endOffset());
-        return moved ? Optional.of(ranges.get(first)) : Optional.empty();
+        return ranges.get(first).baseOffset() < led ? Optional.of(ranges.get(first)) : Optional.empty();
     }
 
     /** The last epoch in which the records covered by a proof may have been committed: that of the evidence. */

@@ -28,6 +28,9 @@ final class EqualBytes {
         Map<Long, Relation> known = new HashMap<>();
         for (int i = 0; i < copies.size(); i++) {
             for (int j = i + 1; j < copies.size(); j++) {
+                if (copies.get(i).held().isApartFrom(copies.get(j).held())) {
+                    continue;
+                }
                 long pair = (long) kinds[i] << 32 | kinds[j];
                 if (kinds[i] == kinds[j] && !copies.get(i).held().isEmpty() || known.get(pair) == Relation.EQUAL) {
                     verdict.examined();

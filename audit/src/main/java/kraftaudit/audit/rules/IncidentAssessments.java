@@ -19,6 +19,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.MissedFetches;
+import kraftaudit.audit.controllers.Replacements;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
@@ -87,7 +88,7 @@ final class IncidentAssessments {
         }
         List<Absence> behind = Histories.of(analysis).faultsBehind(incident);
         if (!behind.isEmpty()) {
-            return causedBy(behind, whole);
+            return causedBy(behind, whole).noting(Replacements.ending(behind, analysis));
         }
         Optional<MissedFetches> missed = MissedFetches.before(incident, analysis);
         if (missed.isPresent()) {

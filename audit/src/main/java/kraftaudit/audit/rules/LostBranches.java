@@ -132,7 +132,7 @@ final class LostBranches {
                     + Names.nodes("broker", side.brokers()) + ".");
             }
         }
-        if (!weaker.controllers().isEmpty() && !split.isBetweenCaptures(analysis.cluster())) {
+        if (!weaker.controllers().isEmpty()) {
             assessment = assessment.needs(Action.of(Action.Type.STOP, weaker.controllers(), "Stop Kafka now. If the two sides "
                 + "reconnect, one of them discards its records or crashes."));
         }

@@ -258,8 +258,8 @@ public final class MissingFiles {
         }
         // An unformatted disk has no meta.properties, so the loop above misses it. The settings beside it name its node.
         for (NodeCopy node : input.analysis().nodes()) {
-            boolean voter = QuorumSigns.atEnd(input.analysis()).voters().contains(node.id());
-            if (voter && QuorumSigns.hasNoLog(input.analysis(), node.id()) && reported.add(node.id())) {
+            boolean lacksLog = QuorumSigns.hasNoLog(input.analysis(), node.id());
+            if (lacksLog && QuorumSigns.atEnd(input.analysis()).voters().contains(node.id()) && reported.add(node.id())) {
                 voterWithoutLog(input, verdict, node.id(), node.disks().get(0).label());
             }
         }

@@ -24,7 +24,6 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Describe;
-import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.nodes.Nodes;
@@ -38,6 +37,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.Standings;
 
 /** I09 to I12: nodes and their log directories. */
 final class NodeRules {
@@ -140,7 +140,7 @@ final class NodeRules {
             } else if (copies.stream().anyMatch(c -> c.id().directoryId().isEmpty())) {
                 verdict.undecided("whether the copy of node " + id + " is of voter " + id
                     + ", as its meta.properties names no directory id");
-            } else if (copies.stream().allMatch(c -> QuorumSigns.isOfFormerDisk(input.cluster(), c))) {
+            } else if (copies.stream().allMatch(c -> Standings.of(input.cluster(), c).isOver())) {
                 verdict.undecided("whether voter " + id + " still has its disk, as the copy is from before that was replaced");
             } else {
                 verdict.examined();

@@ -161,6 +161,7 @@ final class VoterChangeRules {
     // ---- V16 ----
 
     static void afterTheLast(ClusterInput input, Verdict verdict) {
+        Set<Integer> byHand = VotersByHand.epochs(input.cluster());
         for (ClusterInput.Own own : input.lineages()) {
             for (VoterSets.ControlBatch batch : VoterSets.batches(own)) {
                 verdict.examined(batch.voters().isEmpty() ? 0 : 1);
@@ -172,7 +173,7 @@ final class VoterChangeRules {
                             + ", cannot have been committed before");
                 }
             }
-            pendingAtOnce(input.cluster(), own, VotersByHand.epochs(input.cluster()), verdict);
+            pendingAtOnce(input.cluster(), own, byHand, verdict);
         }
         verdict.otherwise("no voters are recorded in the log");
     }

@@ -16,6 +16,7 @@ import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.order.CopyDates;
 
 /** For every copy: what it holds and on which branch, its segments, checkpoints and damage. */
 final class CopyLanes {
@@ -30,10 +31,14 @@ final class CopyLanes {
             String detail = line.isEmpty() ? "no record" : line.startOffset() + " … " + (line.endOffset() - 1);
             Optional<Branch> branch = clocks.branchOf(copy);
             Clock clock = branch.map(clocks::of).orElse(new Clock.Builder().build());
-            lanes.add(new Lane(Subject.of(Subject.Type.LOG), name, "log", detail, name, clock, log(history, copy, branch)));
-            lanes.add(new Lane(Subject.of(Subject.Type.FILES), name, "segments", detail, name, clock, segments(copy)));
-            lanes.add(new Lane(Subject.of(Subject.Type.FILES), name, "checkpoints", detail, name, clock, checkpoints(copy)));
-            lanes.add(new Lane(Subject.of(Subject.Type.FILES), name, "damage", detail, name, clock, damage(copy)));
+            // A collector begins a new copy every month. They share a row, so that only real gaps show.
+            boolean isOneOfMany = !CopyDates.isDisk(copy) && history.series().of(copy.id().nodeId().orElse(-1)).size() > 1;
+            String row = isOneOfMany ? "node" + copy.id().nodeId().orElseThrow() : name;
+            detail = isOneOfMany ? "collected" : detail;
+            lanes.add(new Lane(Subject.of(Subject.Type.LOG), row, "log", detail, name, clock, log(history, copy, branch)));
+            lanes.add(new Lane(Subject.of(Subject.Type.FILES), row, "segments", detail, name, clock, segments(copy)));
+            lanes.add(new Lane(Subject.of(Subject.Type.FILES), row, "checkpoints", detail, name, clock, checkpoints(copy)));
+            lanes.add(new Lane(Subject.of(Subject.Type.FILES), row, "damage", detail, name, clock, damage(copy)));
         }
         return lanes;
     }

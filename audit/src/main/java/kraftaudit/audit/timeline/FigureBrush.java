@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.figures.BreakFigure;
 import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.figures.Ink;
@@ -218,5 +219,16 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
 
     private static double width(String text) {
         return Widths.of(text, Picture.LABEL_SIZE) * 1.04;
+    }
+
+    /** A line across all rows where a split began, or where a log began again. */
+    void rules(double top, double bottom) {
+        for (Item item : lane.items()) {
+            boolean atEnd = lane.figure(item).orElseThrow() instanceof BreakFigure mark && mark.event().kind().isSuccession();
+            double x = viewport.x(atEnd ? lane.to(item, viewport.axis()) : lane.from(item, viewport.axis()));
+            if (x >= -1 && x <= viewport.width() + 1) {
+                ink.stroke(Symbol.LOST.colour(ink), gutter + x, top, gutter + x, bottom);
+            }
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.analysis.Analysis;
@@ -17,20 +18,25 @@ import kraftaudit.audit.controllers.ControllerState;
 import kraftaudit.audit.controllers.Controllers;
 import kraftaudit.audit.controllers.Leadership;
 import kraftaudit.audit.controllers.LostRecords;
+import kraftaudit.audit.figures.BreakFigure;
 import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.figures.LeaderFigure;
 import kraftaudit.audit.figures.StateFigure;
 import kraftaudit.audit.figures.Symbol;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
 
 /**
  * The lanes of the leader, the controllers, the voter changes and the incidents. {@link Kind} cannot grow, so their bars are
@@ -63,6 +69,7 @@ final class FigureLanes {
         added.lanes.replaceAll(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS) ? CommittedLane.of(table, lane) : lane);
         added.quorum(table.controllers().sides());
         added.incidents();
+        added.breaks();
         added.lanes.add(new AnswerLanes(timeline, table).clusterIdCheck());
         return timeline.withLanes(added.lanes.stream().sorted(Comparator.comparing(Lane::group)).toList());
     }
@@ -183,6 +190,26 @@ final class FigureLanes {
                 incident.until().timestamp(), Optional.empty(), figure.title(), Locator.offset("", -1)), figure);
         }
         add(Subject.of(Subject.Type.CLUSTER), "incidents", "incidents", "", timeline.clock(), bands);
+    }
+
+    /** A restore covers the time whose records it took back. A break outside this log is drawn at its nearer end. */
+    private void breaks() throws IOException {
+        Map<Item, Figure> marks = new LinkedHashMap<>();
+        Branch main = cluster.main().orElseThrow();
+        LogClock clock = new LogClock(cluster, main);
+        long start = clock.start().orElse(0);
+        long end = Math.max(start, clock.end().orElse(0));
+        for (Break event : Stream.concat(Generations.breaksOf(analysis).stream(), Generations.of(analysis).endedBy().stream())
+            .toList()) {
+            long began = event.fork().map(Break.Fork::keptTime).filter(kept -> kept > 0).orElse(event.during().first());
+            long from = Math.max(start, Math.min(end, began));
+            long until = Math.max(from, Math.min(end, event.during().last()));
+            Figure figure = new BreakFigure(event, UndoneChanges.sentences(event, analysis));
+            marks.put(new Item(Kind.LEVEL, clock.firstAfter(from).orElse(main.held().endOffset()),
+                clock.firstAfter(until).orElse(main.held().endOffset()), from, until, Optional.empty(), figure.title(),
+                Locator.offset("", -1)), figure);
+        }
+        add(Subject.of(Subject.Type.VOTER), "breaks in the log", "breaks", "", timeline.clock(), marks);
     }
 
     private void add(Subject subject, String row, String name, String detail, Clock clock, Map<Item, Figure> figures) {

@@ -363,4 +363,19 @@ public final class Lane {
     public String replica() {
         return copy();
     }
+
+    /** One lane for the logs of several copies on one branch. It covers what they cover together. */
+    public static Lane together(List<Lane> logs) {
+        Lane first = logs.get(0);
+        List<Item> items = new ArrayList<>();
+        Comparator<Item> longestFirst = Comparator.comparingLong(Item::offsetFrom).thenComparingLong(item -> -item.offsetTo());
+        long covered = Long.MIN_VALUE;
+        for (Item item : logs.stream().flatMap(log -> log.items.stream()).sorted(longestFirst).toList()) {
+            if (item.offsetTo() > covered) {
+                items.add(item);
+                covered = item.offsetTo();
+            }
+        }
+        return new Lane(first.subject, first.row, first.name, first.detail, first.copy, first.clock, items);
+    }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kraftaudit.audit.figures.BreakFigure;
 import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.figures.Ink;
 import kraftaudit.audit.words.Zone;
@@ -96,6 +97,10 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             } else {
                 heading(pen, line, y);
             }
+        }
+        if (pen instanceof Ink ink && last > top) {
+            timeline.lanes().stream().filter(lane -> lane.shows(BreakFigure.class))
+                .forEach(lane -> new FigureBrush(ink, lane, viewport, gutter).rules(Math.max(from, top), last));
         }
     }
 

@@ -7,6 +7,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.controllers.LostRecords;
 import kraftaudit.audit.controllers.MajorityWords;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
@@ -30,16 +31,19 @@ public final class ChangeListText {
             if (tables.size() > 1) {
                 page.line(0, 2, Words.cluster(table.cluster().cluster()));
             }
-            Split.all(table.cluster().cluster()).forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
-            page.line(0, 2, QuorumWords.outcomes(table.changes()));
-            table.changes().forEach(change -> change(page, change, table.cluster().analysis()));
+            Split.sentences(table.cluster().analysis()).forEach(sentence -> page.line(Page.Mark.BAD, sentence, 0, 2, ""));
+            table.breaks().stream().filter(event -> event.kind().isSuccession())
+                .forEach(event -> page.line(Page.Mark.BAD, BreakWords.sentence(event), 0, 2, ""));
+            page.line(0, 2, QuorumWords.outcomes(table.allChanges()));
+            table.parts().forEach(part -> part.changes().forEach(change -> change(page, change, part)));
             page.blank();
             CoverageSentences.all(table).forEach(sentence -> page.line(0, 2, sentence));
         }
         return page;
     }
 
-    private static void change(Page page, Reconfiguration change, Analysis analysis) {
+    private static void change(Page page, Reconfiguration change, QuorumTable table) {
+        Analysis analysis = table.cluster().analysis();
         String time = change.timestamp().isPresent() ? When.text(change.timestamp().getAsLong()) : "time unknown";
         page.blank().line(0, 4, time + "  " + change.summary()
             + (change.offset().isPresent() ? " (offset " + Names.number(change.offset().getAsLong()) + ")" : ""));
@@ -48,6 +52,7 @@ public final class ChangeListText {
             LostRecords.of(analysis).shortfallOf(change).ifPresent(lost -> rows.add(List.of("why",
                 "it " + MajorityWords.majority(lost) + MajorityWords.neverReached(lost).map("; "::concat).orElse(""))));
         }
+        table.undoing(change).ifPresent(event -> rows.add(List.of("undone", "by " + BreakWords.name(event))));
         rows.add(List.of("voters", QuorumWords.voters(change)));
         rows.add(List.of("evidence", change.evidence()));
         page.table(2, rows);

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.report.Cells;
@@ -19,25 +20,30 @@ import kraftaudit.audit.report.Times;
  */
 public record ChangesDocument(int schemaVersion, List<Row> changes, List<String> notes, List<String> coverage) {
     public static final List<String> HEADER = List.of("cluster_id", "timestamp", "offset", "epoch", "change", "voter_id",
-        "directory_id", "voters_before", "voters_after", "outcome", "source", "evidence");
+        "directory_id", "voters_before", "voters_after", "outcome", "source", "evidence", "generation", "undone_at");
 
     /** What is not known is null. */
     public record Row(String clusterId, Optional<String> timestamp, OptionalLong offset, OptionalInt epoch,
         Reconfiguration.Kind change, OptionalInt voterId, Optional<String> directoryId, Optional<List<Integer>> votersBefore,
-        Optional<List<Integer>> votersAfter, Reconfiguration.Outcome outcome, Reconfiguration.Source source, String evidence) {
+        Optional<List<Integer>> votersAfter, Reconfiguration.Outcome outcome, Reconfiguration.Source source, String evidence,
+        int generation, Optional<String> undoneAt) {
     }
 
     public static ChangesDocument of(List<QuorumTable> tables) {
         return new ChangesDocument(Documents.SCHEMA_VERSION,
-            tables.stream().flatMap(table -> table.changes().stream().map(one -> row(table.cluster().clusterId(), one))).toList(),
+            tables.stream().flatMap(table -> table.parts().stream())
+                .flatMap(part -> part.changes().stream().map(one -> row(part, one))).toList(),
             tables.stream().flatMap(table -> table.blindSpot().stream()).distinct().toList(),
             tables.stream().flatMap(table -> CoverageSentences.all(table).stream()).distinct().toList());
     }
 
-    private static Row row(String clusterId, Reconfiguration change) {
+    private static Row row(QuorumTable table, Reconfiguration change) {
+        String clusterId = table.cluster().clusterId();
         return new Row(clusterId, Times.iso(change.timestamp()), change.offset(), change.epoch(), change.kind(), change.voterId(),
             change.directoryId().map(Object::toString), known(change.before()), known(change.after()), change.outcome(),
-            change.source(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence());
+            change.source(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence(),
+            Generations.number(table.cluster().analysis(), change.timestamp().orElse(-1)),
+            table.undoing(change).flatMap(event -> Times.iso(event.time())));
     }
 
     private static Optional<List<Integer>> known(List<Integer> ids) {
@@ -51,7 +57,7 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
             cells.text(row.clusterId()).text(row.timestamp()).number(row.offset()).number(row.epoch()).text(row.change().name())
                 .number(row.voterId()).text(row.directoryId()).text(row.votersBefore().map(QuorumDocument::joined))
                 .text(row.votersAfter().map(QuorumDocument::joined)).text(row.outcome().name()).text(row.source().name())
-                .text(row.evidence()).end();
+                .text(row.evidence()).number(row.generation()).text(row.undoneAt()).end();
         }
         return cells.toString();
     }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
@@ -29,11 +30,12 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /** The central table in JSON. Its rows, of the main branch and of the others, are also those of the CSV. */
-public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange> lostChanges, List<Row> otherBranches) {
+public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange> lostChanges, List<Row> otherBranches,
+    List<BreakEntry> breaks) {
     public static final List<String> HEADER = List.of("cluster_id", "from", "until", "high_watermark_from", "high_watermark_to",
         "committed_voters", "status", "proof", "metadata_version", "cluster_id_required", "cluster_id_record", "result",
         "metadata_version_name", "cluster_id_check", "voters_source", "broken_rules", "note", "reached", "branch",
-        "appended_voters", "leader_acted_on", "outcome");
+        "appended_voters", "leader_acted_on", "outcome", "generation");
 
     /** @param committedVoters null if they are unknown */
     public record Row(String clusterId, Optional<String> from, Optional<String> until, OptionalLong highWatermarkFrom,
@@ -41,7 +43,7 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
         Optional<Integer> metadataVersion, Optional<Boolean> clusterIdRequired, Optional<String> clusterIdRecord,
         QuorumRow.Result result, Optional<String> metadataVersionName, Optional<ClusterIdCheck> clusterIdCheck,
         Optional<VoterSource> votersSource, List<String> brokenRules, String note, Optional<Status> reached, List<String> branch,
-        Optional<List<Integer>> appendedVoters, Optional<List<Integer>> leaderActedOn, String outcome) {
+        Optional<List<Integer>> appendedVoters, Optional<List<Integer>> leaderActedOn, String outcome, int generation) {
     }
 
     /** A change of the voters that was written and never committed. If no copy holds it, its epoch can be -1. */
@@ -49,10 +51,12 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
         List<String> copies) {
     }
 
-    public static QuorumDocument of(List<QuorumTable> tables, AskedFor at) {
+    public static QuorumDocument of(List<QuorumTable> clusters, AskedFor at) {
+        List<QuorumTable> tables = clusters.stream().flatMap(cluster -> cluster.parts().stream()).toList();
         return new QuorumDocument(Documents.SCHEMA_VERSION, rows(tables, at::rows, at),
             tables.stream().flatMap(QuorumDocument::lost).toList(),
-            rows(tables, table -> table.others().stream().filter(at::includes).toList(), at));
+            rows(tables, table -> table.others().stream().filter(at::includes).toList(), at), clusters.stream()
+                .flatMap(table -> table.breaks().stream().map(one -> BreakEntry.of(table.cluster().clusterId(), one))).toList());
     }
 
     private static List<Row> rows(List<QuorumTable> tables, Function<QuorumTable, List<QuorumRow>> which, AskedFor at) {
@@ -75,7 +79,8 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
             facts.flatMap(Facts::required), facts.flatMap(Facts::clusterId), row.result(), name(level), facts.map(Facts::check),
             voters.map(answer -> answer.span().source()), row.brokenRules(), note, voters.map(VoterAnswer::reached),
             voters.stream().flatMap(answer -> answer.branch().holders().stream()).sorted().toList(),
-            then.flatMap(AnswerThen::appended).or(row::appended), voters.flatMap(VoterAnswer::actedOn), at.standing(row).word());
+            then.flatMap(AnswerThen::appended).or(row::appended), voters.flatMap(VoterAnswer::actedOn), at.standing(row).word(),
+            Generations.number(table.cluster().analysis(), row.from()));
     }
 
     private static Row formatted(QuorumTable table, QuorumRow row, ClusterIdNow now) {
@@ -89,7 +94,7 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
             Optional.empty(), Optional.empty(), List.of(), now.level(), Optional.empty(), now.id(), result, name(now.level()),
             Optional.of(now.check(broken)), Optional.empty(), broken,
             QuorumWords.NOT_RUN_YET + "; cluster id check: " + ClusterIdWords.summary(table), Optional.empty(), List.of(),
-            Optional.empty(), Optional.empty(), Standing.AS_FORMATTED.word());
+            Optional.empty(), Optional.empty(), Standing.AS_FORMATTED.word(), 1);
     }
 
     private static Optional<String> name(Optional<Integer> level) {
@@ -122,7 +127,7 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
                 .text(row.votersSource().map(Enum::name)).text(joined(row.brokenRules())).text(row.note())
                 .text(row.reached().map(Enum::name)).text(joined(row.branch()))
                 .text(row.appendedVoters().map(QuorumDocument::joined)).text(row.leaderActedOn().map(QuorumDocument::joined))
-                .text(row.outcome()).end();
+                .text(row.outcome()).number(row.generation()).end();
         }
         return cells.toString();
     }

@@ -17,12 +17,15 @@ import kraftaudit.audit.answers.CommittedVoters;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.report.AnswersText;
@@ -38,6 +41,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ProofKind;
+import kraftaudit.replay.lineage.Break;
 
 /** The text of {@code voters}: the two answers, and the central table below them. */
 public final class QuorumText {
@@ -72,7 +76,10 @@ public final class QuorumText {
             if (table != tables.get(0)) {
                 page.blank();
             }
-            if (tables.size() > 1) {
+            String generation = at.isPresent() ? BreakWords.which(table.cluster().analysis()) : "";
+            if (!generation.isEmpty()) {
+                page.line(0, 2, Words.cluster(table.cluster().cluster()) + generation);
+            } else if (tables.size() > 1) {
                 page.line(0, 2, heading(table.cluster().cluster(), tables));
             }
             answers(table);
@@ -87,8 +94,7 @@ public final class QuorumText {
 
     private void answers(QuorumTable table) {
         CaptureHistory cluster = table.cluster().cluster();
-        List<Split> splits = Split.all(cluster);
-        splits.forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
+        Split.sentences(table.cluster().analysis()).forEach(sentence -> page.line(Page.Mark.BAD, sentence, 0, 2, ""));
         if (askedFor.outside().isPresent()) {
             String side = askedFor.then().isEmpty() ? ""
                 : cluster.main().map(main -> ", " + QuorumWords.whose(cluster, main)).orElse("");
@@ -105,9 +111,9 @@ public final class QuorumText {
         // Neither a set that was only written, nor the end of the copies, must be read as the last word.
         boolean endsEarly = BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent();
         if (at.isEmpty()) {
-            AnswersText.answer(page, CommittedVoters.brief(cluster));
+            AnswersText.answer(page, CommittedVoters.ofPresent(table.cluster().analysis()));
         } else if (table.committedAt(at.getAsLong()).isEmpty() || endsEarly) {
-            CommittedVoters latest = CommittedVoters.brief(cluster);
+            CommittedVoters latest = CommittedVoters.ofPresent(Generations.present(table.cluster().analysis()));
             page.line(0, 2, "Latest committed voters: " + latest.answer() + " (" + latest.reason() + ")");
         }
         page.line(0, 2, "Cluster id check" + (at.isEmpty() ? ": " : " of the whole log: ") + ClusterIdWords.summary(table));
@@ -169,6 +175,12 @@ public final class QuorumText {
         String whose = Split.all(cluster).stream().findFirst().map(split -> " That is the log of " + split.main().name() + ".")
             .orElse("");
         cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main) + whose));
+        for (Break event : table.breaks()) {
+            if (event.kind().isSuccession()) {
+                page.line(0, 2, BreakWords.sentence(event) + " "
+                    + String.join(" ", UndoneChanges.sentences(event, table.cluster().analysis())));
+            }
+        }
         if (at.isEmpty()) {
             table.blindSpot().ifPresent(sentence -> page.line(0, 2, sentence));
         }

@@ -90,15 +90,16 @@ class DescribeTest {
     }
 
     @Test
-    void byDefaultTheHighestThatALeaderExposed() {
+    void byDefaultThePresentWithWhatALeaderExposedAsTheLowerBound() {
         Description answer = now(Read.sample(ReplayOptions.NONE, "reconfiguration"));
-        assertEquals(OptionalLong.of(77), answer.answered(), "data of epoch 2 behind its first batch, which ends at 77");
+        assertEquals(77, answer.bounds().exposedEnd(), "data of epoch 2 behind its first batch, which ends at 77");
+        assertEquals(OptionalLong.of(118), answer.answered());
         assertEquals(118, answer.bounds().durableEnd());
-        assertEquals(List.of(1, 2, 3), List.copyOf(((Description.Recorded) answer.committed()).span().voters().get().ids()));
+        assertEquals(List.of(1, 2), List.copyOf(((Description.Recorded) answer.committed()).span().voters().get().ids()));
         assertEquals(List.of(1, 2), List.copyOf(answer.bounds().durableVoters().get().voters().get().ids()));
         assertEquals(List.of(1, 2), List.copyOf(answer.current().voters().get().ids()));
         assertEquals(List.of(ProofKind.MAJORITY), answer.bounds().durableProofs().stream().map(p -> p.kind()).toList());
-        assertEquals(List.of(100L), answer.pending().stream().map(Transition::offset).toList());
+        assertEquals(List.of(), answer.pending());
 
         // 3 is not a current voter, but its copy is here: an observer, so no sentinels
         assertEquals(NodeState.Role.OBSERVER, node(answer, 3).role());
@@ -223,7 +224,7 @@ class DescribeTest {
 
     @Test
     void theCurrentVotersComparedWithTheCommittedOnes() {
-        VoterDifference pending = now(Read.sample(ReplayOptions.NONE, "reconfiguration")).pendingDifference().orElseThrow();
+        VoterDifference pending = at(Read.sample(ReplayOptions.NONE, "reconfiguration"), 100).pendingDifference().orElseThrow();
         assertEquals(List.of(3), pending.removed().stream().map(v -> v.id()).toList());
         assertTrue(at(Read.sample(ReplayOptions.NONE, "reconfiguration"), 60).pendingDifference().orElseThrow().isEmpty());
     }

@@ -67,10 +67,14 @@ class OneValueTest {
         return list.valueStream().map(JsonNode::asText).toList();
     }
 
+    /** Such a fault, or a break in the history, is no incident of one log. Only these rows name nodes in the last column. */
+    private static boolean isUnrecorded(Map<String, String> row) {
+        return "UNRECORDED".equals(row.get("kind")) || !row.getOrDefault("unrecorded_nodes", "").isEmpty();
+    }
+
     private static List<String> column(Path csv, String name, boolean unrecorded) throws IOException {
         try (CSVParser rows = CSVFormat.RFC4180.builder().setHeader().get().parse(Files.newBufferedReader(csv))) {
-            return rows.stream().filter(row -> "UNRECORDED".equals(row.toMap().get("kind")) == unrecorded)
-                .map(row -> row.get(name)).toList();
+            return rows.stream().filter(row -> isUnrecorded(row.toMap()) == unrecorded).map(row -> row.get(name)).toList();
         }
     }
 
@@ -88,7 +92,9 @@ class OneValueTest {
         List<JsonNode> diagnoses = audit.get("diagnoses").valueStream().toList();
         JsonNode faults = ask("incidents", capture);
         List<JsonNode> incidents = all(faults, "clusters", "incidents");
-        assertEquals(all(faults, "clusters", "unrecorded").stream().map(fault -> fault.get("summary").asText()).toList(),
+        assertEquals(faults.path("clusters").valueStream()
+                .flatMap(cluster -> Stream.concat(cluster.path("unrecorded").valueStream(), cluster.path("breaks").valueStream()))
+                .map(fault -> fault.get("summary").asText()).toList(),
             column(folder.resolve("incidents.csv"), "summary", true));
         JsonNode partitions = ask("partitions", capture);
         JsonNode logs = ask("logs", capture);

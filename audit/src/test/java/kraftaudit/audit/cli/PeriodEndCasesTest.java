@@ -96,7 +96,7 @@ class PeriodEndCasesTest {
         standalone | 2*                       | --since 12:31:34 --until 12:31:50 | FAIL       | led a second metadata log
         standalone | 1*                       | --since 12:32:22                  | PASS       | Outside the period
         standalone | 3*/node[23]              | ''                                | FAIL       | was wiped
-        standalone | 2*/*/data,3*/node[23]/l* | ''                                | INCOMPLETE | may have been wiped
+        standalone | 2*/*/data,3*/node[23]/l* | ''                                | INCOMPLETE | restored or wiped
         standalone | 4*                       | --since 12:35:15                  | PASS       | the whole period
         alone      | 2*/node[23],2*/*1/l*     | ''                                | INCOMPLETE | may have split
         alone      | 2*/node[23],2*/*1/l*     | --until 12:36:10                  | PASS       | Outside the period

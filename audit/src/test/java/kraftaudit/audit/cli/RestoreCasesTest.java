@@ -21,15 +21,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RestoreCasesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        gap      | 1*,3*                | ''                                | FAIL       | led a second metadata log
-        gap      | 1*,3*                | --since 15:37:41 --until 15:37:43 | FAIL       | led a second metadata log
+        gap      | 1*,3*                | ''                                | FAIL       | restored from a backup or wiped
+        gap      | 1*,3*                | --since 15:37:41 --until 15:37:43 | FAIL       | restored from a backup or wiped
         gap      | 1*,3*                | --since 15:40:00                  | PASS       | Outside the period
         gap      | 1*,3*/node[124]      | --until 15:37:50                  | INCOMPLETE | may have been restored
-        gap      | 1*,2*                | --since 15:37:25 --until 15:38:00 | FAIL       | An epoch has one leader
+        gap      | 1*,2*                | --since 15:37:25 --until 15:38:00 | FAIL       | Committed metadata was lost
         gap      | 1*,2*                | --since 15:39:00                  | PASS       | Outside the period
-        backup   | 1*,2*                | --since 15:28:55                  | FAIL       | before and after that separately
+        backup   | 1*,2*                | --since 15:28:55                  | PASS       | Outside the period
         backup   | 2*                   | --since 15:28:55                  | PASS       | the whole period
-        observer | 1*                   | ''                                | FAIL       | No proven record is missing
+        observer | 1*                   | ''                                | FAIL       | Committed metadata was lost
         observer | 1*/node[123]         | --since 15:33:03                  | PASS       | the whole period
         observer | 1*/node[123]         | --since 15:32:30                  | INCOMPLETE | No copy has the metadata log
         """)
@@ -40,7 +40,7 @@ class RestoreCasesTest {
     @Test
     void anEarlierCaptureIsNoReasonToStopTheQuorum() {
         Ran ran = Ran.run("audit", VerdictCasesTest.capture("backup-series").toString());
-        assertTrue(ran.flat().contains("has split into two histories"), ran.out());
+        assertTrue(ran.flat().startsWith("LOST Committed metadata was lost"), ran.out());
         assertFalse(ran.flat().contains("Stop Kafka now"), ran.out());
     }
 

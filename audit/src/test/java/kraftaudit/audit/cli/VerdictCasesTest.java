@@ -81,11 +81,11 @@ class VerdictCasesTest {
         old-fault-fails-later-period | ''                           | voters-known      | FAIL       | 2026-12-30 08:22:36Z
         lost-change-given-up        | ''                            | changes-completed | FAIL       | --accept add-4-at-
         lost-change-given-up  | --since 00:10:16 --until 00:10:18   | changes-completed | FAIL       | --accept add-4-at-
-        aged-log-wiped              | ''                            | one-history       | INCOMPLETE | It was wiped
+        aged-log-wiped              | ''                            | one-history       | INCOMPLETE | the log was wiped
         standalone-in-text-log      | --since 12:09:00              | one-history       | FAIL       | led a second metadata log
         static-shrunk               | --since 2026-12-30T13:16:50Z  | one-history       | INCOMPLETE | the others lack
-        aged-log-wiped              | --since 273                   | one-history       | INCOMPLETE | It was wiped
-        aged-log-wiped              | --since 2027-01-01T07:30Z     | one-history       | INCOMPLETE | It was wiped
+        aged-log-wiped              | --since 273                   | one-history       | INCOMPLETE | the log was wiped
+        aged-log-wiped              | --since 2027-01-01T07:30Z     | one-history       | INCOMPLETE | the log was wiped
         cluster-id-not-persisted    | ''                          | cluster-id-recorded | INCOMPLETE | meta.properties of node1
         """)
     void nothingPassesWithoutEvidence(String name, String options, String control, String result, String words) throws Exception {
@@ -114,8 +114,8 @@ class VerdictCasesTest {
         voter-changes                | --strict                       | was repeated successfully
         static-shrunk                | --since 2026-12-30T13:17:01Z   | Outside the period: The log of node1
         standalone-in-text-log       | --until 12:07:00               | Outside the period: Controller 1 led a second
-        aged-log-wiped               | --since 2027-01-01T07:31:03Z   | Outside the period: The metadata log begins again
-        aged-log-wiped               | --until 2027-01-01T07:30:46Z   | Outside the period: The metadata log begins again
+        aged-log-wiped               | --since 2027-01-01T07:31:03Z   | Outside the period: Unless a clock was set back
+        aged-log-wiped               | --until 2027-01-01T07:30:46Z   | Outside the period: Unless a clock was set back
         mv-4.5-without-cluster-id    | --profile none                 | relies on 1 statement by the operator
         """)
     void aHealthyPeriodPasses(String name, String options, String words) {
@@ -132,12 +132,12 @@ class VerdictCasesTest {
         static-change-unlisted     | voters --changes       | from 1, 2, 3 to 1, 2, 4
         static-change-unlisted     | voters --at 400        | : 1, 2, 3 (
         gap-within-one-epoch       | voters --changes       | the static voters cannot have changed
-        aged-log-wiped             | audit                  | AT RISK The metadata log begins again at a lower offset
-        aged-log-wiped             | check                  | 07:28:58Z to 2027-01-01 07:30:46Z
-        aged-log-wiped             | check --until 2027-01-01T07:31:20Z | was not examined, because the log began again
-        aged-log-wiped             | voters                 | If it was wiped, this answer mixes two logs
-        aged-log-wiped             | describe               | If it was wiped, this answer mixes two logs
-        aged-log-wiped             | incidents              | If it was wiped, this answer mixes two logs
+        aged-log-wiped             | audit                  | AT RISK Unless a clock was set back, the log was wiped
+        aged-log-wiped             | check                  | 07:28:58Z to 2027-01-01 07:31:28Z
+        aged-log-wiped             | check --until 2027-01-01T07:31:20Z | 07:28:58Z to 2027-01-01 07:31:20Z
+        aged-log-wiped             | voters                 | the possible wipe at 2027-01-01 07:31:03Z
+        aged-log-wiped             | describe               | the possible wipe at 2027-01-01 07:31:03Z
+        aged-log-wiped             | incidents              | was wiped, and began again at 2027-01-01 07:31:03Z
         partial-wipe               | voters                 | has 2 histories that share no record
         short-retention            | check --since -3M      | could mean months or minutes
         cluster-id-at-upgrade      | check --profile none   | these files contain a ClusterIdRecord

@@ -142,4 +142,14 @@ class LaneTest {
         assertTrue(bundles[0] <= 501, bundles[0] + " bundles");
         assertTrue(lost[0], "the one lost item among 100,000 stays visible");
     }
+
+    @Test
+    void severalLogsTogetherCoverWhatAnyOfThemCovers() {
+        Item december = item(Kind.COMMITTED, 0, 100, 1000, 2000);
+        Item january = item(Kind.COMMITTED, 90, 500, 1900, 6000);
+        Item shorter = item(Kind.COMMITTED, 90, 300, 1900, 4000);
+        Item afterGap = item(Kind.COMMITTED, 700, 800, 8000, 9000);
+        List<Lane> logs = List.of(lane(List.of(shorter, afterGap)), lane(List.of(january)), lane(List.of(december)));
+        assertEquals(List.of(december, january, afterGap), Lane.together(logs).items());
+    }
 }

@@ -184,25 +184,22 @@ final class Rows {
         Map<String, List<Lane>> byHistory = new LinkedHashMap<>();
         for (Row row : rows) {
             if (row.group() == Group.COPIES) {
-                row.lanes().stream().filter(lane -> lane.subject().is(Subject.Type.LOG)).forEach(log ->
-                    byHistory.computeIfAbsent(history(report, row, log), key -> new ArrayList<>()).add(log));
+                List<Lane> logs = row.lanes().stream().filter(lane -> lane.subject().is(Subject.Type.LOG)).toList();
+                String history = logs.stream().map(log -> history(report, row, log)).distinct().sorted().toList().toString();
+                byHistory.computeIfAbsent(history, key -> new ArrayList<>()).addAll(logs);
             }
         }
-        return byHistory.values().stream().filter(logs -> logs.size() > 1).map(Rows::together).toList();
+        return byHistory.values().stream().filter(logs -> logs.stream().map(Lane::row).distinct().count() > 1)
+            .map(Rows::together).toList();
     }
 
-    /** One row for several copies, with the lane of the copy that holds the most. */
+    /** One row for several copies, with what they hold together. */
     private static Summary together(List<Lane> logs) {
-        String names = logs.stream().map(Lane::copy).collect(Collectors.joining(", "));
-        Lane most = logs.stream().reduce((a, b) -> length(b) > length(a) ? b : a).orElseThrow();
+        String names = logs.stream().map(Lane::row).distinct().collect(Collectors.joining(", "));
         boolean fits = names.length() <= LONGEST;
         // The title of a row is its name without the detail. The name has to differ from those of all other rows.
         return new Summary(new Row(Group.COPIES, fits ? names : logs.size() + " copies, " + names, fits ? "" : names,
-            List.of(most)), logs.stream().map(log -> Group.COPIES + "/" + log.row()).toList());
-    }
-
-    private static long length(Lane log) {
-        return log.items().stream().mapToLong(item -> item.offsetTo() - item.offsetFrom()).sum();
+            List.of(Lane.together(logs))), logs.stream().map(log -> Group.COPIES + "/" + log.row()).distinct().toList());
     }
 
     /**

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Viewport;
 
@@ -16,7 +17,7 @@ final class SavedView {
         Viewport view = model.viewport().get();
         return new Session(paths, cluster, view.axis(), view.from(), view.to(), optional(model.cursor().get()),
             optional(model.pin().get()), model.selected().get().map(SavedView::key), model.choice().get(), model.filter().get(),
-            model.notes());
+            model.notes(), Generations.key(model.report().analysis()));
     }
 
     static void restore(Session session, ClusterViewModel model) {

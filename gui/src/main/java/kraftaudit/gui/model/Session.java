@@ -34,9 +34,10 @@ import kraftaudit.replay.Status;
  * @param choice  order of the lanes, and which are hidden
  * @param filter  what was hidden
  * @param notes   by offset
+ * @param generation which log the view and its notes are about, if the cluster was restored or wiped; otherwise empty
  */
 public record Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor, OptionalLong pin,
-    Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes) {
+    Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes, String generation) {
     private static final String KIND = "kraft-audit session";
     private static final int VERSION = 1;
     private static final long LONGEST = 16L << 20;
@@ -44,6 +45,12 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
     public Session {
         paths = List.copyOf(paths);
         notes = List.copyOf(notes);
+    }
+
+    /** A view that names no generation. */
+    public Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor, OptionalLong pin,
+        Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes) {
+        this(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, "");
     }
 
     /** A note at a high watermark. */
@@ -57,6 +64,9 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
         ArrayNode all = json.putArray("paths");
         paths.forEach(path -> all.add(path.toString()));
         json.put("cluster", cluster).put("axis", axis.name()).put("from", from).put("to", to);
+        if (!generation.isEmpty()) {
+            json.put("generation", generation);
+        }
         cursor.ifPresent(h -> json.put("cursor", h));
         pin.ifPresent(h -> json.put("pin", h));
         selected.ifPresent(item -> json.put("selected", item));
@@ -104,7 +114,8 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
             return new Session(paths, Math.max(0, json.path("cluster").asInt()), Axis.valueOf(json.path("axis").asText()),
                 json.path("from").asDouble(),
                 json.path("to").asDouble(), number(json, "cursor"), number(json, "pin"),
-                Optional.ofNullable(json.path("selected").textValue()), choice, filter(json), notes);
+                Optional.ofNullable(json.path("selected").textValue()), choice, filter(json), notes,
+                json.path("generation").asText());
         } catch (JacksonException | IllegalArgumentException broken) {
             String why = broken instanceof InvalidPathException ? "names a path that is not valid"
                 : "is not a session: " + firstLine(broken);

@@ -60,9 +60,14 @@ public final class ClusterIdSpans {
     }
 
     public ClusterIdSpans(CaptureHistory cluster, Branch branch, Profile profile) {
+        this(cluster, branch, ClusterIdRequirement.of(profile, cluster));
+    }
+
+    /** For several branches of one cluster, which share the requirement. */
+    public ClusterIdSpans(CaptureHistory cluster, Branch branch, ClusterIdRequirement requirement) {
         this.cluster = cluster;
         this.branch = branch;
-        requirement = ClusterIdRequirement.of(profile, cluster);
+        this.requirement = requirement;
         writes = new ClusterIdWrites(branch.state());
         levels = writes.level();
         ids = branch.state().clusterId();

@@ -127,8 +127,16 @@ public record HeldOffsets(List<EpochRange> ranges, OptionalLong firstBreak, Map<
         return overlaps;
     }
 
+    /** Whether one of the two logs ends before the other begins. */
+    public boolean isApartFrom(HeldOffsets other) {
+        return endOffset() <= other.startOffset() || other.endOffset() <= startOffset();
+    }
+
     /** First offset that the two logs hold in different epochs or with different batches; empty if they never disagree. */
     public OptionalLong divergence(HeldOffsets other) {
+        if (isApartFrom(other)) {
+            return OptionalLong.empty();
+        }
         OptionalLong byEpoch = overlaps(other).stream().filter(overlap -> !overlap.isShared()).mapToLong(Overlap::from)
             .findFirst();
         OptionalLong byBatch = forkWithinEpoch(other);

@@ -46,8 +46,9 @@ public final class BatchComparison {
             .sorted(Comparator.comparingLong(copy -> copy.held().startOffset() - copy.held().endOffset())).toList();
         List<CopyHistory> distinct = new ArrayList<>();
         for (CopyHistory copy : longestFirst) {
-            Optional<CopyHistory> cover = distinct.stream().filter(longer -> covers(longer.held(), copy.held())).findFirst();
-            if (!cover.map(List::of).orElse(distinct).stream().allMatch(other -> new BatchComparison(other, copy).agrees())) {
+            List<CopyHistory> near = distinct.stream().filter(other -> !other.held().isApartFrom(copy.held())).toList();
+            Optional<CopyHistory> cover = near.stream().filter(longer -> covers(longer.held(), copy.held())).findFirst();
+            if (!cover.map(List::of).orElse(near).stream().allMatch(other -> new BatchComparison(other, copy).agrees())) {
                 return false;
             }
             if (cover.isEmpty()) {

@@ -17,6 +17,7 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
@@ -77,7 +78,7 @@ public final class Incidents {
     /** The same, with what the text logs of the cluster's nodes say about them. */
     public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes, Origin end,
                                     TextLogs logs) {
-        return of(history, health, quorum, changes, end, Absences.of(history, logs));
+        return of(history, health, quorum, changes, end, Absences.of(history, logs, Standings.retirements(history, logs)));
     }
 
     /** The same, for a caller that has already examined the text logs. */

@@ -31,6 +31,8 @@ public final class Absences {
     /** Those of the text logs that can be held against the metadata log. */
     private final List<Ends> ends;
     private final Map<Integer, Sighting> sightings;
+    /** When each retired controller was removed from the voters. */
+    private final Map<Integer, Long> retired;
     private final Contacts contacts;
     private final Stalls stalls;
     private final Onsets onsets;
@@ -43,6 +45,11 @@ public final class Absences {
      * @param sightings by node id
      */
     Absences(List<Term> terms, TextLogs logs, Map<Integer, Sighting> sightings) {
+        this(terms, logs, sightings, Map.of());
+    }
+
+    private Absences(List<Term> terms, TextLogs logs, Map<Integer, Sighting> sightings, Map<Integer, Long> retired) {
+        this.retired = Map.copyOf(retired);
         this.terms = new Terms(terms);
         this.logs = logs;
         ends = logs.nodes().stream().filter(log -> log.nodeId().isPresent() && log.last().utc().isPresent()).map(Ends::new)
@@ -52,13 +59,37 @@ public final class Absences {
         List<Integer> voters = sightings.keySet().stream().filter(node -> !sightings.get(node).isObserver()).toList();
         stalls = new Stalls(this.terms, logs, contacts, voters, this::whySilent);
         onsets = new Onsets(this.terms, contacts, this.sightings);
-        lostLeads = List.copyOf(findLostLeads());
-        restarts = dated().flatMap(this::findRestarts).toList();
+        lostLeads = findLostLeads().stream().flatMap(this::untilRetired).toList();
+        restarts = dated().flatMap(this::findRestarts).flatMap(this::untilRetired).toList();
         wrongAddresses = List.copyOf(WrongAddress.of(logs, contacts));
     }
 
-    public static Absences of(CaptureHistory history, TextLogs logs) {
-        return new Absences(history.main().map(main -> Term.of(history, main)).orElse(List.of()), logs, Sighting.of(history));
+    public static Absences of(CaptureHistory history, TextLogs logs, Map<Integer, Long> retired) {
+        return new Absences(history.main().map(main -> Term.of(history, main)).orElse(List.of()), logs, Sighting.of(history),
+            retired);
+    }
+
+    /** An absence ends when its node is removed from the voters. One that begins after that is none. */
+    private Stream<Absence> untilRetired(Absence absence) {
+        if (!absence.lasts() || !isRetired(absence.node())) {
+            return Stream.of(absence);
+        }
+        long removed = retired.get(absence.node());
+        return removed < absence.from() ? Stream.empty() : Stream.of(absence.until(OptionalLong.of(removed)));
+    }
+
+    public boolean isRetired(int node) {
+        return retired.containsKey(node);
+    }
+
+    /** Whether the removal of its node has ended an absence. */
+    public boolean endedWithRemoval(Absence absence) {
+        return isRetired(absence.node()) && absence.notice().back().equals(OptionalLong.of(retired.get(absence.node())));
+    }
+
+    /** How the retired controllers went away. */
+    List<Absence> retirements() {
+        return retired.keySet().stream().sorted().flatMap(node -> atEnd(node).stream()).flatMap(this::untilRetired).toList();
     }
 
     /** Those of the main branch. */

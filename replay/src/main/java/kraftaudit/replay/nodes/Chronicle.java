@@ -25,7 +25,7 @@ public final class Chronicle {
         List<Absence> all = new ArrayList<>(recorded);
         TimeIndex<Absence> known = new TimeIndex<>();
         recorded.stream().filter(Absence::isFault).forEach(fault -> known.add(fault, fault.extent()));
-        for (List<Absence> noticed : List.of(routine, detected.lostLeads(), atEnd, detected.restarts(),
+        for (List<Absence> noticed : List.of(routine, detected.retirements(), detected.lostLeads(), atEnd, detected.restarts(),
             detected.standstills(), detected.slowLinks(), detected.isolations())) {
             for (Absence absence : noticed) {
                 if (absence.isFault() && known.near(absence.extent()).noneMatch(absence::isSameAs)) {

@@ -32,6 +32,9 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
         List<Absence> own = noticed.stream().filter(absence -> absence.node() == id)
             .sorted(Comparator.comparingLong(absence -> absence.notice().at().offset())).toList();
         Liveness liveness = states.liveness(id);
+        if (absences.isRetired(id)) {
+            return new NodeHistory(id, own, Optional.empty(), liveness, Optional.empty(), Optional.empty(), CauseKind.NOT_SHOWN);
+        }
         Optional<NodeSigns> signs = states.signs(id);
         long back = lastReturn(id, own, absences);
         Optional<Unanswered> unanswered = Unanswered.of(id, logs)

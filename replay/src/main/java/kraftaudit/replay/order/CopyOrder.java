@@ -167,7 +167,14 @@ public final class CopyOrder {
             return Comparator.<CopyDates, Instant>comparing(one -> one.noted().orElseThrow()).thenComparing(byProgress);
         }
         boolean dated = own.stream().allMatch(one -> one.stamp().isPresent());
+        // A log that was written last, and that the furthest one does not continue, has taken the place of that one.
+        Comparator<CopyDates> byTime = Comparator.comparingLong(one -> CopyDates.lastWritten(one.copy()).orElse(-1));
+        CopyDates furthest = Collections.max(own, byProgress);
+        CopyDates latest = Collections.max(own, byTime);
+        boolean wentBack = latest.copy().held().divergence(furthest.copy().held()).isPresent()
+            && captureOf(latest).size() > captureOf(furthest).size();
         return Comparator.<CopyDates, String>comparing(one -> dated ? one.stamp().orElseThrow() : "")
+            .thenComparing(one -> wentBack && one == latest)
             .thenComparing(one -> Collections.max(captureOf(one), byProgress), byProgress).thenComparing(byProgress);
     }
 
@@ -211,8 +218,9 @@ public final class CopyOrder {
         CopyId first = one.copy().id();
         CopyId second = other.copy().id();
         boolean oneDisk = first.directoryId().isPresent() && first.directoryId().equals(second.directoryId());
-        boolean inFolders = first.label().contains("/") && second.label().contains("/")
-            && !Labels.folders(first.label()).equals(Labels.folders(second.label()));
+        boolean areFiled = first.label().contains("/") && second.label().contains("/")
+            || captureOf(one).size() + captureOf(other).size() > 2;
+        boolean inFolders = areFiled && !Labels.folders(first.label()).equals(Labels.folders(second.label()));
         boolean inCaptures = captureOf(one).size() > 1 && captureOf(other).size() > 1;
         return !one.stamp().equals(other.stamp()) || oneDisk && inFolders || inCaptures;
     }

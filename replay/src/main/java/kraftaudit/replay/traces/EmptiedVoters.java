@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.FileReading;
@@ -79,7 +80,11 @@ public final class EmptiedVoters {
 
     /** Formatting writes the bootstrap files, with the time in their batches. -1 if they are gone. */
     public static long formatted(CopyHistory copy) {
-        return copy.bootstraps().stream().flatMap(file -> file.scan().stream()).flatMap(scan -> scan.regions().stream())
+        return formatted(copy.scan());
+    }
+
+    public static long formatted(DirectoryScan directory) {
+        return directory.bootstraps().stream().flatMap(scan -> scan.regions().stream())
             .filter(Run.class::isInstance).mapToLong(run -> ((Run) run).lastTimestamp()).max().orElse(-1);
     }
 }

@@ -29,6 +29,8 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
     List<String> brokenRules) {
     public QuorumRow {
         brokenRules = List.copyOf(brokenRules);
+        // Each leader has its own clock, and a clock can be set back.
+        until = until < 0 ? until : Math.max(from, until);
     }
 
     /** Where a stretch lies, relative to the records that the copies hold. */

@@ -51,7 +51,7 @@ public final class QuorumRows {
         clusterIds = new ClusterIdSpans(cluster, branch, report.analysis().profile());
         if (branch.isMain() && !cluster.conflict()) {
             cluster.branches().stream().skip(1)
-                .forEach(other -> ofOtherBranches.put(other, new ClusterIdSpans(cluster, other, report.analysis().profile())));
+                .forEach(other -> ofOtherBranches.put(other, new ClusterIdSpans(cluster, other, clusterIds.requirement())));
         }
         findings = report.findings().stream()
             .filter(finding -> finding.rule().family() != Family.V || failsTheTable(finding)).toList();

@@ -1,0 +1,77 @@
+package kraftaudit.audit.cli;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Describe;
+import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.nodes.Interval;
+
+/**
+ * The generations that a moment means. A time belongs to one, but a high watermark can have occurred in several.
+ *
+ * @param capture with those generations as its clusters
+ * @param moment  the same moment, no longer relative to the end of the present
+ * @param notes   sentences that the answer needs
+ */
+record ChosenGenerations(CaptureInput capture, Moment moment, List<String> notes) {
+    static ChosenGenerations at(Moment moment, CaptureInput capture) throws IOException {
+        List<Analysis> chosen = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        Moment fixed = moment;
+        for (Analysis present : capture.analyses()) {
+            if (present.lineage().breaks().isEmpty()) {
+                chosen.add(present);
+                continue;
+            }
+            OptionalLong time = moment.time(present.cluster());
+            if (time.isPresent() || moment.equals(Moment.END)) {
+                Analysis then = Generations.analysisOf(present.lineage().at(time.orElse(Long.MAX_VALUE)), present);
+                chosen.add(then);
+                notes.addAll(BreakWords.notes(then, Interval.at(time.orElse(Long.MAX_VALUE))));
+                fixed = then == present ? fixed : new Moment.Time(Instant.ofEpochMilli(time.getAsLong()), moment.unit());
+            } else {
+                long highWatermark = moment.highWatermark(present.cluster());
+                chosen.addAll(reaching(highWatermark, present));
+                present.lineage().breaks().forEach(event -> repetition(highWatermark, event, present).ifPresent(notes::add));
+            }
+        }
+        return new ChosenGenerations(Generations.only(capture, chosen), fixed, notes);
+    }
+
+    /** The past that a restored log shares with the lost one occurred only once. */
+    private static List<Analysis> reaching(long highWatermark, Analysis present) {
+        List<Analysis> all = new ArrayList<>();
+        for (Analysis generation : present.generations()) {
+            long fork = Generations.beginningOf(generation).flatMap(Break::fork).map(Break.Fork::offset).orElse(-1L);
+            boolean holds = generation.cluster().main().orElseThrow().held().startOffset() <= highWatermark
+                && highWatermark <= Describe.highest(generation.cluster());
+            if (holds && (highWatermark > fork || all.isEmpty()) && !Generations.of(generation).isSideOfSplit()) {
+                all.add(generation);
+            }
+        }
+        return all.isEmpty() ? List.of(present) : all;
+    }
+
+    private static Optional<String> repetition(long highWatermark, Break event, Analysis present) {
+        if (!event.kind().isSuccession() || highWatermark <= event.fork().map(Break.Fork::offset).orElse(0L)) {
+            return Optional.empty();
+        }
+        String asked = "High watermark " + Names.number(highWatermark);
+        if (highWatermark > Describe.highest(present.cluster())) {
+            return Optional.of(asked + " is beyond the log that the cluster has had since " + BreakWords.name(event) + ".");
+        }
+        boolean isShown = event.isCertain() && event.fork().isPresent() && highWatermark <= event.reached();
+        return Optional.of(asked + (isShown ? " occurred" : " may have occurred") + " twice: before and after "
+            + BreakWords.name(event) + ". A time for --at chooses one of them.");
+    }
+}

@@ -1,0 +1,98 @@
+package kraftaudit.audit.compliance;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.LogSpan;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.meaning.Control;
+import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.Extents;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.nodes.Interval;
+
+/** What the breaks mean for the control {@code one-history}. A period that contains one fails, unless it is only possible. */
+final class BreakRulings {
+    private BreakRulings() {
+    }
+
+    /** The breaks that have a place in the log of one generation. */
+    static List<Ruling> inLog(Analysis generation, Extents log) throws IOException {
+        List<Ruling> rulings = new ArrayList<>();
+        for (Break event : Generations.breaksOf(generation)) {
+            if (!isBetweenLogs(event, generation) && !isReportedAsSplit(event, generation)) {
+                rulings.add(judgement(event).during(extent(event, log)));
+            }
+        }
+        return rulings;
+    }
+
+    /** Adds the other breaks by their times. A period without a first bound begins with the oldest copied record. */
+    static Rulings addedTo(Rulings rulings, Interval asked) {
+        Analysis any = rulings.period().cluster().analysis();
+        long from = asked.first() == Long.MIN_VALUE ? rulings.period().coverage().from() : asked.first();
+        Rulings all = rulings;
+        for (Analysis generation : any.generations()) {
+            for (Break event : Generations.breaksOf(generation)) {
+                long first = event.basis() == Break.Basis.TEXT_LOG ? from : asked.first();
+                if (isBetweenLogs(event, generation)) {
+                    Ruling ruling = judgement(event).during(Extent.ALWAYS);
+                    all = event.isIn(new Interval(first, asked.last())) ? all.with(Control.ONE_HISTORY, ruling)
+                        : all.withOutside(List.of(ruling));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static boolean isBetweenLogs(Break event, Analysis generation) {
+        if (event.basis() != Break.Basis.TEXT_LOG) {
+            return event.basis() == Break.Basis.EARLIER_COPIES && event.kind().isSuccession();
+        }
+        return event.kind() == Break.Kind.RESTORE_OR_WIPE && event.time() >= 0
+            && LogSpan.of(generation.cluster()).filter(span -> event.time() < span.start().toEpochMilli()).isPresent();
+    }
+
+    /** {@link OtherHistories} and the rule on several histories place a split that still lasts. */
+    private static boolean isReportedAsSplit(Break event, Analysis generation) {
+        return event.kind() == Break.Kind.SPLIT && event.basis() != Break.Basis.TEXT_LOG && !event.during().hasEnd()
+            && (generation.cluster().conflict() || !generation.neighbours().isEmpty());
+    }
+
+    private static Extent extent(Break event, Extents log) throws IOException {
+        long fork = event.fork().map(Break.Fork::offset).orElse(0L);
+        if (event.basis() == Break.Basis.CURRENT_COPIES || event.basis() == Break.Basis.UNORDERED_COPIES || event.time() < 0) {
+            return fork == 0 ? Extent.ALWAYS : Extent.from(fork);
+        }
+        return switch (event.kind()) {
+            // The lost records were written during what this log shows as one long high watermark.
+            case RESTORE -> Extent.of(fork, fork);
+            case WIPE -> Extent.of(Long.MIN_VALUE, -1);
+            default -> Extent.of(fork > 0 ? fork : log.at(event.during().first()).first(),
+                event.during().hasEnd() ? log.at(event.during().last()).last() : Long.MAX_VALUE);
+        };
+    }
+
+    static Judgement judgement(Break event) {
+        String sentence = BreakWords.sentence(event);
+        return (event.isCertain() ? Judgement.fail(sentence, step(event)) : Judgement.incomplete(sentence, step(event)))
+            .shownBy(BreakWords.evidence(event));
+    }
+
+    private static NextStep step(Break event) {
+        if (event.time() < 0) {
+            return NextStep.of("Give the time zone of the text logs with --log-zone.");
+        }
+        if (event.basis() == Break.Basis.CURRENT_COPIES || event.basis() == Break.Basis.UNORDERED_COPIES
+            || !event.during().hasEnd()) {
+            return NextStep.of("Run `kraft-audit audit` on current copies of all nodes, with their server.log.");
+        }
+        String first = event.isCertain() ? "`kraft-audit audit` shows what is known about the loss."
+            : "Add the server.log of every controller from that time.";
+        return NextStep.of(first + " To check the time after it, begin with --since "
+            + Instant.ofEpochMilli(event.firstSecondAfter()) + ".");
+    }
+}

@@ -1,0 +1,163 @@
+package kraftaudit.audit.lineage;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.lineage.Generation;
+import kraftaudit.replay.nodes.Interval;
+
+/** The words for a break. Every view uses these, so that all tell the same story. */
+@SuppressWarnings("exports")
+public final class BreakWords {
+    private BreakWords() {
+    }
+
+    /** For the outcome column of a table. */
+    public static String label(Break event) {
+        String word = switch (event.kind()) {
+            case RESTORE -> "RESTORED";
+            case WIPE -> "WIPED";
+            case RESTORE_OR_WIPE -> "RESTORED or WIPED";
+            case SPLIT, CLONE -> "SPLIT";
+        };
+        return event.isCertain() && !mayBothBeInUse(event) ? word : "possibly " + word;
+    }
+
+    /** One log is later than the other, but nothing shows that it has replaced the other. */
+    private static boolean mayBothBeInUse(Break event) {
+        return event.kind().isSuccession() && event.basis() == Break.Basis.UNORDERED_COPIES;
+    }
+
+    /** Such as {@code the restore at 2027-01-01 19:53:31Z}. */
+    public static String name(Break event) {
+        String noun = switch (event.kind()) {
+            case RESTORE -> "restore";
+            case WIPE -> "wipe";
+            case RESTORE_OR_WIPE -> "restore or wipe";
+            case SPLIT, CLONE -> "split";
+        };
+        return "the " + (event.isCertain() && !mayBothBeInUse(event) ? "" : "possible ") + noun + when(event);
+    }
+
+    /** What happened, without its time. */
+    public static String change(Break event) {
+        return switch (event.kind()) {
+            case RESTORE -> "the log went back to " + backup(event);
+            case WIPE -> "the log began again at offset 0";
+            case RESTORE_OR_WIPE -> "the log went back";
+            case SPLIT -> controllers(event) + " led a second log" + end(event);
+            case CLONE -> "two logs of the same controllers";
+        };
+    }
+
+    /** How much was lost, such as {@code at least 82 records}; empty if that is unknown. */
+    public static Optional<String> loss(Break event) {
+        return event.fork().filter(fork -> event.kind().isSuccession()).map(fork -> event.reached() - fork.offset())
+            .filter(count -> count > 0).map(count -> "at least " + Names.count(count, "record"));
+    }
+
+    public static String sentence(Break event) {
+        return English.sentences(List.of(clause(event))) + ".";
+    }
+
+    /** The {@link #sentence}, in lower case and without its full stop. */
+    public static String clause(Break event) {
+        if (event.doubt() == Break.Doubt.ONLY_ONE_NODE) {
+            return controllers(event) + (event.kind().isSuccession()
+                ? " went back to an earlier epoch" + when(event) + ", so the quorum may have been restored or wiped"
+                : " led with its own list of voters" + when(event) + ", so the quorum may have split");
+        }
+        if (event.isCertain() && mayBothBeInUse(event)) {
+            return "two " + (event.kind() == Break.Kind.WIPE ? "unrelated" : "different")
+                + " metadata logs have the same cluster id";
+        }
+        String what = switch (event.kind()) {
+            case RESTORE -> when(event).strip() + ", the log went back to " + backup(event)
+                + (event.fork().orElseThrow().byRecovery() ? ", in a recovery" : ", as it does after a restore from a backup");
+            case WIPE -> "the log was wiped, and began again" + when(event);
+            case RESTORE_OR_WIPE -> "the log was restored from a backup or wiped" + when(event);
+            case SPLIT -> controllers(event) + " led a second metadata log from " + TimeWords.second(event.time()) + end(event);
+            case CLONE -> "the copies show two different metadata logs of " + controllers(event)
+                + ", as when a second cluster is started from a backup";
+        };
+        if (!event.isCertain()) {
+            return "unless a clock was set back, " + what;
+        }
+        return event.kind().isSuccession() ? "committed metadata was lost: " + what : what;
+    }
+
+    public static String evidence(Break event) {
+        String first = event.sources().get(0);
+        if (event.basis() == Break.Basis.TEXT_LOG) {
+            return first + (event.reached() == 0 ? " shows that election"
+                : " shows it; the log had already been committed up to offset " + Names.number(event.reached()));
+        }
+        return "the committed records of " + event.sources().get(1) + " do not continue those of " + first
+            + (event.isCertain() ? "" : " in time");
+    }
+
+    /** Tells one generation of a cluster from the others, such as {@code , before the restore at ...}; empty if it has one. */
+    public static String which(Analysis generation) {
+        Generation own = Generations.of(generation);
+        if (own.isSideOfSplit()) {
+            return ", the second log of " + controllers(own.endedBy().orElseThrow());
+        }
+        return own.endedBy().map(end -> ", before " + name(end))
+            .or(() -> Generations.beginningOf(generation).map(start -> ", since " + name(start))).orElse("");
+    }
+
+    /** For a view of one generation during a time: which of its records were lost later, and which lost ones it lacks. */
+    public static List<String> notes(Analysis generation, Interval time) {
+        Generation own = Generations.of(generation);
+        Stream<String> ended = own.endedBy().stream().map(end -> "This is the log from before " + name(end) + end.fork()
+            .map(fork -> ", which undid everything from offset " + Names.number(fork.offset()) + " on.").orElse("."));
+        Stream<String> uncopied = own.breaks().stream()
+            .filter(event -> event.basis() == Break.Basis.TEXT_LOG && event.kind().isSuccession())
+            .filter(event -> time.overlaps(new Interval(event.fork().map(Break.Fork::keptTime).orElse(-1L), event.time())))
+            .map(event -> "No copy has the records that were lost in " + name(event) + ", so this answer leaves them out.");
+        Stream<String> doubt = generation.lineage().doubt().filter(event -> own.endedBy().isEmpty()).stream()
+            .map(event -> "Because of " + name(event) + ", the files do not show for certain which log is in use now.");
+        return Stream.of(ended, uncopied, doubt).flatMap(Function.identity()).toList();
+    }
+
+    /** For the commands that choose a log to recover from, and leave out the earlier generations. */
+    public static List<String> leftOut(CaptureInput capture) {
+        return capture.analyses().stream().flatMap(present -> present.lineage().earlier().stream())
+            .flatMap(earlier -> earlier.endedBy().stream()).map(end -> "This leaves out the log that ended with " + name(end)
+                + ". To go back to it, use `recover --from=" + Quote.shell(end.sources().get(0)) + "`.").toList();
+    }
+
+    private static String when(Break event) {
+        Interval during = event.during();
+        if (event.time() < 0) {
+            return " at an unknown time";
+        }
+        if (event.kind().isSuccession() && during.first() < during.last()) {
+            return " between " + TimeWords.second(during.first()) + " and " + TimeWords.second(during.last(), during.first());
+        }
+        return " at " + TimeWords.second(event.time());
+    }
+
+    private static String end(Break event) {
+        return event.during().hasEnd() ? " until " + TimeWords.second(event.during().last(), event.time()) + " at the latest"
+            : "";
+    }
+
+    private static String backup(Break event) {
+        Break.Fork fork = event.fork().orElseThrow();
+        return "offset " + Names.number(fork.offset())
+            + (fork.keptTime() < 0 ? "" : " (its state of " + TimeWords.second(fork.keptTime(), event.time()) + ")");
+    }
+
+    private static String controllers(Break event) {
+        return event.nodes().isEmpty() ? "a controller" : Names.nodes("controller", event.nodes());
+    }
+}

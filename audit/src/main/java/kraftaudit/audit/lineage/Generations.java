@@ -1,0 +1,104 @@
+package kraftaudit.audit.lineage;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Replay;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.lineage.Generation;
+
+/** A capture lists only the present of each cluster. The views that are about history get the earlier generations here. */
+@SuppressWarnings("exports")
+public final class Generations {
+    private Generations() {
+    }
+
+    /** The same capture, with these generations in the place of its clusters. */
+    public static CaptureInput only(CaptureInput capture, List<Analysis> chosen) {
+        return new CaptureInput(capture.capture(), chosen.stream().map(Analysis::cluster).toList(), capture.profile(),
+            capture.schemas(), capture.files(), chosen, capture.textLogs());
+    }
+
+    /** Every generation as a cluster of its own, the oldest first. */
+    public static CaptureInput all(CaptureInput capture) {
+        return only(capture, capture.analyses().stream().flatMap(analysis -> analysis.generations().stream()).toList());
+    }
+
+    /** All copies in one replay, for a recovery from an earlier log, which has to get ahead of every later one. */
+    public static CaptureInput together(CaptureInput capture) {
+        List<CaptureHistory> histories = Replay.regroup(
+            all(capture).clusters().stream().flatMap(history -> history.copies().stream()).toList(),
+            capture.clusters().stream().flatMap(history -> history.others().stream()).toList(), capture.profile(),
+            capture.clusters().get(0).options(), List.of());
+        return new CaptureInput(capture.capture(), histories, capture.profile(), capture.schemas(), capture.files());
+    }
+
+    /** One generation by itself, for rules to be applied to. */
+    public static CaptureInput alone(AuditReport report, Analysis generation) {
+        return new CaptureInput(report.capture(), List.of(generation.cluster()), report.profile(), generation.schemas(),
+            report.files(), List.of(generation), generation.textLogs());
+    }
+
+    public static Generation of(Analysis analysis) {
+        return analysis.lineage().generations().stream().filter(one -> one.history() == analysis.cluster()).findFirst()
+            .orElseThrow();
+    }
+
+    /** @param any of the same cluster */
+    public static Analysis analysisOf(Generation generation, Analysis any) {
+        return any.generations().stream().filter(one -> one.cluster() == generation.history()).findFirst().orElseThrow();
+    }
+
+    public static Analysis present(Analysis any) {
+        return analysisOf(any.lineage().present(), any);
+    }
+
+    /** The restore or wipe with which a generation's copies begin. */
+    public static Optional<Break> beginningOf(Analysis analysis) {
+        return analysis.lineage().generations().stream().takeWhile(one -> one.history() != analysis.cluster())
+            .filter(one -> !one.isSideOfSplit()).flatMap(one -> one.endedBy().stream()).reduce((earlier, later) -> later);
+    }
+
+    /** Names a generation by its beginning, which later copies do not change. It is empty if the cluster has only one. */
+    public static String key(Analysis analysis) {
+        Optional<Break> beginning = of(analysis).isSideOfSplit() ? of(analysis).endedBy() : beginningOf(analysis);
+        return analysis.generations().size() == 1 ? ""
+            : beginning.map(event -> "since " + Instant.ofEpochMilli(event.time())).orElse("first");
+    }
+
+    /** The breaks that a view of one generation lists, so that the views of all of them list each break once. */
+    public static List<Break> breaksOf(Analysis analysis) {
+        Generation own = of(analysis);
+        if (own.isSideOfSplit()) {
+            return List.of();
+        }
+        Stream<Break> splits = analysis.lineage().earlier().stream().filter(Generation::isSideOfSplit)
+            .flatMap(side -> side.endedBy().stream()).filter(split -> analysis.lineage().at(split.time()) == own);
+        return Stream.of(beginningOf(analysis).stream(), own.breaks().stream(), splits).flatMap(Function.identity())
+            .sorted(Comparator.comparingLong(Break::time)).toList();
+    }
+
+    /** The number of the generation that wrote a record of this history at a time, which is negative if it is unknown. */
+    public static int number(Analysis analysis, long time) {
+        return analysis.lineage().numberAt(time < 0 ? beginningOf(analysis).map(Break::time).orElse(-1L) : time);
+    }
+
+    /** The number of the generation in which this history had a high watermark. */
+    public static int numberAt(Analysis analysis, long highWatermark) {
+        long since = breaksOf(analysis).stream().filter(event -> event.basis() == Break.Basis.EARLIER_COPIES
+            || event.fork().map(Break.Fork::offset).orElse(0L) < highWatermark).mapToLong(Break::time).max().orElse(-1);
+        return analysis.lineage().numberAt(since);
+    }
+
+    /** The break that undid what a generation wrote at an offset and a time. */
+    public static Optional<Break> undoing(Analysis analysis, long offset, long written) {
+        return analysis.lineage().breaks().stream().filter(event -> event.undid(offset, written)).findFirst();
+    }
+}

@@ -1,0 +1,104 @@
+package kraftaudit.audit.quorum;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.Verdict;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.lineage.Lineage;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
+
+/** Reports each break as one finding. Where current copies are on both sides, the rules about those copies give the advice. */
+public final class BreakFindings {
+    private static final String SUBJECT = "the metadata log";
+
+    private BreakFindings() {
+    }
+
+    /** @param period only the breaks in it are reported, and one that leaves the present open */
+    public static void report(Analysis period, Verdict verdict) {
+        Lineage lineage = period.lineage();
+        for (Break event : lineage.breaks()) {
+            boolean hidesPresent = lineage.doubt().equals(Optional.of(event));
+            boolean isLeftToOthers = event.basis() == Break.Basis.CURRENT_COPIES && event.isCertain();
+            if (!isLeftToOthers && (hidesPresent || event.isIn(period.times()))) {
+                Assessment assessment = assess(event, period.whole(), hidesPresent);
+                boolean isViolation = event.isCertain() && assessment.urgency() != Urgency.OVER;
+                Severity lesser = hidesPresent ? Severity.IRREGULAR : Severity.NOTE;
+                verdict.broken(isViolation ? Severity.VIOLATION : lesser, Where.nowhere(), SUBJECT, "one history",
+                    BreakWords.name(event) + ": " + BreakWords.evidence(event), List.of(assessment));
+            }
+        }
+    }
+
+    public static boolean isAboutBreak(Finding finding) {
+        return RuleId.R03.is(finding.ruleId()) && finding.subject().equals(SUBJECT);
+    }
+
+    private static Assessment assess(Break event, Analysis analysis, boolean hidesPresent) {
+        Assessment assessment = Assessment.of(urgency(event, analysis, hidesPresent), RootCause.own(BreakFindings.class, event),
+            BreakWords.sentence(event)).as(Assessment.Role.CAUSE).at(event.time()).about(event.nodes()).blaming(blame(event));
+        String evidence = "Evidence: " + BreakWords.evidence(event) + ".";
+        if (event.basis() == Break.Basis.UNORDERED_COPIES) {
+            return assessment.as(Assessment.Role.CAUSE_OF_ALL)
+                .because("The files do not show which of the two logs is in use now, or whether both are.").because(evidence)
+                .needs(Action.of(Action.Type.CHECK, "Do not stop or start any node because of these files. Copy all controllers "
+                    + "of the cluster that you mean again, and audit those copies by themselves."))
+                .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""));
+        }
+        List<String> why = new ArrayList<>(UndoneChanges.sentences(event, analysis));
+        if (!event.holders().isEmpty()) {
+            why.add("The earlier log is still on " + Names.nodes("node", event.holders()) + ".");
+        }
+        assessment = assessment.because(why).because(evidence);
+        if (!event.isCertain() || hidesPresent || !event.during().hasEnd()) {
+            Action.Type type = assessment.urgency() == Urgency.UNCERTAIN ? Action.Type.FOLLOW_UP : Action.Type.CHECK;
+            return assessment.needs(Action.of(type, "Copy all controllers again, with their server.log from that "
+                + "time, and repeat the audit with the old and the new copies."));
+        }
+        if (assessment.urgency() == Urgency.OVER || !event.kind().isSuccession()) {
+            return assessment;
+        }
+        if (event.basis() == Break.Basis.TEXT_LOG) {
+            return assessment.needs(Action.of(Action.Type.CHECK, "Add the brokers' log directories and any earlier copies to the "
+                + "audit. They may still have the lost records."));
+        }
+        String since = event.fork().filter(fork -> fork.keptTime() > 0)
+            .map(fork -> "--since " + Instant.ofEpochMilli(fork.keptTime() + 1) + " ").orElse("");
+        return assessment.needs(Action.of(Action.Type.CHECK, "Keep the earlier copies. List the changes of the lost log, and "
+            + "repeat those that you still need.")
+            .tool("changes", since + "--until " + Instant.ofEpochMilli(event.during().last() - 1)));
+    }
+
+    private static Urgency urgency(Break event, Analysis analysis, boolean hidesPresent) {
+        if (!event.isCertain() || event.basis() == Break.Basis.UNORDERED_COPIES || !event.during().hasEnd()) {
+            return hidesPresent || event.isCertain() ? Urgency.AT_RISK : Urgency.UNCERTAIN;
+        }
+        if (event.kind().isSuccession()) {
+            return event.fork().filter(Break.Fork::byRecovery).isPresent() ? Urgency.OVER : Urgency.LOST;
+        }
+        return UndoneChanges.by(event, analysis).isEmpty() ? Urgency.OVER : Urgency.LOST;
+    }
+
+    @SuppressWarnings("exports")
+    public static Blame blame(Break event) {
+        return switch (event.isCertain() ? event.kind() : Break.Kind.RESTORE_OR_WIPE) {
+            case RESTORE -> new Blame(CauseKind.DISK_RESTORED, event.nodes());
+            case WIPE -> new Blame(CauseKind.DISK_REPLACED, event.nodes());
+            default -> Blame.NONE;
+        };
+    }
+}

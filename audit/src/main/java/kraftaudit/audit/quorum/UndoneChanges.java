@@ -1,0 +1,98 @@
+package kraftaudit.audit.quorum;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.reconfiguration.Reconfigurations;
+import kraftaudit.audit.words.ChangeSentences;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Kind;
+
+/**
+ * The committed changes that a break took back, as far as the files still show them.
+ *
+ * @param others to topics, ACLs, users and settings; empty if no copy has the lost records
+ */
+@SuppressWarnings("exports")
+public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>> others) {
+    private static final int NAMED = 4;
+    private static final Set<Kind> MADE_BY_PEOPLE = EnumSet.of(Kind.TOPIC, Kind.CONFIG, Kind.ACL, Kind.QUOTA, Kind.USER,
+        Kind.TOKEN, Kind.FEATURE);
+
+    /** @param any generation of the cluster */
+    public static UndoneChanges by(Break event, Analysis any) {
+        Analysis lost = any.generations().stream().filter(one -> Generations.of(one).endedBy().equals(Optional.of(event))
+            || Generations.of(one).breaks().contains(event)).findFirst().orElseThrow();
+        List<Reconfiguration> voters = Reconfigurations.of(lost).all().stream()
+            .filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED)
+            .filter(change -> undoing(change, lost).equals(Optional.of(event))).toList();
+        if (event.basis() != Break.Basis.EARLIER_COPIES || event.fork().isEmpty()) {
+            return new UndoneChanges(voters, Optional.empty());
+        }
+        long from = event.fork().get().offset();
+        return new UndoneChanges(voters, Optional.of(Stream.of(lost.journal().changes(), lost.journal().acrossGaps())
+            .flatMap(List::stream).filter(change -> MADE_BY_PEOPLE.contains(change.entity().kind()))
+            // Every new log begins with its feature levels and default settings.
+            .filter(change -> from > 0 || change.entity().kind() != Kind.FEATURE && change.entity().kind() != Kind.CONFIG)
+            .filter(change -> change.at().offset() >= from && change.at().offset() < event.reached()).toList()));
+    }
+
+    /** A logged change without a time is of the lost log if the later one has committed another record in its place. */
+    public static Optional<Break> undoing(Reconfiguration change, Analysis generation) {
+        long offset = change.offset().orElse(-1);
+        boolean isLogged = change.source() == Reconfiguration.Source.TEXT_LOG;
+        long begun = Generations.beginningOf(generation).map(Break::time).orElse(-1L);
+        boolean isReplaced = isLogged && offset < generation.cluster().provenEnd();
+        if (change.timestamp().isEmpty() && !isReplaced) {
+            return Generations.of(generation).endedBy().filter(end -> end.undid(offset, begun));
+        }
+        return Generations.undoing(generation, offset, change.timestamp().orElse(begun))
+            .filter(event -> isLogged || event.basis() != Break.Basis.TEXT_LOG);
+    }
+
+    public boolean isEmpty() {
+        return voters.isEmpty() && others.orElse(List.of()).isEmpty();
+    }
+
+    /** What a break took back, in a sentence or two. */
+    public static List<String> sentences(Break event, Analysis any) {
+        UndoneChanges undone = by(event, any);
+        List<Change> others = undone.others.orElse(List.of());
+        List<String> named = Stream.concat(undone.voters.stream().map(Reconfiguration::summary),
+            others.stream().map(ChangeSentences::of)).limit(NAMED).toList();
+        int more = undone.voters.size() + others.size() - named.size();
+        List<String> sentences = new ArrayList<>();
+        String undid = event.isCertain() ? "This undid " : "That would have undone ";
+        if (!named.isEmpty() && event.fork().isPresent()) {
+            sentences.add(undid + BreakWords.loss(event).map(records -> records + ", with ").orElse("")
+                + "these committed changes: "
+                + String.join("; ", named) + (more > 0 ? "; and " + Names.number(more) + " more." : "."));
+        } else {
+            BreakWords.loss(event).ifPresent(records -> sentences.add(undid + records + "."));
+        }
+        if (undone.voters.isEmpty() && event.kind().isSuccession()) {
+            List<Set<Integer>> sides = event.sources().stream().flatMap(name -> any.generations().stream()
+                .flatMap(one -> one.cluster().copy(name).stream()).limit(1))
+                .<Set<Integer>>flatMap(copy -> copy.state().voters().at(copy.held().endOffset() - 1).value().map(VoterSet::ids)
+                    .stream()).distinct().toList();
+            if (sides.size() > 1) {
+                sentences.add("The earlier log ends with the voters " + English.list(List.copyOf(sides.get(0))) + ".");
+            }
+        }
+        if (undone.others.isEmpty() && event.kind().isSuccession()) {
+            sentences.add("These files do not show which topics, ACLs or settings were affected.");
+        }
+        return sentences;
+    }
+}

@@ -1,0 +1,101 @@
+package kraftaudit.audit.cli;
+
+import static kraftaudit.audit.cli.CollectedBesideDisksTest.history;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real clusters after a replacement, a restore, a wipe or a clone. The note in each capture says what was done to it. */
+class OnePresentCasesTest {
+    private static Ran run(String command, String capture, String options) {
+        return Ran.run(Stream.concat(Stream.of(command, history(capture)), Stream.of(options.split(" ")))
+            .filter(argument -> !argument.isEmpty()).toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        restore-read-backwards            | --expect-voters 2,3,4 --since 19:53:40 | INCOMPLETE
+        collected-restore-passes          | ''                                     | FAIL
+        restore-before-3.8/restored       | ''                                     | FAIL
+        restore-before-3.8/wiped          | ''                                     | FAIL
+        restore-before-3.8/healthy        | ''                                     | PASS
+        restore-old-side-current          | --expect-voters 1,2,3 --since 19:46:40 | PASS
+        restore-fails-later-periods       | ''                                     | FAIL
+        restore-fails-later-periods       | --since 19:30:43                       | PASS
+        restore-fails-later-periods       | --until 19:29:43                       | PASS
+        standalone-fails-every-period     | ''                                     | FAIL
+        standalone-fails-every-period     | --since 19:28:00 --until 19:30:00      | PASS
+        standalone-fails-every-period     | --since 19:33:58                       | PASS
+        restore-checked-separately        | ''                                     | FAIL
+        restore-checked-separately        | --since 19:30:50                       | PASS
+        reformat-missed-by-audit/evidence | --since 19:38:08                       | PASS
+        reformat-missed-by-audit/evidence | --since 19:28:08 --until 19:30:00      | PASS
+        replaced-leader-still-down        | --strict                               | PASS
+        static-change-unlisted-2          | --expect-voters 1,2,4 --since -1m      | PASS
+        repaired-voter-still-fails        | ''                                     | FAIL
+        repaired-voter-still-fails        | --since 19:50:20                       | PASS
+        """)
+    void onlyThePeriodOfAFaultDoesNotPass(String capture, String options, String verdict) {
+        String said = run("check", capture, options).flat();
+        assertTrue(said.startsWith(verdict + " "), said);
+        assertFalse(said.contains("separately"), said);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"collected-restore-passes, RESTORED, 19:30:42", "restore-old-side-current, RESTORED, 19:46:32",
+        "restore-only-in-check, RESTORED, 19:37:00", "reformat-missed-by-audit/evidence, WIPED, 19:38:05"})
+    void aBreakIsOneRowOneDiagnosisAndOneIncident(String capture, String label, String time) throws Exception {
+        List<String> rows = run("voters", capture, "").lines().stream().filter(line -> line.contains(label)).toList();
+        assertEquals(List.of(time), rows.stream().map(row -> row.substring(0, time.length())).toList());
+        Ran audit = run("audit", capture, "");
+        assertEquals(1, audit.code());
+        assertTrue(audit.flat().startsWith("LOST Committed metadata was lost") && audit.flat().contains(time), audit.out());
+        assertFalse(audit.flat().contains("Stop Kafka"), audit.out());
+        assertEquals(1, run("incidents", capture, "--format json").json().findValues("breaks").stream()
+            .mapToInt(JsonNode::size).sum());
+    }
+
+    @Test
+    void aWipeNamesTheChangesThatItUndid() {
+        assertTrue(run("audit", "reformat-missed-by-audit", "").flat().contains("ACL added to topic t31619001"));
+    }
+
+    @Test
+    void aHighWatermarkThatOccurredTwiceSaysSo() {
+        Ran ran = run("voters", "restore-old-side-current", "--at 400");
+        assertTrue(ran.err().contains("High watermark 400 occurred twice"), ran.err());
+        assertTrue(ran.flat().contains("before the restore") && ran.flat().contains("since the restore"), ran.out());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clone-stops-production", "restore-read-backwards"})
+    void anUncertainPresentAsksForCopiesAndChangesNothing(String capture) throws Exception {
+        assertEquals(Set.of("CHECK"), run("plan", capture, "--format csv").csv().stream()
+            .filter(step -> !step.get("action").equals("FOLLOW_UP") || !step.get("commands").isEmpty())
+            .map(step -> step.get("action")).collect(Collectors.toSet()));
+    }
+
+    @Test
+    void aReplacedLeaderIsOneIncidentThatHasEnded() {
+        Ran audit = run("audit", "replaced-leader-still-down", "");
+        assertEquals(0, audit.code(), audit.out());
+        assertFalse(audit.out().contains("DOWN") || audit.out().contains("Start "), audit.out());
+        assertTrue(run("incidents", "replaced-leader-still-down", "").flat().contains(" 1 incident."));
+    }
+
+    @Test
+    void aVerdictMentionsAQuorumThatIsDown() {
+        assertTrue(run("check", "dead-majority-passes", "").flat().contains("the quorum has no leader at the end"));
+        assertTrue(run("incidents", "dead-majority-passes", "--since 19:48:20").out().contains("The quorum has no leader"));
+    }
+}

@@ -1,0 +1,110 @@
+package kraftaudit.replay.lineage;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.Interval;
+
+/**
+ * The generations of one cluster, the breaks between them, and the present. Every command reads this, and none decides it again.
+ *
+ * @param generations the oldest first, and the present last
+ */
+@SuppressWarnings("exports")
+public record Lineage(List<Generation> generations) {
+    public Lineage {
+        generations = List.copyOf(generations);
+        for (int i = 0; i < generations.size(); i++) {
+            if (generations.get(i).endedBy().isEmpty() != (i == generations.size() - 1)) {
+                throw new IllegalArgumentException("every generation but the last must have ended");
+            }
+        }
+    }
+
+    /** A time for which one generation's copies are the evidence. */
+    public record Part(Generation generation, Interval time) {
+    }
+
+    /** For a history whose copies were not sorted into generations. */
+    public static Lineage of(CaptureHistory history, TextLogs logs) {
+        return new Lineage(List.of(new Generation(history, logs, Optional.empty(), LoggedBreaks.of(history, logs))));
+    }
+
+    public Generation present() {
+        return generations.get(generations.size() - 1);
+    }
+
+    public List<Generation> earlier() {
+        return generations.subList(0, generations.size() - 1);
+    }
+
+    /** All of them, the oldest first. */
+    public List<Break> breaks() {
+        return generations.stream().flatMap(one -> Stream.concat(one.breaks().stream(), one.endedBy().stream()))
+            .sorted(Comparator.comparingLong(Break::time)).toList();
+    }
+
+    /** The number of the generation that wrote at a time, from 1. It also counts those that only a text log shows. */
+    public int numberAt(long time) {
+        return 1 + (int) breaks().stream().filter(event -> event.kind().isSuccession() && event.time() <= time).count();
+    }
+
+    /** The break that leaves open which log the cluster uses now; empty if the present is certain. */
+    public Optional<Break> doubt() {
+        return breaks().stream().filter(this::hidesPresent).reduce((earlier, later) -> later);
+    }
+
+    private boolean hidesPresent(Break event) {
+        CaptureHistory now = present().history();
+        return switch (event.basis()) {
+            case UNORDERED_COPIES -> true;
+            case CURRENT_COPIES -> event.kind() != Break.Kind.SPLIT || !event.isCertain();
+            case EARLIER_COPIES -> !event.isCertain()
+                || event.holders().stream().anyMatch(node -> !now.series().of(node).isEmpty());
+            case TEXT_LOG -> event.kind().isSuccession() && event.time() > new LogPlaces(now).end();
+        };
+    }
+
+    /**
+     * Divides all of time among the generations. The past that a restored log shares with the lost one goes to whichever has
+     * more of its records.
+     */
+    public List<Part> parts() {
+        List<Generation> chain = generations.stream().filter(one -> !one.isSideOfSplit()).toList();
+        List<Part> parts = new ArrayList<>();
+        long from = Long.MIN_VALUE;
+        for (int i = 0; i < chain.size(); i++) {
+            Generation generation = chain.get(i);
+            Optional<Break.Fork> fork = generation.endedBy().flatMap(Break::fork).filter(restored -> restored.offset() > 0);
+            if (fork.isPresent() && fork.get().keptTime() >= from) {
+                Generation best = withMostBelow(fork.get().offset(), chain.subList(i, chain.size()));
+                if (best != generation) {
+                    parts.add(new Part(best, new Interval(from, fork.get().keptTime())));
+                    from = fork.get().keptTime() + 1;
+                }
+            }
+            long until = Math.max(from, generation.endedBy().map(event -> event.time() - 1).orElse(Long.MAX_VALUE));
+            parts.add(new Part(generation, new Interval(from, until)));
+            from = until + 1;
+        }
+        return parts;
+    }
+
+    /** Among a generation and those of its successors that have kept its records below an offset. */
+    private static Generation withMostBelow(long offset, List<Generation> successive) {
+        long kept = successive.stream().map(one -> one.endedBy().flatMap(Break::fork))
+            .takeWhile(fork -> fork.isPresent() && fork.get().offset() >= offset).count();
+        return successive.stream().limit(kept + 1).max(Comparator.comparingLong(one -> one.history().main().orElseThrow().held()
+            .ranges().stream().mapToLong(range -> Math.max(0, Math.min(offset, range.endOffset()) - range.baseOffset())).sum()))
+            .orElseThrow();
+    }
+
+    /** The generation that wrote at a time. */
+    public Generation at(long time) {
+        return parts().stream().filter(part -> part.time().last() >= time).findFirst().orElseThrow().generation();
+    }
+}

@@ -1,0 +1,173 @@
+package kraftaudit.replay.lineage;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.VoterKey;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.traces.StaticList;
+
+/** Finds the breaks whose other side is in no copy, by comparing the text logs with one metadata log. */
+final class LoggedBreaks {
+    /** A leader logs its election and writes its record at once, by the same clock. */
+    private static final long AT_ONCE_MS = 5000;
+    /** The nodes of one restore start within this time of each other. */
+    private static final long ONE_RESTORE_MS = 600_000;
+
+    private final CaptureHistory history;
+    private final Branch main;
+    private final LogPlaces places;
+    private final NavigableMap<Integer, Event.LeaderChange> elections = new TreeMap<>();
+
+    private LoggedBreaks(CaptureHistory history) {
+        this.history = history;
+        main = history.main().orElseThrow();
+        places = new LogPlaces(history);
+        main.state().events().only(Event.LeaderChange.class).forEach(one -> elections.put(one.at().epoch(), one));
+    }
+
+    static List<Break> of(CaptureHistory history, TextLogs logs) {
+        if (logs.nodes().isEmpty() || history.main().isEmpty()) {
+            return List.of();
+        }
+        LoggedBreaks finder = new LoggedBreaks(history);
+        Stream<Break> ofLines = logs.nodes().stream().flatMap(node -> node.raftLines().stream()
+            .filter(line -> !line.mayBeForged() && line.time().utc().orElse(-1) >= finder.places.start())
+            .flatMap(line -> finder.lostCommit(node, line).or(() -> finder.otherList(node, line)).stream()));
+        Stream<Break> ofRegressions = logs.nodes().stream().flatMap(node -> Regression.in(node).stream())
+            .flatMap(one -> finder.explain(one).stream());
+        List<Break> distinct = new ArrayList<>();
+        Stream.concat(ofLines, ofRegressions).sorted(Comparator.comparing(Break::doubt).thenComparingLong(one -> -one.reached()))
+            .forEachOrdered(one -> {
+                if (distinct.stream().noneMatch(known -> finder.areSame(known, one) || wasUndoneBy(known, one))) {
+                    distinct.add(one);
+                }
+            });
+        return distinct;
+    }
+
+    /** A leader of the time that a restore undid is not in this log, and neither is a change of its static voters. */
+    private static boolean wasUndoneBy(Break restore, Break suspected) {
+        return !suspected.isCertain() && suspected.kind() == Break.Kind.SPLIT && suspected.time() < restore.time()
+            && restore.fork().filter(fork -> fork.keptTime() < suspected.time()).isPresent();
+    }
+
+    /** Every node logs the same restore, each at its own time. */
+    private boolean areSame(Break known, Break other) {
+        if (!known.kind().isSuccession() || !other.kind().isSuccession()) {
+            return known.nodes().equals(other.nodes()) && known.during().overlaps(other.during());
+        }
+        if (known.fork().isPresent() && other.fork().isPresent()) {
+            return known.fork().equals(other.fork());
+        }
+        return Math.abs(known.time() - other.time()) < ONE_RESTORE_MS
+            && places.offsetAt(known.time()) == places.offsetAt(other.time());
+    }
+
+    /** The leader of the next epoch must have had everything that was committed. */
+    private Optional<Break> lostCommit(NodeLog node, NodeLog.RaftLine line) {
+        if (!(line.message() instanceof RaftMessage.Committed commit)) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(elections.higherEntry(commit.epoch())).map(Map.Entry::getValue)
+            .filter(next -> next.at().offset() < commit.endOffset() && line.time().millis() < next.at().timestamp())
+            .flatMap(next -> restore(next, commit.endOffset(), line));
+    }
+
+    private Optional<Break> restore(Event.LeaderChange election, long reached, NodeLog.RaftLine line) {
+        long offset = election.at().offset();
+        if (history.conflict() || offset >= main.provenEnd()) {
+            return Optional.empty();
+        }
+        List<Integer> voters = election.grantingVoters().stream().map(VoterKey::id).sorted().toList();
+        boolean byRecovery = history.copies().stream().flatMap(copy -> copy.epochs().stream())
+            .anyMatch(span -> span.endOffset() == offset && span.startIsHere() && span.leaderChange().isEmpty());
+        return Optional.of(new Break(offset == 0 ? Break.Kind.WIPE : Break.Kind.RESTORE, Break.Doubt.NONE, Break.Basis.TEXT_LOG,
+            Interval.at(election.at().timestamp()), Optional.of(new Break.Fork(offset, places.timeOf(offset - 1), byRecovery)),
+            reached, voters, List.of(), List.of(line.line().toString())));
+    }
+
+    /** The other log came before this one, after it, beside it, or was its own lost continuation. */
+    private Optional<Break> explain(Regression back) {
+        if (back.line().time().utc().isEmpty()) {
+            return back.leads() ? Optional.of(outsideLog(back, Interval.ALWAYS)) : Optional.empty();
+        }
+        Optional<Event.LeaderChange> election = Optional.ofNullable(elections.get(back.epoch()));
+        long passed = back.passed().time().millis();
+        if (!back.enters()) {
+            return election.filter(own -> passed >= places.start() && passed < own.at().timestamp())
+                .filter(own -> own.at().offset() < back.reached()).flatMap(own -> restore(own, back.reached(), back.passed()));
+        }
+        election = election.filter(own -> back.node().nodeId().equals(OptionalInt.of(own.leaderId())));
+        if (passed < places.start() && main.held().epochAt(0).isPresent()) {
+            return Optional.of(new Break(Break.Kind.WIPE, Break.Doubt.NONE, Break.Basis.TEXT_LOG, Interval.at(places.start()),
+                Optional.of(new Break.Fork(0, -1, false)), back.reached(), nodeOf(back.node()), List.of(),
+                List.of(back.line().line().toString())));
+        }
+        Optional<Break> restore = election.filter(own -> back.leads())
+            .filter(own -> Math.abs(back.time() - own.at().timestamp()) <= AT_ONCE_MS)
+            .flatMap(own -> restore(own, back.reached(), back.line()));
+        if (restore.isPresent()) {
+            return restore;
+        }
+        if (!places.covers(back.time())) {
+            return Optional.of(outsideLog(back, Interval.at(back.time())));
+        }
+        // A follower also goes back if only its own disk was restored, and the log shows that the quorum did not.
+        return back.leads() ? Optional.of(split(back.node(), back.line(), Break.Doubt.NONE)) : Optional.empty();
+    }
+
+    /** Without the records of that time, only a leader shows that a majority went back. */
+    private static Break outsideLog(Regression back, Interval during) {
+        return new Break(Break.Kind.RESTORE_OR_WIPE, back.leads() ? Break.Doubt.NONE : Break.Doubt.ONLY_ONE_NODE,
+            Break.Basis.TEXT_LOG, during, Optional.empty(), back.reached(), nodeOf(back.node()), List.of(),
+            List.of(back.line().line().toString()));
+    }
+
+    /** A static leader whose list needs nobody of the quorum's majority can commit records of its own. */
+    private Optional<Break> otherList(NodeLog node, NodeLog.RaftLine line) {
+        long time = line.time().millis();
+        if (!(line.message() instanceof RaftMessage.Led led) || time > places.end()
+            || main.held().endOfEpoch(led.epoch(), Long.MAX_VALUE - 1) > 0) {
+            return Optional.empty();
+        }
+        long then = places.offsetAt(time);
+        boolean isApart = main.spans().stream().filter(span -> span.source() == VoterSource.STATIC)
+            .filter(span -> span.from() <= then && then <= span.to()).flatMap(span -> span.voters().stream())
+            .anyMatch(voters -> StaticList.canElectApart(voters.ids(), led.voters()));
+        return isApart && !committedNothing(node, line, led.epoch()) ? Optional.of(split(node, line, Break.Doubt.ONLY_ONE_NODE))
+            : Optional.empty();
+    }
+
+    /** Whether a leader's text log goes on without a gap, and its next commit is in a later epoch of the copied log. */
+    private boolean committedNothing(NodeLog node, NodeLog.RaftLine election, int epoch) {
+        return node.raftLines().stream().dropWhile(line -> line != election).map(NodeLog.RaftLine::message)
+            .filter(message -> message == RaftMessage.Break.GAP || message instanceof RaftMessage.Committed).findFirst()
+            .filter(next -> next instanceof RaftMessage.Committed commit && commit.epoch() > epoch
+                && elections.containsKey(commit.epoch())).isPresent();
+    }
+
+    private Break split(NodeLog node, NodeLog.RaftLine first, Break.Doubt doubt) {
+        long began = first.time().millis();
+        return new Break(Break.Kind.SPLIT, doubt, Break.Basis.TEXT_LOG,
+            new Interval(began, Math.max(began, places.rejoined(node, first))), Optional.empty(), 0, nodeOf(node), List.of(),
+            List.of(first.line().toString()));
+    }
+
+    private static List<Integer> nodeOf(NodeLog log) {
+        return log.nodeId().stream().boxed().toList();
+    }
+}

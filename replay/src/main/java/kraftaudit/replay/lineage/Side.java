@@ -1,0 +1,124 @@
+package kraftaudit.replay.lineage;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.event.Endpoint;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.event.VoterKey;
+import kraftaudit.replay.copy.EpochSpan;
+import kraftaudit.replay.copy.HeldOffsets;
+
+/** Copies whose committed records fit into one log. */
+final class Side {
+    private final List<CommittedLog> logs = new ArrayList<>();
+    /** The copy that has committed the most. Whatever contradicts this side contradicts that copy. */
+    private CommittedLog furthest;
+    /** Where it leaves the newest log, if a copy shows that. The tails of two restores can fit together, but differ in this. */
+    private OptionalLong fork;
+
+    private Side(CommittedLog first, OptionalLong fork) {
+        this.fork = fork;
+        furthest = first;
+        logs.add(first);
+    }
+
+    /** Goes through the copies by time, and begins a new side with each that fits none. The side that wrote last comes last. */
+    static List<Side> sort(List<CommittedLog> all) {
+        List<Side> sides = new ArrayList<>();
+        List<CommittedLog> byTime = all.stream().sorted(Comparator.comparingLong(CommittedLog::lastTime)).toList();
+        Optional<HeldOffsets> newest = byTime.stream().reduce((earlier, later) -> later).map(CommittedLog::branch);
+        for (CommittedLog log : byTime) {
+            OptionalLong fork = log.forkFrom(newest.orElseThrow());
+            sides.stream().filter(side -> side.furthest.against(log) == CommittedLog.Contradiction.NONE)
+                .filter(side -> fork.isEmpty() || side.fork.isEmpty() || side.fork.equals(fork))
+                .max(Comparator.<Side, Boolean>comparing(side -> side.furthest.history() == log.history()
+                    && side.furthest.overlaps(log)).thenComparing(side -> side.sharesDiskWith(log))
+                    .thenComparingLong(Side::lastTime))
+                .ifPresentOrElse(side -> side.add(log, fork), () -> sides.add(new Side(log, fork)));
+        }
+        sides.sort(Comparator.comparingLong(Side::lastTime));
+        return sides;
+    }
+
+    private void add(CommittedLog log, OptionalLong ownFork) {
+        fork = ownFork.isPresent() ? ownFork : fork;
+        logs.add(log);
+        if (!log.spans().isEmpty() && log.end() >= furthest.end() || furthest.spans().isEmpty()) {
+            furthest = log;
+        }
+    }
+
+    private boolean sharesDiskWith(CommittedLog log) {
+        return dynamicVoters(furthest).anyMatch(voter -> dynamicVoters(log).anyMatch(voter::sameVoter));
+    }
+
+    private static Stream<Voter> dynamicVoters(CommittedLog log) {
+        return log.copy().state().voters().at(log.end() - 1).value().stream().flatMap(set -> set.voters().stream());
+    }
+
+    List<CommittedLog> logs() {
+        return Collections.unmodifiableList(logs);
+    }
+
+    CommittedLog furthest() {
+        return furthest;
+    }
+
+    long lastTime() {
+        return furthest.lastTime();
+    }
+
+    Stream<EpochSpan> spans() {
+        return logs.stream().flatMap(log -> log.spans().stream());
+    }
+
+    /** The strongest contradiction between a log and any of these. */
+    CommittedLog.Contradiction against(CommittedLog other) {
+        return logs.stream().map(other::against).max(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    /** The nodes that hold one of its records from an offset on, or have elected one of their leaders. */
+    Set<Integer> nodesFrom(long offset) {
+        Stream<Integer> holders = logs.stream().filter(log -> log.held().endOffset() > offset)
+            .flatMap(log -> log.copy().id().nodeId().stream().boxed());
+        Stream<Integer> electors = spans().filter(span -> span.startOffset() >= offset)
+            .flatMap(span -> span.leaderChange().stream()).flatMap(election -> election.grantingVoters().stream())
+            .map(VoterKey::id);
+        return Stream.concat(holders, electors).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The controllers that voted for the leader whose epoch begins at an offset; empty if none begins there. */
+    List<Integer> electorsAt(long offset) {
+        return spans().filter(span -> span.startOffset() == offset).flatMap(span -> span.leaderChange().stream())
+            .flatMap(election -> election.grantingVoters().stream()).map(VoterKey::id).toList();
+    }
+
+    /** The addresses with which its controllers last registered. */
+    Map<Integer, List<Endpoint>> addresses() {
+        Map<Integer, List<Endpoint>> byNode = new HashMap<>();
+        registrations().filter(Event.RegisterController.class::isInstance).map(Event.RegisterController.class::cast)
+            .forEach(registered -> byNode.put(registered.controllerId(), registered.endpoints()));
+        return byNode;
+    }
+
+    boolean hasBroker(int node) {
+        return registrations().anyMatch(event -> event instanceof Event.RegisterBroker broker && broker.brokerId() == node);
+    }
+
+    private Stream<Event> registrations() {
+        DirectoryScan files = furthest.copy().scan();
+        return Stream.concat(files.checkpoints().stream(), files.segments().stream()).flatMap(scan -> scan.events().stream());
+    }
+}
