@@ -70,7 +70,7 @@ public final class CollectedQuarter {
         return collected;
     }
 
-    private static double seconds(String... command) throws IOException, InterruptedException {
+    static double seconds(String... command) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO().redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.environment().put("JDK_JAVA_OPTIONS", "-Xmx1g");
         long begun = System.nanoTime();

@@ -15,7 +15,10 @@ final class Cluster {
 
     final World world;
     final Random random;
-    final Truth truth = new Truth();
+    /** A restore or a wipe replaces it, because Raft's guarantees then begin again. */
+    Truth truth = new Truth();
+    /** How far all clocks have been moved. */
+    long clockShift;
     final List<Node> nodes = new ArrayList<>();
     final List<Message.InFlight> network = new ArrayList<>();
     /** The static configuration. */
@@ -122,7 +125,7 @@ final class Cluster {
 
     /** The time of this step in milliseconds since 1970. */
     long time() {
-        return timeOf(step);
+        return timeOf(step) + clockShift;
     }
 
     /** The time at the end of a step. */

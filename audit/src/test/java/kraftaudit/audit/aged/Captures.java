@@ -103,7 +103,7 @@ final class Captures {
         return shown ? FAULT_SHOWN : FAULT_HIDDEN;
     }
 
-    private static void copy(Path from, Path to, boolean withDeleted) throws IOException {
+    static void copy(Path from, Path to, boolean withDeleted) throws IOException {
         File[] children = from.toFile().listFiles();
         if (children != null) {
             for (File child : children) {

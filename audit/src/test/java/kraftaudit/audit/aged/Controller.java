@@ -53,7 +53,8 @@ final class Controller {
         if (!runTool(command)) {
             throw new IOException("could not format " + home);
         }
-        disk = Uuid.fromString(Utils.loadProps(data().resolve("meta.properties").toString()).getProperty("directory.id"));
+        disk = Uuid.fromString(Utils.loadProps(data().resolve("meta.properties").toString())
+            .getProperty("directory.id", Uuid.ZERO_UUID.toString()));
     }
 
     boolean runTool(List<String> command) throws IOException, InterruptedException {

@@ -96,7 +96,8 @@ record LiveQuorum(String clusterId, Collection<Controller> nodes) {
 
     private static Optional<State> describe(Controller node) {
         AbstractRequest request = new DescribeQuorumRequest.Builder(
-            DescribeQuorumRequest.singletonRequest(new TopicPartition("__cluster_metadata", 0))).build((short) 2);
+            DescribeQuorumRequest.singletonRequest(new TopicPartition("__cluster_metadata", 0)))
+            .build((short) (node.release.startsWith("3.6") ? 1 : 2));
         return ask(node, request).map(DescribeQuorumResponseData.class::cast).filter(answer -> answer.errorCode() == 0)
             .map(answer -> answer.topics().get(0).partitions().get(0)).filter(partition -> partition.errorCode() == 0)
             .map(partition -> new State(node, partition));
