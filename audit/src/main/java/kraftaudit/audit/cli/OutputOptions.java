@@ -23,7 +23,8 @@ final class OutputOptions {
         OutputOptions output();
     }
 
-    @Option(names = "--csv-raw", description = "CSV: leave text as it is, even if a spreadsheet would take it for a formula")
+    @Option(names = "--csv-raw", description = "CSV: leave text as it is, even if a spreadsheet would take it for a formula "
+        + "or split it at a semicolon")
     private boolean csvRaw;
 
     @Option(names = "--color", paramLabel = "WHEN", defaultValue = "auto",

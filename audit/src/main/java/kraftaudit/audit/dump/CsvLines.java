@@ -41,7 +41,8 @@ final class CsvLines extends Lines {
         String name = entered.name();
         boolean formula = !options.csvRaw() && !name.isEmpty() && "=+-@\t\r".indexOf(name.charAt(0)) >= 0;
         String cell = formula ? "'" + Escape.text(name) : Escape.text(name);
-        boolean quoted = cell.chars().anyMatch(c -> c == '"' || c == ',' || c < 0x20) || cell.startsWith(" ");
+        boolean quoted = cell.chars().anyMatch(c -> c == '"' || c == ',' || c < 0x20) || cell.startsWith(" ")
+            || !options.csvRaw() && cell.contains(";");
         file = ((quoted ? '"' + cell.replace("\"", "\"\"") + '"' : cell) + ",").getBytes(StandardCharsets.UTF_8);
     }
 

@@ -14,7 +14,8 @@ import org.apache.commons.csv.QuoteMode;
 
 /**
  * CSV as in RFC 4180, with a header row and CRLF. Text that a spreadsheet would take for a formula gets a leading {@code '};
- * numbers never do. Control characters are escaped, as in every other format.
+ * numbers never do. Control characters are escaped, as in every other format. A cell with a semicolon is quoted, because
+ * LibreOffice splits there by default.
  */
 public final class Cells {
     private static final CSVFormat QUOTED = CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).get();
@@ -29,7 +30,7 @@ public final class Cells {
     private List<Object> row = new ArrayList<>();
     private boolean quotesLists;
 
-    /** @param raw whether formulas stay as they are, without the leading {@code '} */
+    /** @param raw whether formulas stay as they are, without the leading {@code '}, and lists without quotes */
     public Cells(boolean raw, List<String> header) {
         this(raw, header, Optional.empty());
     }
@@ -43,6 +44,7 @@ public final class Cells {
         List<String> header = Stream.concat(columns.stream(), capture.stream().map(c -> "capture")).toList();
         this.capture = capture;
         this.raw = raw;
+        quotesLists = !raw;
         this.columns = header.size();
         Optional<OldNames.Renamed> renamed = OldNames.column(header).filter(column -> !header.contains(column.old()));
         this.repeated = renamed.map(column -> header.indexOf(column.name()));
@@ -54,7 +56,7 @@ public final class Cells {
         }
     }
 
-    /** Also quotes the cells with a semicolon, at which LibreOffice splits by default. */
+    /** Quotes the cells with a semicolon even in a raw table. */
     public Cells quotingLists() {
         quotesLists = true;
         return this;

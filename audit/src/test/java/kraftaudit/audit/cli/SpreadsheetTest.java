@@ -1,0 +1,52 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.written.Samples;
+import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** LibreOffice splits at commas, semicolons and tabs by default, except within quotes. */
+class SpreadsheetTest {
+    private static final String SAMPLE = Samples.folder("lost-voter-change").toString();
+
+    private static boolean shifts(String csv) {
+        String unquoted = csv.replaceAll("\"[^\"]*\"", "");
+        return unquoted.contains(";") || unquoted.contains("\t");
+    }
+
+    private static Ran run(String command, String sample) {
+        return Ran.run(Stream.concat(Stream.of(command.split(" ")), Stream.of("--format=csv", sample)).toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"voters", "voters --table", "voters --changes"})
+    void listsAreQuotedAndKeepTheirValues(String command) throws Exception {
+        Ran usual = run(command, SAMPLE);
+        Ran raw = run(command + " --csv-raw", SAMPLE);
+        assertFalse(shifts(usual.out()), usual.out());
+        assertTrue(shifts(raw.out()), raw.out());
+        assertEquals(raw.csv().stream().map(CSVRecord::toMap).toList(), usual.csv().stream().map(CSVRecord::toMap).toList());
+    }
+
+    @Test
+    void noTableOfACaseFolderShifts(@TempDir Path folder) throws Exception {
+        Ran.run("audit", "--output", folder.resolve("case").toString(), SAMPLE);
+        try (Stream<Path> files = Files.list(folder.resolve("case"))) {
+            List<Path> tables = files.filter(file -> file.toString().endsWith(".csv")).toList();
+            assertTrue(tables.size() > 10, tables::toString);
+            for (Path table : tables) {
+                assertFalse(shifts(Files.readString(table)), table::toString);
+            }
+        }
+    }
+}
