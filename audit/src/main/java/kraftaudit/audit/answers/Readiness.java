@@ -87,7 +87,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
         return new NodeAnswer(CHECK, asCheck().answer(), switch (state) {
             case NOT_NEEDED -> whyNotNeeded(CheckedLog.undated(report)) + "; " + ClusterIdWords.agreement(report.analysis());
             case RECORDED -> report.cluster().clusterIds().isEmpty() ? reason : "the cluster id is recorded as KIP-1262 requires";
-            case BROKEN -> ClusterIdWords.reason(CheckedLog.undated(report)).orElse(reason);
+            case BROKEN -> ClusterIdWords.whereItFails(CheckedLog.undated(report)).orElse(reason);
             case UNKNOWN -> reason;
         });
     }

@@ -2,19 +2,21 @@ package kraftaudit.audit.compliance;
 
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.English;
+import kraftaudit.audit.Family;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.ClusterIdSentences;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.clusterid.ClusterIdProblem;
 import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.clusterid.ClusterIdSpans;
-import kraftaudit.replay.clusterid.UnnamedVoters;
 
 /** The control {@code cluster-id-recorded}, which folds the cluster id check of the rows. */
 final class ClusterIdRecorded implements PeriodControl {
@@ -36,7 +38,19 @@ final class ClusterIdRecorded implements PeriodControl {
     }
 
     private static Judgement failure(QuorumRow row) {
-        return Judgement.fail(reason(row), RuleControls.AUDIT);
+        return row.facts().flatMap(QuorumRow.Facts::problem).filter(problem -> row.facts().get().check().fails())
+            .map(ClusterIdRecorded::judgement).orElseGet(() -> Judgement.fail(
+                ClusterIdWords.sentence(RuleId.of(row.brokenRules(Family.M).get(0))), RuleControls.AUDIT));
+    }
+
+    static Judgement judgement(ClusterIdProblem problem) {
+        String sentence = ClusterIdSentences.sentence(problem);
+        String step = ClusterIdSentences.step(problem);
+        return switch (problem.kind()) {
+            case UNSETTLED -> Judgement.incomplete(sentence, NextStep.of(step, "--profile", "none"));
+            case NOT_COMPARED -> Judgement.incomplete(sentence, NextStep.of(step));
+            default -> Judgement.fail(sentence, NextStep.of(step));
+        };
     }
 
     private static String reason(QuorumRow row) {
@@ -55,16 +69,13 @@ final class ClusterIdRecorded implements PeriodControl {
             case PASS -> Judgement.supportedBy("the recorded id " + facts.clusterId().orElseThrow() + " and meta.properties");
             case NOT_APPLICABLE -> Judgement.notApplicable("No record is needed " + ClusterIdWords.whereNotNeeded(facts) + ".");
             case FAIL -> failure(stretch);
-            case UNDECIDED -> Judgement.incomplete(reason(stretch), step(facts));
+            case UNDECIDED -> facts.problem().map(ClusterIdRecorded::judgement)
+                .orElseGet(() -> Judgement.incomplete(reason(stretch), stepWithoutLevel()));
         };
         return judgement.during(Extent.of(stretch));
     }
 
-    private NextStep step(QuorumRow.Facts facts) {
-        if (facts.clusterId().isPresent()) {
-            List<String> unnamed = UnnamedVoters.of(cluster).stream().map(copy -> copy.id().name()).toList();
-            return MissingEvidence.addClusterId(unnamed.isEmpty() ? "each controller" : English.and(unnamed));
-        }
+    private NextStep stepWithoutLevel() {
         if (ClusterIdRequirement.isRecordedIn(cluster)) {
             return MissingEvidence.ADD_OLDER_COPY;
         }

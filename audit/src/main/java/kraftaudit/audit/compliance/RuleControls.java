@@ -21,6 +21,8 @@ import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.meaning.Subject;
 import kraftaudit.audit.quorum.BreakFindings;
 import kraftaudit.audit.quorum.Extent;
+import kraftaudit.audit.quorum.rows.ClusterIdSentences;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.rules.Rules;
 
 /** Applies the findings of the rules to their controls. */
@@ -59,7 +61,8 @@ final class RuleControls {
             .filter(finding -> !FilesIntact.isAboutEnd(finding, report.cluster()))
             // BreakRulings knows when each break happened.
             .filter(finding -> !BreakFindings.isAboutBreak(finding))
-            .map(finding -> judgement(finding).during(extents.of(finding)));
+            .map(finding -> ClusterIdSentences.problemOf(finding, report).map(ClusterIdRecorded::judgement)
+                .orElseGet(() -> judgement(finding)).shownBy(evidence(finding)).during(extents.of(finding)));
         Stream<Ruling> defects = Stream.concat(report.outcomes().stream(), capture.shared().stream())
             .filter(one -> belongs.test(one.rule()) && one.outcome() instanceof Outcome.Undecided open && open.defect())
             .map(failed -> Judgement.incomplete("Rule " + failed.rule().id() + " could not be applied, because of a bug in "
@@ -92,7 +95,7 @@ final class RuleControls {
             step = FilesIntact.copyAgain(copy);
         }
         String details = unread.orElseGet(() -> sentence(finding, subject));
-        return (fails(finding) ? Judgement.fail(details, step) : Judgement.incomplete(details, step)).shownBy(evidence(finding));
+        return fails(finding) ? Judgement.fail(details, step) : Judgement.incomplete(details, step);
     }
 
     private static boolean lacksPart(Finding finding) {
@@ -107,6 +110,9 @@ final class RuleControls {
         }
         if (RuleId.C12.is(finding.ruleId())) {
             return "The disk" + copy + " was formatted with other initial voters or directory ids than the rest of the quorum.";
+        }
+        if (subject == Subject.CLUSTER_ID && fails(finding) && !RuleId.M16.is(finding.ruleId())) {
+            return ClusterIdWords.sentence(RuleId.of(finding.ruleId()));
         }
         String written = When.text(" from ", finding.where().timestamp().orElse(-1));
         String what = switch (subject) {

@@ -15,11 +15,15 @@ import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.MemberAdvice;
+import kraftaudit.audit.quorum.rows.ClusterIdSentences;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.clusterid.ClusterIdProblem;
 
 /** What it means for an operator that a rule about the quorum or the cluster id is broken: what happened, why, and what to do. */
 final class QuorumFaults {
     private static final String CHECK_FAILS = "The cluster id check fails: ";
+    private static final String VOTER_WITHOUT_ID = "The versions of KIP-1262 differ about a voter without the id. In one, it "
+        + "does not start. In another, it may lead and write the record.";
     private static final String NOT_KAFKA = "Kafka does not write such a record by itself.";
 
     private QuorumFaults() {
@@ -87,12 +91,11 @@ final class QuorumFaults {
     private static Assessment over(Scene scene, long corrected) {
         Finding finding = scene.finding();
         boolean ofClusterId = RuleId.M10.is(finding.ruleId());
-        String summary = ofClusterId ? CHECK_FAILS + "the cluster id was recorded late, at metadata offset " + corrected
-            + " instead of " + scene.place() + "."
+        String summary = ofClusterId ? ofClusterId(scene).what()
             : ofElections(scene).what() + " That is corrected in the last list, at offset " + corrected + ".";
         Assessment over = Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), summary)
             .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(scene.evidence());
-        return ofClusterId ? over.because(proviso(scene)).needs(checkBuild(scene)) : over;
+        return ofClusterId ? over.because(proviso(scene)).needs(ofClusterId(scene).steps()) : over;
     }
 
     private static Assessment observerIsAhead(Scene scene) {
@@ -265,7 +268,23 @@ final class QuorumFaults {
             + "`kraft-audit explain profile`). If your build should write this record, report a bug to its maintainers.");
     }
 
+    private static Fault ofProblem(Scene scene, ClusterIdProblem problem) {
+        String step = ClusterIdSentences.step(problem);
+        String sentence = ClusterIdSentences.sentence(problem);
+        if (problem.kind() == ClusterIdProblem.Kind.NOT_COMPARED) {
+            return new Fault(sentence, VOTER_WITHOUT_ID, Action.of(Type.FOLLOW_UP, scene.node(), step));
+        }
+        return new Fault(sentence, String.join(" ", proviso(scene)),
+            problem.kind() == ClusterIdProblem.Kind.OTHER_ON_NODE ? scene.hold(step) : Action.of(Type.FOLLOW_UP, step));
+    }
+
+    /** A finding that no high watermark shows, such as one about a checkpoint, is worded by its rule. */
     private static Fault ofClusterId(Scene scene) {
+        Optional<ClusterIdProblem> problem = scene.cluster()
+            .flatMap(report -> ClusterIdSentences.problemOf(scene.finding(), report));
+        if (problem.isPresent()) {
+            return ofProblem(scene, problem.get());
+        }
         Action build = checkBuild(scene);
         Action keepId = Action.of(Type.FOLLOW_UP, "Keep cluster.id in the meta.properties of " + scene.votersName() + ". "
             + "Without the cluster id record, a node cannot learn the id from the quorum, so a new one has to be given it.");
@@ -284,9 +303,8 @@ final class QuorumFaults {
             case M14 -> checkFails(scene, scene.concernedName() + " and the metadata log have different cluster ids.", "",
                 scene.hold("Do not start the node until you know which cluster its directory belongs to. If it belongs to this "
                     + "cluster, back up meta.properties and correct cluster.id there. Otherwise do not edit that file."));
-            case M15 -> checkFails(scene, scene.nodeName() + " is a voter, but its meta.properties has no cluster.id.",
-                "The versions of KIP-1262 differ here. In one, a controller that can lead does not start without the id. In "
-                    + "another, it may lead and write the record.",
+            case M15 -> new Fault("The meta.properties of " + scene.nodeName() + ", which is a voter, has no cluster.id.",
+                VOTER_WITHOUT_ID,
                 Action.of(Type.FOLLOW_UP, scene.node(), "Back up meta.properties, and add the line "
                     + "cluster.id= with the id that the metadata log has recorded. Do not format the directory.")
                     .tool("state", "--kind cluster"));

@@ -118,6 +118,15 @@ public final class ClusterIdSpans {
         return new InForce(level.value(), required, id, check(required, offset), exemption);
     }
 
+    public Optional<ClusterIdProblem> problemAt(long highWatermark) {
+        return ClusterIdProblem.at(highWatermark, this, cluster, branch.held().endOffset());
+    }
+
+    /** Every id that was recorded below a high watermark. */
+    List<String> idsUpTo(long highWatermark) {
+        return ids.within(-1, highWatermark).stream().flatMap(step -> step.value().stream()).toList();
+    }
+
     private Optional<Exemption> exemption(long offset) {
         if (requirement.firstLevel() == ClusterIdRequirement.NO_LEVEL) {
             return Optional.of(Exemption.OPERATOR);

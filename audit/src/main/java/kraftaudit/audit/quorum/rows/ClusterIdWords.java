@@ -11,6 +11,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.ClusterIdCheck.Result;
 import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.clusterid.Exemption;
@@ -37,6 +38,12 @@ public final class ClusterIdWords {
         List<String> rules = brokenRules(table);
         return (rules.isEmpty() ? "" : "see " + English.and(rules) + "; ") + reason(table).orElseThrow()
             + (isProvisional(table) ? " (provisional)" : "");
+    }
+
+    /** Where the check fails, for a screen whose diagnosis says why. */
+    public static Optional<String> whereItFails(CheckedLog table) {
+        boolean inRows = table.rows().stream().flatMap(row -> row.facts().stream()).anyMatch(facts -> facts.check().fails());
+        return inRows ? Optional.of("at " + where(table, Result.FAIL)) : reason(table);
     }
 
     /** Why the check is undecided at the end of the log. */
@@ -160,17 +167,17 @@ public final class ClusterIdWords {
     /** Why the check fails or is undecided in a row. */
     public static Optional<String> why(QuorumRow row) {
         QuorumRow.Facts facts = row.facts().orElseThrow();
-        String notShown = facts.clusterId().isPresent() ? UnnamedVoters.WHY_UNDECIDED : NOT_SHOWN;
-        return switch (facts.check()) {
-            case MISSING -> Optional.of("the metadata.version requires a cluster id record, and there is none");
-            case DIFFERS -> Optional.of("the recorded cluster id differs from that of a node or of an earlier record");
-            case PREMATURE -> Optional.of(whyBroken(RuleId.M13));
-            case UNKNOWN -> Optional.of(!facts.mayBeRequired() ? notShown
-                : Profiles.whyUndecided(facts.profile(), facts.level().orElseThrow()));
-            case RECORDED -> Optional.of("there is no meta.properties to compare the recorded cluster id with");
-            case NOT_REQUIRED, MATCHES -> row.brokenRules(Family.M).stream().findFirst().map(RuleId::of)
-                .map(ClusterIdWords::whyBroken);
-        };
+        if (facts.check() == ClusterIdCheck.UNKNOWN && facts.clusterId().isEmpty()) {
+            return Optional.of(facts.mayBeRequired() ? Profiles.whyUndecided(facts.profile(), facts.level().orElseThrow())
+                : NOT_SHOWN);
+        }
+        return facts.problem().map(ClusterIdSentences::why)
+            .or(() -> row.brokenRules(Family.M).stream().findFirst().map(RuleId::of).map(ClusterIdWords::whyBroken));
+    }
+
+    /** For a rule that fails the check although the log has the right id in force, such as one about a checkpoint. */
+    public static String sentence(RuleId rule) {
+        return "The cluster id check fails: " + whyBroken(rule) + ".";
     }
 
     private static String whyBroken(RuleId rule) {

@@ -12,6 +12,7 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.clusterid.ClusterIdProblem;
 import kraftaudit.replay.clusterid.Exemption;
 import kraftaudit.replay.traces.StaticList;
 
@@ -48,7 +49,7 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
      * @param profile   the numbers that the check assumes
      */
     public record Facts(VoterAnswer voters, Optional<Integer> level, Optional<Boolean> required, Optional<String> clusterId,
-        ClusterIdCheck check, Profile profile, Optional<Exemption> exemption) {
+        ClusterIdCheck check, Profile profile, Optional<Exemption> exemption, Optional<ClusterIdProblem> problem) {
         /** Whether the check is undecided because it is not settled which level requires the record. */
         boolean mayBeRequired() {
             return level.isPresent() && required.isEmpty() && clusterId.isEmpty();

@@ -154,7 +154,7 @@ public final class QuorumRows {
     private Facts facts(VoterAnswer answer, long highWatermark) {
         ClusterIdSpans.InForce then = clusterIdsAt(highWatermark).at(highWatermark);
         return new Facts(answer, then.level(), then.required(), then.id(), then.check(), report.analysis().profile(),
-            then.exemption());
+            then.exemption(), clusterIdsAt(highWatermark).problemAt(highWatermark));
     }
 
     private long begins(QuorumRow row) throws IOException {

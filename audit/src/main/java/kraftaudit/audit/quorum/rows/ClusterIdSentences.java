@@ -1,0 +1,86 @@
+package kraftaudit.audit.quorum.rows;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.English;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.MetadataVersions;
+import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.clusterid.ClusterIdProblem;
+
+/** The one sentence and the one next step for each problem of the cluster id check. */
+public final class ClusterIdSentences {
+    private static final Map<RuleId, Set<ClusterIdProblem.Kind>> KINDS = Map.of(
+        RuleId.M10, Set.of(ClusterIdProblem.Kind.MISSING, ClusterIdProblem.Kind.LATE),
+        RuleId.M12, Set.of(ClusterIdProblem.Kind.SECOND_ID),
+        RuleId.M13, Set.of(ClusterIdProblem.Kind.PREMATURE),
+        RuleId.M14, Set.of(ClusterIdProblem.Kind.OTHER_ON_NODE),
+        RuleId.M15, Set.of(ClusterIdProblem.Kind.NOT_COMPARED));
+
+    private ClusterIdSentences() {
+    }
+
+    /** The problem that a finding reports. One about a checkpoint or a lost record may have none. */
+    public static Optional<ClusterIdProblem> problemOf(Finding finding, ClusterReport report) {
+        Set<ClusterIdProblem.Kind> kinds = KINDS.get(RuleId.of(finding.ruleId()));
+        if (kinds == null) {
+            return Optional.empty();
+        }
+        return CheckedLog.undated(report).rows().stream().flatMap(row -> row.facts().flatMap(QuorumRow.Facts::problem).stream())
+            .filter(problem -> kinds.contains(problem.kind()) && problem.last() > finding.where().offset().orElse(-1))
+            .findFirst();
+    }
+
+    public static String sentence(ClusterIdProblem problem) {
+        boolean isUndecided = problem.kind() == ClusterIdProblem.Kind.NOT_COMPARED
+            || problem.kind() == ClusterIdProblem.Kind.UNSETTLED;
+        return "The cluster id check " + (isUndecided ? "is undecided " : "fails ") + where(problem) + ": " + why(problem) + ".";
+    }
+
+    public static String where(ClusterIdProblem problem) {
+        return "at high watermark" + (problem.first() == problem.last() ? " " : "s ")
+            + Names.range(problem.first(), problem.last());
+    }
+
+    static String why(ClusterIdProblem problem) {
+        String level = problem.level().map(known -> "metadata.version " + MetadataVersions.shown(known))
+            .orElse("an unknown metadata.version");
+        String id = problem.id().orElse("");
+        String records = "the log records the id " + id + " at " + level;
+        String copies = Names.some(problem.copies().stream());
+        return switch (problem.kind()) {
+            case MISSING -> level + " requires a cluster id record, and there is none";
+            case LATE -> level + " requires a cluster id record, and the id " + id + " was recorded late";
+            case PREMATURE -> "the id " + id + " was recorded " + (problem.level().isPresent()
+                ? "at " + level + ", which does not support the record" : "before any metadata.version");
+            case SECOND_ID -> records + ", but an earlier record has " + English.and(problem.otherIds());
+            case OTHER_ON_NODE -> records + ", but the meta.properties of " + copies + " has " + English.and(problem.otherIds());
+            case NOT_COMPARED -> records + (problem.copies().isEmpty() ? ", but there is no meta.properties to compare it with"
+                : ", but " + copies + Names.verb(problem.copies().size(), "has", "have") + " no readable cluster.id");
+            case UNSETTLED -> "there is no cluster id record, and KIP-1262 has not settled whether " + level + " requires one";
+        };
+    }
+
+    public static String step(ClusterIdProblem problem) {
+        String copies = problem.copies().isEmpty() ? "each controller" : Names.some(problem.copies().stream());
+        return switch (problem.kind()) {
+            case MISSING -> "Keep cluster.id in the meta.properties of every node, because no node can learn it from this log. "
+                + "If your build of Kafka should write the record, report a bug to its maintainers. If it writes the record "
+                + "under another key, see `kraft-audit explain profile`.";
+            case LATE, PREMATURE -> "No node needs a repair. Report to the maintainers of your build of Kafka that it did not "
+                + "write the record together with the metadata.version that supports it.";
+            case SECOND_ID -> "Compare both ids with cluster.id in the meta.properties of every node before you restart one, "
+                + "and report the second record to the maintainers of your build of Kafka.";
+            case OTHER_ON_NODE -> "Do not start " + copies + " until you know which cluster the directory belongs to. If it "
+                + "belongs to this cluster, back up meta.properties and correct cluster.id there. Otherwise do not edit that "
+                + "file.";
+            case NOT_COMPARED -> "Copy the meta.properties of " + copies + " again. If a voter's file has no cluster.id, back it "
+                + "up and add the line cluster.id=" + problem.id().orElseThrow() + ". Do not format the directory.";
+            case UNSETTLED -> "If this Kafka does not implement KIP-1262, state that with --profile none. If it does, add "
+                + "--profile kip-1262.";
+        };
+    }
+}
