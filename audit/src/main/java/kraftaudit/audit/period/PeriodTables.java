@@ -27,6 +27,7 @@ import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.PeriodSection;
 import kraftaudit.audit.report.VotersCsv;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -138,7 +139,7 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
     }
 
     public String voters() {
-        return VotersCsv.during(capture.analyses(), accounts.stream().map(PeriodAccount::offsets).toList(), csvRaw);
+        return VotersCsv.during(Rules.checkClusterIds(capture), accounts.stream().map(PeriodAccount::offsets).toList(), csvRaw);
     }
 
     /** The state at the last moment of the period that the copies cover. */

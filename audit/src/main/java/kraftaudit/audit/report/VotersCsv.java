@@ -6,17 +6,21 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.AskedFor;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
@@ -25,7 +29,7 @@ import kraftaudit.replay.copy.Cause;
 public final class VotersCsv {
     public static final List<String> HEADER = List.of("cluster_id", "high_watermark_from", "high_watermark_to", "status", "proof",
         "source", "voters_offset", "voters_epoch", "voters_timestamp", "kraft_version", "voter_id", "directory_id", "endpoints",
-        "copies", "replicas", "proven_to", "outcome", "generation");
+        "copies", "replicas", "proven_to", "outcome", "generation", "cluster_id_check");
 
     private VotersCsv() {
     }
@@ -38,7 +42,7 @@ public final class VotersCsv {
     /** The same, with a high watermark for each branch. */
     public static String render(CaptureInput input, Function<Branch, OptionalLong> at, boolean raw) {
         Cells cells = new Cells(raw, HEADER);
-        input.clusters().forEach(cluster -> rows(cells, input.analysis(cluster), at, span -> true, AskedFor.ALL));
+        Rules.checkClusterIds(input).forEach(report -> rows(cells, report, at, span -> true, AskedFor.ALL));
         return cells.toString();
     }
 
@@ -46,24 +50,25 @@ public final class VotersCsv {
     @SuppressWarnings("exports")
     public static String asked(CaptureInput input, AskedFor asked, boolean raw) {
         Cells cells = new Cells(raw, HEADER);
-        for (CaptureHistory cluster : input.clusters()) {
+        for (ClusterReport report : Rules.checkClusterIds(input)) {
             if (asked.isBeyondRows()) {
-                cells.text(Words.clusterId(cluster)).empty(4).text(VoterSource.UNKNOWN.name()).empty(10)
-                    .text(Standing.NOT_EXAMINED.word()).empty(1).end();
+                cells.text(Words.clusterId(report.cluster())).empty(4).text(VoterSource.UNKNOWN.name()).empty(10)
+                    .text(Standing.NOT_EXAMINED.word()).empty(2).end();
             }
-            rows(cells, input.analysis(cluster), asked::on, span -> true, asked);
+            rows(cells, report, asked::on, span -> true, asked);
         }
         return cells.toString();
     }
 
-    /** The spans that overlap a period of each cluster. */
+    /** The spans that overlap a period of each cluster. No rules are applied, so the cluster id check is empty. */
     public static String render(List<CaptureHistory> clusters, List<Period> periods, boolean raw) {
         return during(clusters.stream().map(cluster -> new Analysis(cluster, Schemas.builtIn(), Profiles.builtIn().get(0)))
+            .map(analysis -> new ClusterReport(analysis.cluster(), List.of(), List.of(), PartitionLeaders.UNKNOWN, analysis))
             .toList(), periods, raw);
     }
 
-    /** The same for histories that were loaded with their generations. */
-    public static String during(List<Analysis> clusters, List<Period> periods, boolean raw) {
+    /** The same for histories that were loaded with their generations, and checked. */
+    public static String during(List<ClusterReport> clusters, List<Period> periods, boolean raw) {
         Cells cells = new Cells(raw, HEADER);
         for (int i = 0; i < clusters.size(); i++) {
             Period period = periods.get(i);
@@ -73,35 +78,39 @@ public final class VotersCsv {
         return cells.toString();
     }
 
-    private static void rows(Cells cells, Analysis analysis, Function<Branch, OptionalLong> at,
+    private static void rows(Cells cells, ClusterReport report, Function<Branch, OptionalLong> at,
         Predicate<VoterSpan> wanted, AskedFor asked) {
-        CaptureHistory cluster = analysis.cluster();
+        CaptureHistory cluster = report.cluster();
         for (Branch branch : cluster.branches()) {
             Watermarks watermarks = new Watermarks(cluster, branch);
+            SpanChecks checks = new SpanChecks(report, branch);
             for (VoterSpan span : watermarks.rows(at.apply(branch)).stream().filter(wanted).toList()) {
                 long highWatermark = at.apply(branch).orElse(span.from());
                 boolean examined = span.voters().isPresent() || branch.held().epochAt(Math.max(0, highWatermark - 1)).isPresent();
                 Standing standing = examined ? asked.standing(watermarks.evenIfLost(highWatermark).orElseThrow())
                     : Standing.NOT_EXAMINED;
-                rows(cells, analysis, span, watermarks.reachedTo(span), standing.word());
+                boolean isLost = span.status().equals(Optional.of(Status.LOST));
+                String check = isLost ? "" : checks.between(highWatermark, at.apply(branch).orElse(span.to()));
+                rows(cells, report.analysis(), span, watermarks.reachedTo(span), standing.word(), check);
             }
         }
     }
 
-    private static void rows(Cells cells, Analysis analysis, VoterSpan span, OptionalLong provenTo, String outcome) {
+    private static void rows(Cells cells, Analysis analysis, VoterSpan span, OptionalLong provenTo, String outcome,
+        String check) {
         CaptureHistory cluster = analysis.cluster();
         int generation = Generations.numberAt(analysis, span.to());
         String copies = String.join(";", Words.inOrder(span.copies(), cluster));
         List<Voter> voters = span.voters().map(set -> set.voters()).orElse(List.of());
         if (voters.isEmpty()) {
             head(cells, Words.clusterId(cluster), span).empty(3).text(copies).text(copies).number(provenTo).text(outcome)
-                .number(generation).end();
+                .number(generation).text(check).end();
         }
         for (Voter voter : voters) {
             head(cells, Words.clusterId(cluster), span).number(voter.id())
                 .text(voter.directoryId().isZero() ? "" : voter.directoryId().toString())
                 .text(String.join(";", voter.endpoints().stream().map(Object::toString).toList()))
-                .text(copies).text(copies).number(provenTo).text(outcome).number(generation).end();
+                .text(copies).text(copies).number(provenTo).text(outcome).number(generation).text(check).end();
         }
     }
 

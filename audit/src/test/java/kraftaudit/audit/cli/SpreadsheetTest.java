@@ -13,6 +13,7 @@ import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** LibreOffice splits at commas, semicolons and tabs by default, except within quotes. */
@@ -48,5 +49,14 @@ class SpreadsheetTest {
                 assertFalse(shifts(Files.readString(table)), table::toString);
             }
         }
+    }
+
+    /** The level that needs the record is at offset 8, and the record at offset 11. */
+    @ParameterizedTest
+    @CsvSource({"voters, FAIL", "voters --at 8, NOT_APPLICABLE", "voters --at 9, FAIL", "voters --at 12, PASS"})
+    void theLastColumnOfTheVotersIsTheClusterIdCheck(String command, String result) throws Exception {
+        List<CSVRecord> rows = run(command, Samples.folder("made/later-batch").toString()).csv();
+        CSVRecord last = rows.get(rows.size() - 1);
+        assertEquals(List.of(result, result), List.of(last.get("cluster_id_check"), last.get(last.size() - 1)));
     }
 }

@@ -58,7 +58,7 @@ public final class QuorumRows {
     }
 
     /** The rows without their times, which only the files have. Lost records at the end of the branch have no row. */
-    List<QuorumRow> undated() {
+    public List<QuorumRow> undated() {
         List<QuorumRow> rows = new ArrayList<>();
         Watermarks watermarks = new Watermarks(cluster, branch);
         NavigableSet<Long> borders = borders();
