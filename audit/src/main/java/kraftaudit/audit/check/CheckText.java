@@ -71,7 +71,7 @@ public final class CheckText {
     private void evidence(Control control, Judgement judgement) {
         if (judgement.preventsPass() && !judgement.evidence().isEmpty() && shown.add(judgement.evidence())) {
             page.heading("Why \"" + control.title() + "\" did not pass");
-            judgement.evidence().forEach(source -> page.line(2, 4, "- " + source));
+            judgement.firstEvidence().forEach(source -> page.line(2, 4, "- " + source));
         }
     }
 

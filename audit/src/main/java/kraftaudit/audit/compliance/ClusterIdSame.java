@@ -11,7 +11,6 @@ import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
-import kraftaudit.audit.words.Names;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.CaptureHistory;
@@ -59,8 +58,8 @@ final class ClusterIdSame implements PeriodControl {
     /** No file shows since when a directory has had its id. */
     @Override
     public Ruling judge(QuorumRow stretch, HistoryCoverage period) {
-        String[] evidence = byId.entrySet().stream().map(same -> same.getKey() + " in the meta.properties of "
-            + Names.some(same.getValue().stream().map(CopyId::name))).toArray(String[]::new);
+        List<Source> evidence = byId.entrySet().stream().map(same -> new Source(same.getKey() + " in the meta.properties",
+            same.getValue().stream().map(CopyId::name).toList())).toList();
         if (byId.size() > 1) {
             NextStep step = hasSeveralClusters ? NextStep.of("If these are separate clusters, put each into a folder of its own "
                 + "and check them with --each. Otherwise, run `kraft-audit audit` on these copies.") : RuleControls.AUDIT;
@@ -70,7 +69,7 @@ final class ClusterIdSame implements PeriodControl {
         if (byId.isEmpty()) {
             return (unreadable.isEmpty() ? withoutId("any copy") : unreadable.get(0).judgement()).during(Extent.ALWAYS);
         }
-        return Judgement.supportedBy(evidence[0]).during(Extent.ALWAYS);
+        return Judgement.supportedBy(evidence.get(0)).during(Extent.ALWAYS);
     }
 
     @Override

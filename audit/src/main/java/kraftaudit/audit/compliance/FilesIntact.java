@@ -175,8 +175,8 @@ final class FilesIntact implements PeriodControl {
         if (stretch.facts().isEmpty()) {
             return Judgement.notApplicable("No copied file holds this period.").during(extent);
         }
-        return Judgement.supportedBy("the checksums in the files of " + Names.some(cluster.copies().stream()
-            .filter(copy -> filesIn(copy, extent) > 0).map(copy -> copy.id().name()))).during(extent);
+        return Judgement.supportedBy(new Source("the checksums in the files", cluster.copies().stream()
+            .filter(copy -> filesIn(copy, extent) > 0).map(copy -> copy.id().name()).toList())).during(extent);
     }
 
     private long filesIn(CopyHistory copy, Extent extent) {

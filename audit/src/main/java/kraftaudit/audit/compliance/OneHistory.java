@@ -50,9 +50,8 @@ final class OneHistory implements PeriodControl {
         long last = stretch.last().orElseThrow();
         long accepted = majority.reach() >= last ? last : tolerated(majority, answer.get());
         if (accepted >= last) {
-            String[] logs = majorities.copiesWith(majority.voters(), Math.min(last, majority.reach())).stream()
-                .map("the log of "::concat).toArray(String[]::new);
-            return Judgement.supportedBy(logs[0]).shownBy(logs).during(Extent.of(stretch));
+            List<String> copies = majorities.copiesWith(majority.voters(), Math.min(last, majority.reach()));
+            return Judgement.supportedBy(new Source("the metadata log", copies)).during(Extent.of(stretch));
         }
         long first = Math.max(stretch.first().orElseThrow(), accepted + 1);
         return withoutMajority(majority, answer.get(), recent(majority, answer.get(), last), period.last())

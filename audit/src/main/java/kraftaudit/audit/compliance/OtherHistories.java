@@ -3,6 +3,7 @@ package kraftaudit.audit.compliance;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import kraftaudit.audit.English;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
@@ -100,7 +101,7 @@ final class OtherHistories {
         boolean hasNodeTwice = analysis.copiesOfNodes().size() > analysis.nodes().size() || !analysis.neighbours().isEmpty();
         List<Integer> copied = hasNodeTwice ? Members.of(analysis).concerned(Concern.Type.TWIN) : List.of();
         return Stream.concat(copied.stream().map(node -> duplicate(node)
-            .shownBy("the copies " + Names.some(cluster.series().of(node).stream().map(copy -> copy.id().name())))
+            .shownBy("the copies " + English.and(cluster.series().of(node).stream().map(copy -> copy.id().name()).toList()))
             .during(Extent.from(secondAddress(node)))), registered);
     }
 

@@ -29,7 +29,6 @@ import kraftaudit.replay.CaptureHistory;
 
 /** Folds the rulings of a period into one reason for each control, and one for the verdict. */
 record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
-    private static final int MOST_SOURCES = 6;
     private static final int MOST_LISTED = 5;
 
     /** @param caveat what a PASS does not claim */
@@ -81,10 +80,10 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
             case FAIL, INCOMPLETE -> first.details()
                 + (others == 0 ? "" : " There" + Names.verb(others, "is ", "are ") + Names.count(others, "more reason") + ".");
         };
-        List<String> evidence = deciding.stream().flatMap(one -> one.evidence().isEmpty() && one.preventsPass()
-            && others > 0 ? Stream.of(one.details()) : one.evidence().stream()).distinct().toList();
+        List<Source> sources = Source.merged(deciding.stream().flatMap(one -> one.sources().isEmpty() && one.preventsPass()
+            && others > 0 ? Stream.of(Source.of(one.details())) : one.sources().stream()));
         return new Judgement(first.result(), Stream.concat(Stream.of(details), own.statements(rulings.period()).stream())
-            .collect(Collectors.joining(" ")), limited(evidence, MOST_SOURCES), first.next());
+            .collect(Collectors.joining(" ")), sources, first.next());
     }
 
     private static List<String> limited(List<String> all, int most) {

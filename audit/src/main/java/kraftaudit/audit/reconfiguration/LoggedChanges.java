@@ -18,10 +18,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.audit.reconfiguration.Attempt.Fate;
-import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -197,7 +197,7 @@ final class LoggedChanges {
         List<String> truncations = same.stream().flatMap(one -> one.truncated().stream()).map(line -> line.line().toString())
             .sorted().toList();
         String seen = "logged at " + best.line().line()
-            + (truncations.isEmpty() ? "" : "; truncated at " + Names.some(truncations.stream()));
+            + (truncations.isEmpty() ? "" : "; truncated at " + English.and(truncations.stream().distinct().toList()));
         if (best.line().mayBeForged()) {
             return new Fate(Outcome.UNDECIDED, "a client could have forged the line", seen);
         }

@@ -37,8 +37,9 @@ final class ControlsHtml {
                 + control.id() + ")").open("dl");
             page.inline("dt", "Criterion").open("dd").coded(control.criterion()).close("dd");
             page.inline("dt", "Result").element("dd", judgement.details());
-            for (int i = 0; i < judgement.evidence().size(); i++) {
-                page.inline("dt", i == 0 ? "Evidence" : "").element("dd", judgement.evidence().get(i));
+            List<String> evidence = judgement.firstEvidence();
+            for (int i = 0; i < evidence.size(); i++) {
+                page.inline("dt", i == 0 ? "Evidence" : "").element("dd", evidence.get(i));
             }
             page.inline("dt", judgement.preventsPass() ? "Remedy" : "Remedy if not met").open("dd")
                 .coded(judgement.next().map(NextStep::text).orElse(control.remedy())).close("dd").close("dl").close("div");

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVRecord;
@@ -58,5 +60,13 @@ class SpreadsheetTest {
         List<CSVRecord> rows = run(command, Samples.folder("made/later-batch").toString()).csv();
         CSVRecord last = rows.get(rows.size() - 1);
         assertEquals(List.of(result, result), List.of(last.get("cluster_id_check"), last.get(last.size() - 1)));
+    }
+
+    @Test
+    void anEvidenceCellNamesEveryCopyOnce() throws Exception {
+        Map<String, String> evidence = run("check", Samples.all().resolve("voter-changes.tar.xz").toString()).csv().stream()
+            .collect(Collectors.toMap(row -> row.get("control"), row -> row.get("evidence")));
+        assertEquals("the metadata log of node1, node2, node3 and node4", evidence.get("one-history"));
+        assertEquals("the checksums in the files of node1, node2, node3 and node4", evidence.get("files-intact"));
     }
 }
