@@ -37,7 +37,8 @@ public final class CoverageSentences {
         }
         List<String> sentences = new ArrayList<>();
         boolean startsLate = coverage.examined().get(0).first().orElse(0) > 0 && table.period().since().isEmpty();
-        sentences.add("The list covers " + period(coverage) + "."
+        String part = coverage.isComplete() ? "" : share(coverage) + " of ";
+        sentences.add("The list covers " + part + period(coverage) + "."
             + (startsLate ? " The older metadata log is not in the copies, so earlier changes may be missing." : ""));
         leftOut(coverage).ifPresent(sentences::add);
         Map<Boolean, List<QuorumRow>> isDecided = coverage.missing().stream()
@@ -52,6 +53,12 @@ public final class CoverageSentences {
         }
         textLogs(table, coverage.blindSpots()).ifPresent(sentences::add);
         return sentences;
+    }
+
+    /** For a picture of the copied records, if the period has more. */
+    public static Optional<String> notDrawn(HistoryCoverage coverage) {
+        return coverage.missing().isEmpty() ? Optional.empty() : Optional.of("The picture shows only the copied "
+            + share(coverage) + " of the period. No copy covers " + gaps(coverage.missing(), coverage) + ".");
     }
 
     /** About the text logs, unless they only end with a quiet time. */

@@ -28,7 +28,12 @@ final class VerdictHtml {
             caseFile.date().map(date -> "Report of " + date).orElse(""));
         page.open("header", "flowing").element("h1", "Compliance report on a Kafka controller quorum");
         verdicts.forEach(this::summary);
-        picture.ifPresent(svg -> page.open("figure").raw(svg).close("figure"));
+        picture.ifPresent(svg -> {
+            page.open("figure").raw(svg);
+            CoverageSentences.notDrawn(verdicts.get(0).history().coverage())
+                .ifPresent(caption -> page.open("figcaption", "small").text(caption).close("figcaption"));
+            page.close("figure");
+        });
         page.facts(PageOneHtml.particulars(caseFile));
         page.open("div", "whole").open("p", "small").text("Kafka records its configuration in a metadata log, on which a "
             + "majority of its controllers, the voters, must agree. The signatures attest that this report was produced from the "
