@@ -28,6 +28,13 @@ final class AtOption {
         return chosen;
     }
 
+    /** A sentence if {@code --high-watermark} may have been meant as this option. */
+    List<String> mistakenOption(List<CaptureHistory> clusters) {
+        boolean isGiven = clusters.stream().anyMatch(cluster -> cluster.options().highWatermark().isPresent());
+        return isGiven && at.isEmpty() ? List.of("--high-watermark adds your value as a proof, and this answer is for the end of "
+            + "the log. To ask about one high watermark, use --at.") : List.of();
+    }
+
     /** Sentences about a time that the logs do not reach; none if all is well. */
     List<String> outside(List<CaptureHistory> clusters) throws IOException {
         List<String> sentences = new ArrayList<>();

@@ -29,6 +29,7 @@ import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.typed.ArgumentFiles;
+import kraftaudit.audit.typed.UnquotedTimes;
 import kraftaudit.audit.typed.ZoneOption;
 import kraftaudit.audit.words.Zone;
 import kraftaudit.reader.NothingFound;
@@ -134,7 +135,7 @@ public final class CommandLineTool {
     private static int run(String[] given, PrintWriter out, OutputStream bytes, PrintWriter err, Terminal terminal) {
         int code;
         try {
-            String[] args = withoutHelpCommand(ArgumentFiles.expand(given));
+            String[] args = UnquotedTimes.joined(withoutHelpCommand(ArgumentFiles.expand(given)));
             code = Zone.within(ZoneOption.given(args), () -> execute(args, out, bytes, err, terminal));
         } catch (IOException argumentFile) {
             code = usage(err, argumentFile.getMessage());

@@ -53,6 +53,7 @@ final class DescribeCommand extends CaptureCommand {
         ChosenGenerations chosen = at.choose(present);
         CaptureInput capture = chosen.capture();
         tellOfMissing(chosen.notes());
+        tellOfMissing(at.mistakenOption(chosen.capture().clusters()));
         OptionalLong high = at.highWatermark(capture.clusters(),
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
         List<Described> described = new ArrayList<>();

@@ -54,6 +54,10 @@ final class VerdictOptions {
                 throw new WrongUsage("--accept: expected an id and a reason, such as add-4-at-54='ticket 812', got '" + given
                     + "'");
             }
+            if (idAndReason[1].strip().equals("REASON")) {
+                throw new WrongUsage("--accept: replace the word REASON with your reason, such as " + idAndReason[0]
+                    + "='ticket 812'");
+            }
             if (reasons.put(idAndReason[0].strip(), idAndReason[1].strip()) != null) {
                 throw new WrongUsage("--accept: '" + idAndReason[0] + "' is given twice");
             }

@@ -92,6 +92,7 @@ final class VotersCommand extends CaptureCommand {
         ChosenGenerations chosen = at.choose(present);
         CaptureInput capture = isGiven("--at") ? chosen.capture() : Generations.all(present);
         tellOfMissing(chosen.notes());
+        tellOfMissing(at.mistakenOption(present.clusters()));
         OptionalLong high = at.highWatermark(capture.clusters(),
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
         tellOfMissing(at.outside(capture.clusters()));

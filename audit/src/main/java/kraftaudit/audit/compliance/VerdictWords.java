@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.Control;
 import kraftaudit.audit.members.Members;
@@ -44,6 +46,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
         if (rulings.verdict() == Result.PASS && hasLostQuorum(period)) {
             summary += " But the quorum has no leader at the end; `kraft-audit audit` shows why.";
         }
+        summary += datesTakenAsOffsets(request, period.cluster().cluster());
         List<NextStep> steps = steps();
         Compliance compliance = new Compliance(period.cluster().clusterId(), summary, time(coverage.from()),
             time(coverage.until()), coverage.percent(), Decision.released(folded), notes(coverage),
@@ -51,6 +54,15 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
         Decision decision = new Decision(compliance, CoverageSentences.period(coverage), Collections.unmodifiableMap(folded),
             statements, steps, periods);
         return new ClusterVerdict(decision, period, request, LostChanges.of(whole).map(LostChanges::id).distinct().toList());
+    }
+
+    private static String datesTakenAsOffsets(ComplianceRequest request, CaptureHistory cluster) {
+        List<String> numbers = Stream.of(request.since(), request.until()).flatMap(Optional::stream)
+            .filter(Moment.OffsetOrTime.class::isInstance).map(Moment.OffsetOrTime.class::cast)
+            .filter(both -> both.in(cluster) instanceof Moment.Offset).map(both -> Long.toString(both.offset())).distinct()
+            .toList();
+        return numbers.isEmpty() ? "" : " This verdict is about offsets, although " + English.and(numbers)
+            + Names.verb(numbers.size(), "looks like a date", "look like dates") + ". Write a date with hyphens.";
     }
 
     /** The full answer takes a walk over the whole log, so it is only asked for if the last election has no winner. */
