@@ -216,12 +216,14 @@ final class QuorumStateFile {
         }
         String second;
         try {
-            second = reader.readLine();
+            do {
+                second = reader.readLine();
+            } while (second != null && second.isBlank());
         } catch (IOException malformed) {
             second = "bytes that are not UTF-8";
         }
         if (second != null) {
-            file.odd(Kind.WRONG, OptionalInt.of(2), "", "the end of the file", second.isEmpty() ? "an empty line" : second);
+            file.odd(Kind.WRONG, OptionalInt.of(2), "", "the end of the file", second);
         } else if (file.bytes()[file.bytes().length - 1] == '\n' || file.bytes()[file.bytes().length - 1] == '\r') {
             file.odd(Kind.UNUSUAL, OptionalInt.of(1), "", "the end of the file after the object", "an end of line");
         }

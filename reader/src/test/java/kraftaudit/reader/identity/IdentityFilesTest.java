@@ -248,7 +248,7 @@ class IdentityFilesTest {
                 "UNUSUAL 1 clusterId");
             assertAccepted(QS.replace(",", ", "), OptionalInt.of(1), 2, "UNUSUAL - ");
             assertAccepted(QS + "\n", OptionalInt.of(1), 2, "UNUSUAL 1 ");
-            assertAccepted(QS + "\n\n", OptionalInt.of(1), 2, "WRONG 2 ");
+            assertAccepted(QS + "\n\n", OptionalInt.of(1), 2, "UNUSUAL 1 ");
         }
 
         private void assertAccepted(String text, OptionalInt leader, int epoch, String oddity) throws IOException {
