@@ -112,7 +112,10 @@ final class CaptureView extends BorderPane implements Links {
         summary = new SummaryPane(new Summaries(exploration, answers, ofCluster, stories, this), exploration);
         tables = new Tables(exploration, services, this);
         moment = new MomentPane(model, this::showRecord);
-        drawer = new Drawer(new CursorStrip(exploration, button(Feather.TERMINAL, Action.DESCRIBE, run),
+        Button describe = button(Feather.TERMINAL, Action.DESCRIBE, run);
+        describe.setText("Describe quorum");
+        describe.setMinWidth(USE_PREF_SIZE);
+        drawer = new Drawer(new CursorStrip(exploration, describe,
             button(Feather.EDIT_3, Action.NOTE, run), button(Feather.MAP_PIN, Action.PIN, run),
             button(Feather.CHEVRONS_UP, Action.ENLARGE, run)), pages(ofCluster));
         model.selected().addListener((of, old, now) -> now.ifPresentOrElse(
