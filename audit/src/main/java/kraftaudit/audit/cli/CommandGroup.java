@@ -4,9 +4,9 @@ import java.util.List;
 
 /** The groups in which the help and the manual list the commands. */
 enum CommandGroup {
-    START("Start here", "audit", "voters", "check", "logs", "collect", "gui"),
+    START("Start here", "audit", "voters", "describe", "check", "logs", "collect", "gui"),
     REPAIR("Repair a cluster", "plan", "partitions", "compare", "recover"),
-    ASK("Ask about one thing", "explain", "incidents", "changes", "state", "timeline", "disk", "describe", "access"),
+    ASK("Ask about one thing", "explain", "incidents", "changes", "state", "timeline", "disk", "access"),
     MORE("More", "verify", "dump", "rules", "schema", "completion", "man");
 
     private final String title;

@@ -44,6 +44,7 @@ public final class CommandLineTool {
     static {
         COMMANDS.put("audit", AuditCommand.class);
         COMMANDS.put("voters", VotersCommand.class);
+        COMMANDS.put("describe", DescribeCommand.class);
         COMMANDS.put("check", CheckCommand.class);
         COMMANDS.put("logs", LogsCommand.class);
         COMMANDS.put("collect", CollectCommand.class);
@@ -58,7 +59,6 @@ public final class CommandLineTool {
         COMMANDS.put("state", StateCommand.class);
         COMMANDS.put("timeline", TimelineCommand.class);
         COMMANDS.put("disk", DiskCommand.class);
-        COMMANDS.put("describe", DescribeCommand.class);
         COMMANDS.put("access", AccessCommand.class);
         COMMANDS.put("verify", VerifyCommand.class);
         COMMANDS.put("dump", DumpCommand.class);
