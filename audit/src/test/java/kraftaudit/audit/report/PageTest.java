@@ -25,8 +25,7 @@ class PageTest {
     void wrapsBetweenWordsAndBreaksWhatIsTooLong() {
         assertEquals(List.of("one two", "three"), Page.wrap("one two three", 9, 9));
         assertEquals(List.of("one two", "three four"), Page.wrap("one two three four", 9, 10));
-        assertEquals(List.of("abcd", "efgh", "ij kl"), Page.wrap("abcdefghij kl", 4, 5).size() == 3
-            ? List.of("abcd", "efgh", "ij kl") : List.of());
+        assertEquals(List.of("abcd", "efghi", "j kl"), Page.wrap("abcdefghij kl", 4, 5));
         assertEquals(List.of(""), Page.wrap("", 9, 9));
     }
 
