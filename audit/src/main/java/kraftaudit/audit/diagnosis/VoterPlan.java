@@ -28,7 +28,7 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
     @SuppressWarnings("exports")
     public static VoterPlan of(AuditReport report, ClusterReport cluster, VoterRequest request) {
         Optional<String> obstacle = request.obstacle().map(IncidentWords::sentence)
-            .or(() -> comesFirst(report, new RoutePlaces(request.actions())));
+            .or(() -> comesFirst(report, request.actions()));
         if (obstacle.isPresent()) {
             return refusal(cluster, request,
                 hold(request, obstacle.get() + " This command gives the steps for any present problem.").tool("plan", ""));
@@ -70,8 +70,12 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
     }
 
     /** Another diagnosis that forbids a start, or that needs the files of a node repaired. */
-    private static Optional<String> comesFirst(AuditReport report, RoutePlaces route) {
+    private static Optional<String> comesFirst(AuditReport report, List<Action> steps) {
+        RoutePlaces route = new RoutePlaces(steps);
+        // A recovery repairs the partitions itself, and without a quorum nothing else can.
+        boolean recovers = steps.stream().anyMatch(step -> step.type() == Action.Type.RECOVER_QUORUM);
         return new Grouping(report).ranked().stream().filter(group -> !group.isOfMembers())
+            .filter(group -> !recovers || group.lead().partitions().isEmpty())
             .filter(group -> group.lead().urgency() == Urgency.ACT_NOW || group.actions().stream()
                 .filter(action -> !route.answers(action))
                 .anyMatch(action -> action.type().holdsBack() || action.type() == Action.Type.KEEP_DOWN))
