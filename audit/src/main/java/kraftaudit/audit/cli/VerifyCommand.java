@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         "they are the evidence that was audited. It names each difference, and then exits with 1.", ""},
     footer = {"", "Examples:", "  kraft-audit verify case-42", "  kraft-audit verify case-42 /captures/incident-42"})
 final class VerifyCommand extends PrintingCommand implements Formats.Has {
-    @Parameters(index = "0", paramLabel = "CASE-FOLDER", description = "a folder that audit --output wrote")
+    @Parameters(index = "0", paramLabel = "CASE-FOLDER", description = "a folder that check --output or audit --output wrote")
     private Path folder;
 
     @Parameters(index = "1..*", paramLabel = "PATH", arity = "0..*",
