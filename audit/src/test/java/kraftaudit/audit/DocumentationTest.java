@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,8 +25,7 @@ class DocumentationTest {
     private static final Path README = ROOT.resolve("README.md");
     private static final Path RULES = ROOT.resolve("docs/rules.md");
     private static final String HEAD = "| rule | severity | what holds |\n|---|---|---|\n";
-    /** A longer meaning of a column is printed only once. */
-    private static final int SHORT = 50;
+    private static final String COLUMNS = "\n\n| column | meaning |\n|---|---|\n";
 
     private static String table() {
         StringBuilder table = new StringBuilder(HEAD);
@@ -59,22 +60,48 @@ class DocumentationTest {
 
             <!-- DocumentationTest writes this page from the resource casefile/columns.txt. -->
 
-            A command prints the same table as the file of its name, `audit` that of `outcomes.csv`, and `voters --table` that of
-            `quorum.csv`. [Formats](formats.md) has the other tables. All tables here but `evidence.csv` begin with `cluster_id`,
-            from the meta.properties of the nodes.
+            With `--format csv`, most commands print the table that is named after them. `audit` prints `outcomes.csv`,
+            `check` prints `controls.csv` (`quorum-history.csv` with `--history`), `voters --table` prints `quorum.csv`, and
+            `voters --changes` prints `voter-changes.csv`. [Formats](formats.md) has the other tables.
+
+            All tables here but `evidence.csv` begin with `cluster_id`, from the meta.properties of the nodes.
+            [Common columns](#common-columns) are explained once, at the end.
             """);
-        Map<List<String>, String> explained = new HashMap<>();
+        Collection<List<String>> common = commonColumns();
         for (Columns.Table table : Columns.all()) {
-            page.append("\n## ").append(String.join(", ", table.files())).append("\n\n| column | meaning |\n|---|---|\n");
+            page.append("\n## ").append(String.join(", ", table.files())).append(COLUMNS);
             boolean ofCluster = table.columns().get(0).get(0).equals("cluster_id");
             assertEquals(!table.files().contains("evidence.csv"), ofCluster, table.files()::toString);
-            for (List<String> column : table.columns().subList(ofCluster ? 1 : 0, table.columns().size())) {
-                String earlier = column.get(1).length() > SHORT ? explained.putIfAbsent(column, table.files().get(0)) : null;
-                page.append("| `%s` | %s |\n".formatted(column.get(0),
-                    earlier == null ? GeneratedPage.cell(column.get(1)) : "As in `" + earlier + "`."));
+            columns(table).filter(column -> !common.contains(column)).forEach(column -> page.append(row(column)));
+            List<String> names = columns(table).filter(common::contains).map(column -> "`" + column.get(0) + "`").toList();
+            if (!names.isEmpty()) {
+                page.append("| ").append(String.join(", ", names)).append(" | [Common columns](#common-columns) |\n");
             }
         }
+        page.append("\n## Common columns").append(COLUMNS);
+        common.forEach(column -> page.append(row(column)));
         GeneratedPage.check("columns.md", page.toString());
+    }
+
+    /** For each name of a column, its most frequent meaning, if several tables share it. */
+    private static Collection<List<String>> commonColumns() {
+        List<List<String>> all = Columns.all().stream().flatMap(DocumentationTest::columns).toList();
+        Map<String, List<String>> common = new TreeMap<>();
+        for (List<String> column : all) {
+            int uses = Collections.frequency(all, column);
+            if (uses > 1) {
+                common.merge(column.get(0), column, (known, next) -> uses > Collections.frequency(all, known) ? next : known);
+            }
+        }
+        return common.values();
+    }
+
+    private static Stream<List<String>> columns(Columns.Table table) {
+        return table.columns().stream().filter(column -> !column.get(0).equals("cluster_id"));
+    }
+
+    private static String row(List<String> column) {
+        return "| `%s` | %s |\n".formatted(column.get(0), GeneratedPage.cell(column.get(1)));
     }
 
     @Test
