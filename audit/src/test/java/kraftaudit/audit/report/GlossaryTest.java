@@ -21,6 +21,15 @@ import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 
 class GlossaryTest {
+    private static final List<Elsewhere> ELSEWHERE = List.of(
+        new Elsewhere("[Compliance reports](compliance.md)", List.of("control", "verdict", "accept", "PASS", "case folder")),
+        new Elsewhere("[Voters and the cluster id](proofs.md)", List.of("cluster id check", "cluster id record", "proof",
+            "UNPROVEN", "aborted", "as formatted", "KIP-1204", "KIP-1262")),
+        new Elsewhere("[Reading a report](diagnoses.md)", List.of("urgency", "plan", "changes", "examined", "incident")),
+        new Elsewhere("[Rules](rules.md)", List.of("rule", "severity", "held", "BROKEN", "VIOLATION", "IRREGULAR", "NOTE")),
+        new Elsewhere("Kafka's documentation", List.of("KRaft", "KIP", "node", "controller", "broker", "leader", "batch",
+            "segment", "offset", "log directory", "partition", "replica", "topic id", "min ISR", "acknowledged", "heartbeat",
+            "controlled shutdown", "retention", "compaction", "ACL", "principal", "SCRAM")));
     /** Words in capitals, the labels on the left of the first screen, and Kafka's jargon. */
     private static final Pattern TERM = Pattern.compile("ACT NOW|AT RISK|\\b[A-Z][A-Z_]{2,}\\b"
         + "|(?m:(?<=^  )[A-Z][a-z]+(?: [a-z]+)*(?=  ))|min ISR|high watermark|unclean(?: leader)? election"
@@ -73,8 +82,13 @@ class GlossaryTest {
 
             `kraft-audit explain ISR` prints one of these entries.
             """);
+        List<String> onlyNamed = ELSEWHERE.stream().flatMap(place -> place.terms().stream()).toList();
+        assertTrue(Glossary.words().containsAll(onlyNamed), onlyNamed::toString);
         String section = "";
         for (Glossary.Term term : Glossary.terms()) {
+            if (onlyNamed.contains(term.names().get(0))) {
+                continue;
+            }
             if (!term.section().equals(section)) {
                 section = term.section();
                 page.append("\n## ").append(section).append("\n\n| term | meaning |\n|---|---|\n");
@@ -82,6 +96,12 @@ class GlossaryTest {
             page.append("| ").append(String.join(", ", term.names())).append(" | ").append(GeneratedPage.cell(term.meaning()))
                 .append(" |\n");
         }
+        page.append("\n## Explained elsewhere\n\n`explain` knows these terms too.\n\n| terms | see |\n|---|---|\n");
+        ELSEWHERE.forEach(place -> page.append("| %s | %s |\n".formatted(String.join(", ", place.terms()), place.page())));
         GeneratedPage.check("glossary.md", page.toString());
+    }
+
+    /** Terms that the manual's glossary only names, because another page explains them. */
+    private record Elsewhere(String page, List<String> terms) {
     }
 }
