@@ -22,6 +22,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The help and the reference in the manual show every command and option. */
 class ReferenceTest {
     private static final List<OptionGroup> COMMON = List.of(OptionGroup.INPUT, OptionGroup.OUTPUT);
+    private static final int EXAMPLES = 2;
     private static final String USUAL = "[options] PATH...";
     private static final String TABLE = "\n| argument | meaning |\n|---|---|\n";
 
@@ -50,7 +51,7 @@ class ReferenceTest {
 
             <!-- ReferenceTest writes this page from the definitions of the commands. -->
 
-            `kraft-audit COMMAND --help` shows the same. [Commands](commands.md) has the exit codes and the forms of a moment.
+            `kraft-audit COMMAND --help` has more examples. [Commands](commands.md) has the exit codes and the forms of a moment.
             [Formats](formats.md) has the columns.
 
             | group | commands |
@@ -86,7 +87,7 @@ class ReferenceTest {
         if (!synopsis.equals("kraft-audit " + name + " " + USUAL)) {
             page.append(synopsis).append("\n\n");
         }
-        HelpLayout.examples(command).forEach(example -> page.append(example.strip()).append('\n'));
+        HelpLayout.examples(command).stream().limit(EXAMPLES).forEach(example -> page.append(example.strip()).append('\n'));
         page.append("```\n");
         Set<String> shared = shared();
         List<String> rows = new ArrayList<>();
