@@ -123,8 +123,8 @@ public final class KraftAudit implements AutoCloseable {
     }
 
     /**
-     * The committed voters (KIP-1204) at every high watermark for which the copies prove them, in ascending order. Where no
-     * copy holds the election of a static quorum, they are only those of a later setting, and false if it was changed since.
+     * The committed voters (KIP-1204) at every high watermark for which the copies prove them, in ascending order. Static
+     * voters come from each epoch's leader, and can also be known only by its settings or by the operator's statement.
      * The note of {@link #quorum(CaptureHistory)} marks those spans.
      *
      * @throws IOException if a file can no longer be read
