@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.crash.Liveness;
@@ -29,12 +30,13 @@ record RunningBrokers(Analysis analysis, List<Integer> gone, boolean lostLeaders
             return Optional.empty();
         }
         String brokers = Names.nodes("broker", unsure);
-        if (unsure.stream().anyMatch(this::wasRunning)) {
+        boolean areVoters = Nodes.of(analysis).quorum().voters().containsAll(unsure);
+        if (unsure.stream().anyMatch(this::wasRunning) && (!areVoters || analysis.cluster().options().running())) {
             throw RecoveryRefused.input("this recovery has to repair partitions, and cannot do that from copies of running "
                 + "brokers; stop " + brokers + ", which takes their partitions offline, copy them again, and add --stopped");
         }
-        boolean mayDifferByCopying = !lostLeaders && copied().size() > 1;
-        if (mayDifferByCopying) {
+        boolean stopAnyway = lostLeaders || areVoters;
+        if (!stopAnyway) {
             throw RecoveryRefused.usage("the replicas differ, and the files do not show whether " + brokers + " ran during the "
                 + "copy; add --running if the brokers have kept running, or --stopped if they were down");
         }
