@@ -166,8 +166,13 @@ final class SameEvent {
         if (symptoms.include(trouble) || isCallToFormerController(trouble, event)) {
             return true;
         }
-        return rootCauses(trouble, Urgency.AT_RISK).isEmpty()
-            && analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident, AFTERMATH_MS));
+        return rootCauses(trouble, Urgency.AT_RISK).isEmpty() && (endsWithReplacement(event)
+            || analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident, AFTERMATH_MS)));
+    }
+
+    /** The other nodes look for a controller that was removed, until they have learnt of the new voters. */
+    private boolean endsWithReplacement(LogEvent event) {
+        return analysis.absences().lastRetirement().stream().anyMatch(removed -> event.last().millis() <= removed + AFTERMATH_MS);
     }
 
     /** A voter tries the last controller that it knew once more, although that node is now only a broker. */

@@ -78,6 +78,11 @@ public final class Absences {
         return removed < absence.from() ? Stream.empty() : Stream.of(absence.until(OptionalLong.of(removed)));
     }
 
+    /** When the last of the retired controllers was removed. */
+    public OptionalLong lastRetirement() {
+        return retired.values().stream().mapToLong(Long::longValue).max();
+    }
+
     public boolean isRetired(int node) {
         return retired.containsKey(node);
     }
