@@ -27,6 +27,7 @@ class OnePresentCasesTest {
         restore-read-backwards            | --expect-voters 2,3,4 --since 19:53:40 | INCOMPLETE
         collected-restore-passes          | ''                                     | FAIL
         restore-before-3.8/restored       | ''                                     | FAIL
+        restore-within-one-epoch          | ''                                     | FAIL
         restore-before-3.8/wiped          | ''                                     | FAIL
         restore-before-3.8/healthy        | ''                                     | PASS
         restore-old-side-current          | --expect-voters 1,2,3 --since 19:46:40 | PASS

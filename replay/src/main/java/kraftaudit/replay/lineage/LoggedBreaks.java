@@ -49,8 +49,10 @@ final class LoggedBreaks {
             .flatMap(line -> finder.lostCommit(node, line).or(() -> finder.otherList(node, line)).stream()));
         Stream<Break> ofRegressions = logs.nodes().stream().flatMap(node -> Regression.in(node).stream())
             .flatMap(one -> finder.explain(one).stream());
+        Stream<Break> ofChanges = logs.nodes().stream().flatMap(node -> finder.forgottenChanges(node).stream());
         List<Break> distinct = new ArrayList<>();
-        Stream.concat(ofLines, ofRegressions).sorted(Comparator.comparing(Break::doubt).thenComparingLong(one -> -one.reached()))
+        Stream.of(ofLines, ofRegressions, ofChanges).flatMap(found -> found)
+            .sorted(Comparator.comparing(Break::doubt).thenComparingLong(one -> -one.reached()))
             .forEachOrdered(one -> {
                 if (distinct.stream().noneMatch(known -> finder.areSame(known, one) || wasUndoneBy(known, one))) {
                     distinct.add(one);
@@ -85,6 +87,36 @@ final class LoggedBreaks {
         return Optional.ofNullable(elections.higherEntry(commit.epoch())).map(Map.Entry::getValue)
             .filter(next -> next.at().offset() < commit.endOffset() && line.time().millis() < next.at().timestamp())
             .flatMap(next -> restore(next, commit.endOffset(), line));
+    }
+
+    /**
+     * A voter change is written only after the one before it is committed. So a node that had two, and later leads an epoch
+     * that begins below both without truncating its log, has been given an older one.
+     */
+    private List<Break> forgottenChanges(NodeLog node) {
+        List<Break> found = new ArrayList<>();
+        NavigableMap<Long, NodeLog.RaftLine> held = new TreeMap<>();
+        NavigableMap<Long, NodeLog.RaftLine> beforeStart = new TreeMap<>();
+        for (NodeLog.RaftLine line : node.raftLines().stream().filter(one -> !one.mayBeForged()).toList()) {
+            RaftMessage message = line.message();
+            if (message instanceof RaftMessage.Voters voters && line.time().utc().orElse(-1) >= places.start()) {
+                held.put(voters.offset(), line);
+            } else if (message == RaftMessage.Break.START) {
+                beforeStart.putAll(held);
+                held.clear();
+            } else if (message instanceof RaftMessage.Truncated || message instanceof RaftMessage.Break) {
+                held.clear();
+                beforeStart.clear();
+            } else if (message instanceof RaftMessage.Entered now && now.leads() && elections.containsKey(now.epoch())) {
+                Event.LeaderChange election = elections.get(now.epoch());
+                NavigableMap<Long, NodeLog.RaftLine> gone = beforeStart.tailMap(election.at().offset(), true);
+                if (gone.size() > 1 && Math.abs(line.time().millis() - election.at().timestamp()) <= AT_ONCE_MS) {
+                    restore(election, gone.lowerKey(gone.lastKey()) + 1, gone.lastEntry().getValue()).ifPresent(found::add);
+                }
+                beforeStart.clear();
+            }
+        }
+        return found;
     }
 
     private Optional<Break> restore(Event.LeaderChange election, long reached, NodeLog.RaftLine line) {
