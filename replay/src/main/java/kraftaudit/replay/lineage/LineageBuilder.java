@@ -59,8 +59,17 @@ final class LineageBuilder {
     }
 
     private static TextLogs before(Break event, TextLogs logs) {
-        return new TextLogs(logs.nodes().stream().map(node -> without(node, Interval.since(restart(node, event)))).toList(),
-            logs.files());
+        return new TextLogs(logs.nodes().stream().map(node -> until(node, restart(node, event)))
+            .filter(node -> !node.processes().isEmpty()).toList(), logs.files());
+    }
+
+    /** Without the processes that ran on the later log. */
+    private static NodeLog until(NodeLog node, long end) {
+        return new NodeLog(node.nodeId(), node.clusterId(), node.files(), node.zoneSource(), node.offsets(),
+            node.processes().stream().filter(process -> process.first().millis() < end).toList(),
+            node.events().stream().filter(event -> event.first().millis() < end).toList(),
+            node.failedCalls().stream().filter(calls -> calls.first().millis() < end).toList(),
+            without(node, Interval.since(end)).raftLines());
     }
 
     /** The lines about the common past stay. A node that the present log does not know leaves with all its lines. */

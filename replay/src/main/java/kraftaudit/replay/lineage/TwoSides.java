@@ -137,11 +137,13 @@ final class TwoSides {
         return order.isCurrent(log.copy().id().name()) && !isOutdated && !isCopiedAgain;
     }
 
-    /** A controller whose addition was undone is no longer part of the cluster. */
+    /** A controller that was retired, or whose addition was undone, is no longer part of the cluster. */
     private boolean isMember(CommittedLog log) {
         int node = log.copy().id().nodeId().orElse(-1);
-        return !kind.isSuccession() || later.furthest().voters().contains(node) || earlier.hasBroker(node)
-            || !earlier.furthest().voters().contains(node);
+        boolean hasVoted = earlier.furthest().voters().contains(node) || log.voters().contains(node)
+            || log.copy().state().voters().steps().stream().flatMap(step -> step.value().stream())
+                .anyMatch(set -> set.hasId(node));
+        return !kind.isSuccession() || later.furthest().voters().contains(node) || earlier.hasBroker(node) || !hasVoted;
     }
 
     private Break.Basis basis() {
