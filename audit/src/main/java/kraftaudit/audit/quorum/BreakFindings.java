@@ -61,7 +61,8 @@ public final class BreakFindings {
         }
         List<String> why = new ArrayList<>(UndoneChanges.sentences(event, analysis));
         if (!event.holders().isEmpty()) {
-            why.add("The earlier log is still on " + Names.nodes("node", event.holders()) + ".");
+            why.add("The earlier log is still on " + Names.nodes("node", event.holders()) + ". Do not start such a "
+                + "node before you have copied it, because Kafka can discard those records.");
         }
         assessment = assessment.because(why).because(evidence);
         if (!event.isCertain() || hidesPresent || !event.during().hasEnd()) {

@@ -26,7 +26,7 @@ import kraftaudit.replay.state.Kind;
  */
 @SuppressWarnings("exports")
 public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>> others) {
-    private static final int NAMED = 4;
+    private static final int NAMED = 6;
     private static final Set<Kind> MADE_BY_PEOPLE = EnumSet.of(Kind.TOPIC, Kind.CONFIG, Kind.ACL, Kind.QUOTA, Kind.USER,
         Kind.TOKEN, Kind.FEATURE);
 

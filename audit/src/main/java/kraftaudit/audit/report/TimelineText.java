@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.figures.BreakFigure;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.BrokerLanes;
 import kraftaudit.audit.timeline.Group;
@@ -74,6 +75,9 @@ public final class TimelineText {
             + (shown == Axis.OFFSET ? "log offsets " + timeline.offsetFrom() + " to " + (timeline.offsetTo() - 1)
                 : Times.shown(timeline.timeFrom()) + " to " + Times.shown(timeline.timeTo())
                 + ", according to the leaders' clocks"));
+        timeline.lanes().stream().filter(Lane::hasFigures)
+            .flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
+            .filter(BreakFigure.class::isInstance).forEach(mark -> page.line(0, 2, mark.title() + "."));
         page.blank();
         Set<Look> used = EnumSet.noneOf(Look.class);
         page.raw(" ".repeat(NAMES) + " " + Strip.ruler(viewport));
