@@ -188,7 +188,7 @@ class ReleasedContractTest {
 
     private static List<List<String>> beforeEvidence(List<String> lines) {
         int evidence = List.of(lines.get(0).split(",")).indexOf("evidence");
-        return lines.stream().map(line -> List.of(line.split(",")).subList(0, evidence)).toList();
+        return lines.stream().map(line -> List.of(line.replace("\"", "").split(",")).subList(0, evidence)).toList();
     }
 
     @ParameterizedTest
