@@ -50,7 +50,8 @@ public final class BreakFindings {
 
     private static Assessment assess(Break event, Analysis analysis, boolean hidesPresent) {
         Assessment assessment = Assessment.of(urgency(event, analysis, hidesPresent), RootCause.own(BreakFindings.class, event),
-            BreakWords.sentence(event)).as(Assessment.Role.CAUSE).at(event.time()).about(event.nodes()).blaming(blame(event));
+            BreakWords.sentence(event)).as(Assessment.Role.CAUSE).at(event.time()).about(event.nodes()).blaming(blame(event))
+            .shownBy(event.sources());
         String evidence = "Evidence: " + BreakWords.evidence(event) + ".";
         if (event.basis() == Break.Basis.UNORDERED_COPIES) {
             return assessment.as(Assessment.Role.CAUSE_OF_ALL)
