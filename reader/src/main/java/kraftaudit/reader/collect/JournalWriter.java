@@ -58,6 +58,23 @@ final class JournalWriter {
         }
     }
 
+    /** Records the text logs of a finished month, so that they are missed even if its seal is lost with them. */
+    void addTextLogs(Path month, Instant now) throws IOException {
+        Journal journal = Journal.read(month);
+        List<String> lines = new ArrayList<>();
+        for (Path file : Months.files(month)) {
+            String name = Months.nameIn(month, file);
+            if (file.getParent().endsWith("logs") && Seal.canList(name) && !name.contains(" ")
+                && !journal.lengths().containsKey(name)) {
+                lines.add("file " + name + " " + Files.size(file));
+            }
+        }
+        // A month of release 0.3.0 has no journal, and is sealed as it is.
+        if (!lines.isEmpty() && !journal.copies().isEmpty()) {
+            add(month, lines, now);
+        }
+    }
+
     private static Path monthOf(Path copy) {
         return copy.getParent().getParent();
     }

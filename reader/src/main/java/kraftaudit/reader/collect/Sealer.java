@@ -59,6 +59,7 @@ final class Sealer {
                 throw new FileSystemException(folder.resolve(Seal.FILE).toString(), null,
                     "the collector did not write this file; rename it, so that the month can be sealed");
             }
+            new JournalWriter(destination).addTextLogs(folder, now);
             List<Seal.Entry> entries = new ArrayList<>();
             for (Path file : Months.files(folder).stream().filter(any -> Seal.canList(Months.nameIn(folder, any))).toList()) {
                 Version version = new Version(file, Files.size(file), Files.getLastModifiedTime(file));

@@ -125,4 +125,12 @@ class SealTest {
         assertEquals(0, process.waitFor(), output);
         return output;
     }
+
+    @Test
+    void theJournalOfASealedMonthListsItsTextLogs() throws Exception {
+        host.collectOn("2023-12-02");
+        Path month = host.into.resolve("2023-11");
+        Path log = Months.files(month).stream().filter(file -> file.getParent().endsWith("logs")).findFirst().orElseThrow();
+        assertEquals(Files.size(log), Journal.read(month).lengths().get(Months.nameIn(month, log)));
+    }
 }
