@@ -8,6 +8,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import kraftaudit.audit.English;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.AnswerThen;
@@ -71,7 +72,9 @@ final class CursorStrip extends HBox {
     /** Kafka does not store when its high watermark moved, so a time only has bounds. */
     private void atTime(List<AnswerThen> answers) {
         if (answers.isEmpty()) {
-            fact("Committed voters", "unknown, because no copy covers this time", false);
+            boolean isEarlier = Generations.isOfEarlierLog(model.report().analysis(), model.cursorTime());
+            fact("Committed voters", isEarlier ? "not in this log; choose the earlier one above"
+                : "unknown, because no copy covers this time", false);
             return;
         }
         List<VoterAnswer> latest = answers.stream().map(AnswerThen::latest).toList();

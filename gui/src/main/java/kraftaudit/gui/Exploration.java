@@ -15,6 +15,7 @@ import kraftaudit.audit.explore.Excerpt;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -74,6 +75,9 @@ final class Exploration {
     }
 
     private List<AnswerThen> answersAt(long time) {
+        if (Generations.isOfEarlierLog(explorer.analysis(), time)) {
+            return List.of();
+        }
         try {
             return Watermarks.atTime(explorer.report().cluster(), time);
         } catch (IOException gone) {

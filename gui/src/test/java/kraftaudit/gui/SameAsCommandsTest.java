@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,6 +28,7 @@ import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Item;
@@ -66,15 +69,24 @@ class SameAsCommandsTest {
     void marksBandsAndCursorAgree(String given) throws Exception {
         String path = given.endsWith(".tar.xz") ? Captures.unpacked(Path.of(given)).toString() : given;
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
-            List<Explorer> clusters = load(archives, path);
+            List<Explorer> clusters = load(archives, path, false);
+            boolean hasPast = clusters.stream().anyMatch(cluster -> cluster.analysis().generations().size() > 1);
+            List<Explorer> all = hasPast ? load(archives, path, true) : clusters;
+            // The window shows the common past of two generations in both, and the commands list it once.
+            Function<Stream<String>, List<String>> listed = marks -> (hasPast ? marks.distinct() : marks).sorted().toList();
             assertEquals(rows("voters", "--changes", "--format", "csv", path)
                     .map(row -> String.join(" ", row[5], millis(row[1]), row[2], row[9])).sorted().toList(),
-                lanes(clusters, "voter changes").flatMap(lane -> lane.items().stream().map(mark -> change(lane, mark))).sorted()
-                    .toList());
-            assertEquals(rows("incidents", "--format", "csv", path)
-                    .filter(row -> row[3].equals("false") && !row[2].equals("UNRECORDED"))
+                listed.apply(lanes(all, "voter changes").flatMap(lane -> lane.items().stream().map(mark -> change(lane, mark)))));
+            Map<Boolean, List<String[]>> isBreak = rows("incidents", "--format", "csv", path)
+                .filter(row -> row[3].equals("false") && !row[2].equals("UNRECORDED"))
+                .collect(Collectors.partitioningBy(row -> !row[row.length - 1].isEmpty()));
+            assertEquals(isBreak.get(false).stream()
                     .map(row -> millis(row[row.length - 2]) + " " + row[6] + " " + millis(row[5])).sorted().toList(),
-                clusters.stream().flatMap(SameAsCommandsTest::bands).sorted().toList());
+                listed.apply(all.stream().flatMap(SameAsCommandsTest::bands)));
+            for (String[] row : isBreak.get(true)) {
+                assertTrue(lanes(all, "breaks").flatMap(lane -> lane.items().stream())
+                    .anyMatch(mark -> String.join(",", row).contains(mark.label().substring(1))), String.join(",", row));
+            }
             assertEquals(rows("check", "--format", "csv", path).map(row -> row[1] + " " + row[3]).toList(), clusters.stream()
                 .flatMap(cluster -> cluster.compliance().compliance().controls().stream())
                 .map(control -> control.id() + " " + control.result()).toList());
@@ -84,10 +96,11 @@ class SameAsCommandsTest {
         }
     }
 
-    private static List<Explorer> load(Archives archives, String path) throws Exception {
+    private static List<Explorer> load(Archives archives, String path, boolean withPast) throws Exception {
         try {
-            CaptureInput capture = Pipe.load(CaptureFinder.findWithTextLogs(archives.given(List.of(Path.of(path)))),
+            CaptureInput present = Pipe.load(CaptureFinder.findWithTextLogs(archives.given(List.of(Path.of(path)))),
                 Pipe.Settings.defaults(), Pipe.Progress.NONE);
+            CaptureInput capture = withPast ? Generations.all(present) : present;
             AuditReport report = Rules.check(capture);
             Triage triage = Answers.of(report).triage();
             return report.clusters().stream().map(cluster -> new Explorer(capture, report, cluster, triage)).toList();
@@ -122,6 +135,10 @@ class SameAsCommandsTest {
                 .replaceAll("\\s+", " ");
             List<AnswerThen> answers = exploration.then().get().orElseThrow().answers();
             Matcher bound = AT_MOST.matcher(printed);
+            if (Generations.isOfEarlierLog(cluster.analysis(), item.timestampFrom())) {
+                assertTrue(answers.isEmpty() && printed.contains(", before the "), printed);
+                continue;
+            }
             assertEquals(!answers.isEmpty(), bound.find(), printed);
             if (!answers.isEmpty()) {
                 assertEquals(Long.parseLong(bound.group(1).replace(",", "")), model.cursor().get(), item.label());

@@ -101,4 +101,10 @@ public final class Generations {
     public static Optional<Break> undoing(Analysis analysis, long offset, long written) {
         return analysis.lineage().breaks().stream().filter(event -> event.undid(offset, written)).findFirst();
     }
+
+    /** Whether a time belongs to the log that this generation replaced, and not to their common past. */
+    public static boolean isOfEarlierLog(Analysis analysis, long time) {
+        return beginningOf(analysis).filter(start -> time < start.time())
+            .filter(start -> start.fork().map(Break.Fork::keptTime).orElse(-1L) < time).isPresent();
+    }
 }

@@ -114,7 +114,7 @@ final class FigureLanes {
             .orElseGet(() -> Split.all(cluster).stream().mapToLong(Split::offset).min().orElse(Long.MAX_VALUE));
         Map<Item, Figure> bars = new LinkedHashMap<>();
         for (int i = 0; i < side.leaders().size(); i++) {
-            Leadership period = side.leaders().get(i);
+            Leadership period = unlessUndone(side.leaders().get(i));
             boolean isSplit = period.leader().isPresent() && offsets.after(period.until()) > fork;
             // Before the split, all sides had the same leaders.
             if (side.branch().isMain() || isSplit || !bars.isEmpty()) {
@@ -124,6 +124,13 @@ final class FigureLanes {
         }
         String name = side.branch().isMain() ? "leader" : "leader, " + detail;
         add(Subject.of(Subject.Type.SILENCES, side.branch()), name, name, detail, clock(side), bars);
+    }
+
+    /** A restored log has no records of the time that was undone, but the quorum may have had a leader then. */
+    private Leadership unlessUndone(Leadership period) {
+        boolean endsWithRestore = period.stalled() && analysis.lineage().breaks().stream()
+            .anyMatch(event -> event.kind().isSuccession() && event.time() == period.until());
+        return endsWithRestore ? new Leadership(period.from(), period.until(), period.leader(), period.epoch(), false) : period;
     }
 
     private static Map<Item, Figure> states(List<ControllerState> states, Branch branch, Offsets offsets) {

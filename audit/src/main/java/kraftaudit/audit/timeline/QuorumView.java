@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.figures.BreakFigure;
 import kraftaudit.audit.figures.CheckFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.figures.IncidentFigure;
@@ -35,6 +36,8 @@ public final class QuorumView {
     public static List<Row> top(List<Row> rows) {
         List<Row> leaders = rows.stream().filter(row -> row.shows(LeaderFigure.class)).toList();
         List<Row> top = new ArrayList<>(votersOf(Optional.empty(), rows));
+        // Both sides of a split that lasts have rows of their own.
+        rows.stream().filter(row -> row.shows(BreakFigure.class) && leaders.size() == 1).forEach(top::add);
         rows.stream().filter(row -> row.shows(CheckFigure.class)).forEach(top::add);
         for (Row leader : leaders) {
             top.addAll(votersOf(leader.onlyOn(), rows));
