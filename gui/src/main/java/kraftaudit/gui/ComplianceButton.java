@@ -13,7 +13,7 @@ import org.kordamp.ikonli.feather.Feather;
 /** The verdict of {@code check} in the header. A click shows its controls. */
 final class ComplianceButton extends Button {
     ComplianceButton(Decision decision, Sheets sheets) {
-        super("Quorum compliance: " + ComplianceWords.word(decision.compliance().verdict()));
+        super("Quorum history: " + ComplianceWords.word(decision.compliance().verdict()));
         Compliance compliance = decision.compliance();
         setId("check");
         setMinWidth(USE_PREF_SIZE);

@@ -82,7 +82,7 @@ class ReconfigurationWindowTest {
 
     @Test
     void theHeaderHasTheVerdictAndAClickShowsItsControls() {
-        opened.open("split-quorum").shows("check", "Quorum compliance: FAIL");
+        opened.open("split-quorum").shows("check", "Quorum history: FAIL");
         opened.run(((Button) opened.node("check"))::fire);
         opened.view().exploration().explorer().compliance().controls().keySet()
             .forEach(one -> opened.shows("controls", one.title()));
@@ -120,7 +120,7 @@ class ReconfigurationWindowTest {
     @Test
     void anAcceptedChangeIsShownWithItsReason() {
         openAccepting("add-4-at-54");
-        opened.shows("check", "Quorum compliance: PASS");
+        opened.shows("check", "Quorum history: PASS");
         opened.run(((Button) opened.node("check"))::fire);
         opened.shows("controls", "was given up: \"ticket 812\"");
     }
