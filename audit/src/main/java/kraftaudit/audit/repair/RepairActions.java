@@ -16,6 +16,7 @@ import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.audit.words.Names;
@@ -27,6 +28,7 @@ import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairPlanner;
+import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
 
@@ -166,6 +168,12 @@ public final class RepairActions {
         }
     }
 
+    /** A collected folder does not show whether the node still has its metadata log. */
+    private boolean hasCopiedDisk(int id) {
+        return analysis.replicas().node(id)
+            .filter(node -> BrokerCopy.history(node.node(), analysis.cluster()).map(CopyDates::isDisk).orElse(true)).isPresent();
+    }
+
     /** A copy without its identity can be the log that seems to be missing, and then nothing needs a recovery. */
     private void noMajority(Repair.Hold hold, String who) {
         boolean unnamed = analysis.cluster().copies().stream().anyMatch(copy -> copy.scan().metaProperties()
@@ -173,7 +181,7 @@ public final class RepairActions {
         keepStopped(hold, UNTIL_SAFE + "The quorum needs a majority of the voters, but " + (unnamed
             ? "without a readable meta.properties the audit cannot count the metadata log of "
             : "the audit found no intact metadata log of ") + who + ".");
-        List<Integer> uncopied = hold.nodes().stream().filter(id -> analysis.replicas().node(id).isEmpty()).toList();
+        List<Integer> uncopied = hold.nodes().stream().filter(id -> !hasCopiedDisk(id)).toList();
         if (!uncopied.isEmpty() && !unnamed) {
             actions.add(Action.collect(uncopied));
         }
