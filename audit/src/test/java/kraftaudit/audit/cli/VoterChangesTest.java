@@ -291,6 +291,6 @@ class VoterChangesTest {
         String withoutLeader = Ran.run("describe", node, "--at", "12:57:30").flat();
         assertTrue(withoutLeader.startsWith("At that time, the last known committed voters were 1, 2, 3 ("), withoutLeader);
         Ran.run("audit", node, "--since", "12:57:50", "--until", "12:58:10", "--output", folder.resolve("case").toString());
-        assertTrue(Files.readString(folder.resolve("case/voter-changes.csv")).contains("1;2;3;4,LOST"));
+        assertTrue(Files.readString(folder.resolve("case/voter-changes.csv")).contains("\"1;2;3;4\",LOST"));
     }
 }
