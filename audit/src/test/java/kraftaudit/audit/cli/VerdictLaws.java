@@ -287,7 +287,7 @@ final class VerdictLaws {
                 JsonNode words = step.get("options");
                 Map<String, String> options = new TreeMap<>(period);
                 for (int i = 0; i < words.size(); i += 2) {
-                    options.put(words.get(i).asText(), words.path(i + 1).asText());
+                    options.put(words.get(i).asText(), words.path(i + 1).asText().replace("=REASON", "=given up"));
                 }
                 if (!words.isEmpty()) {
                     Ran after = run("check", folder, options, "--format", "json");
