@@ -15,6 +15,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.NextCommand;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quote.Quote;
 
 /** The diagnoses and the plan as text. Every command that advises prints them with this. */
@@ -125,6 +126,10 @@ public final class TriageText {
         return diagnosis.urgency().isPressing() || possibleLoss;
     }
 
+    private static boolean isLostVoterChange(Diagnosis diagnosis) {
+        return diagnosis.rules().stream().limit(1).anyMatch(RuleId.V10::is);
+    }
+
     private static void further(Page page, Answers answers, boolean details, int most) {
         List<Diagnosis> others = answers.triage().certain().stream().skip(1).toList();
         if (others.isEmpty()) {
@@ -132,7 +137,8 @@ public final class TriageText {
         }
         boolean all = details || others.size() <= most + 1;
         Map<Boolean, List<Diagnosis>> byShown = IntStream.range(0, others.size()).boxed().collect(Collectors.partitioningBy(
-            i -> all || i < most || isNeverFolded(others.get(i)), Collectors.mapping(others::get, Collectors.toList())));
+            i -> all || i < most || isNeverFolded(others.get(i)) || i < FURTHER && isLostVoterChange(others.get(i)),
+            Collectors.mapping(others::get, Collectors.toList())));
         List<Diagnosis> shown = byShown.get(true);
         int width = shown.stream().mapToInt(diagnosis -> diagnosis.urgency().label().length()).max().orElse(0) + 2;
         page.heading("Also");
