@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 
 /** What DescribeQuorum with committed voters would have answered. */
 @Command(addMethodSubcommands = false, name = "describe",
-    header = "what kafka-metadata-quorum describe would have shown, with committed voters", synopsisHeading = "Usage: ",
+    header = "the quorum at one moment, with its current and committed voters", synopsisHeading = "Usage: ",
     customSynopsis = "kraft-audit describe [options] PATH...",
     description = {"", "What DescribeQuorum with committed voters (KIP-1204) would have answered, in the layout of",
         "kafka-metadata-quorum. By default it answers for the end of the log, as far as that is proven.",

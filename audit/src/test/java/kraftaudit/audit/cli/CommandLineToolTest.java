@@ -44,7 +44,8 @@ class CommandLineToolTest {
 
     @Test
     void wrongUsage() {
-        assertUsage("a command is missing, such as audit, voters, check, logs, collect, gui (--help lists all of them)");
+        assertUsage("a command is missing, such as audit, voters, describe, check, logs, collect, gui "
+            + "(--help lists all of them)");
         assertUsage("missing required parameter: 'PATH'", "audit");
         assertUsage("missing required parameter: 'PATH'", "voters", "--at", "3");
         assertUsage("unknown option: '--formt'; did you mean --format?", "audit", "--formt", "csv", STATIC);
