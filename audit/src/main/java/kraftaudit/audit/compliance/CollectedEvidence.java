@@ -76,7 +76,7 @@ final class CollectedEvidence {
             case SHORTER -> "The file " + fault.name() + " is shorter than when it was collected.";
             case CHANGED -> "The file " + fault.name() + " has changed since its month was sealed.";
             case DAMAGED -> "The collector's list " + fault.name() + " is damaged.";
-            case MONTH_GONE -> "The month " + fault.name() + " is missing between two others.";
+            case MONTH_GONE -> "The month " + fault.name() + " is missing, although an earlier one is there.";
         };
     }
 
@@ -121,6 +121,10 @@ final class CollectedEvidence {
         if (!late.isEmpty()) {
             sentences.add(Names.some(late.stream()) + (late.size() == 1 ? " was" : " were")
                 + " sealed late, and a seal shows no change from before it was made.");
+        }
+        List<String> unsealed = inventory.unsealed(from, until);
+        if (!unsealed.isEmpty()) {
+            sentences.add(Names.some(unsealed.stream()) + Names.verb(unsealed.size(), "has", "have") + " no seal.");
         }
         List<String> leftOut = inventory.leftOut(from, until);
         if (!leftOut.isEmpty()) {

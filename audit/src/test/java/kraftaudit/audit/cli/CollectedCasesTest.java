@@ -3,16 +3,21 @@ package kraftaudit.audit.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
+import kraftaudit.audit.Auditing;
 import kraftaudit.reader.collect.Collector;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +61,25 @@ class CollectedCasesTest {
         }
         assertSays(0, "VERIFIED", "verify", folder + "/report", evidence + "/2026-10");
         assertSays(0, "2026-10 was sealed late", "check", "--strict", folder + "/evidence");
+    }
+
+    @Test
+    void theGrowingCopyOfTheEarlierReleaseIsContinued() throws Exception {
+        Captures.unpack(Path.of("src/test/resources/released/collected-d0d7610f.tar.xz"), folder);
+        Path copy = folder.resolve("host1/2027-01/node1/2027-01-01T222035Z");
+        Path kafka = Files.createDirectory(folder.resolve("kafka"));
+        Samples.copy(copy, kafka);
+        Files.delete(kafka.resolve("kraft-audit-collect.txt"));
+        Files.write(kafka.resolve(Auditing.SEGMENT), WrittenLog.of("at 51 epoch 2; noop 3").bytes(), StandardOpenOption.APPEND);
+        // The collector names its progress after the path of Kafka's directory.
+        Path progress = folder.resolve("host1/.kraft-audit-collector/directory-355af30d-20e8-362c-869b-3451aa7f3c18");
+        Files.move(progress,
+            progress.resolveSibling("directory-" + UUID.nameUUIDFromBytes(kafka.toString().getBytes(StandardCharsets.UTF_8))));
+        try (Collector collector = new Collector(folder.resolve("host1"), List.of(kafka), Optional.empty(), Optional.of(0L))) {
+            collector.collect(Instant.parse("2027-01-02T00:00:00Z"));
+        }
+        assertEquals(-1, Files.mismatch(kafka.resolve(Auditing.SEGMENT), copy.resolve(Auditing.SEGMENT)));
+        assertTrue(Files.readString(folder.resolve("host1/2027-01/kraft-audit-journal.txt")).contains("T222035Z found"));
     }
 
     @Test

@@ -11,8 +11,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.reader.batch.BatchHeader;
+import kraftaudit.reader.collect.Collector;
 import kraftaudit.written.RotatingLog;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +96,37 @@ class MissingEvidenceTest {
             Utils.delete(month.toFile());
         }
         assertVerdict("PASS", "2024-03", "whole period");
+    }
+
+    @Test
+    void theNewestMonthOfOneCollectorIsMissed() throws Exception {
+        Utils.delete(find("host2/2024-04").toFile());
+        assertVerdict("INCOMPLETE", "2024-04", "host2/2024-04 is missing");
+        assertVerdict("PASS", "2024-03", "whole period");
+    }
+
+    @Test
+    void aCollectorReportsThatItsOpenMonthWasDeleted() throws Exception {
+        Utils.delete(find("host2/2024-04").toFile());
+        try (Collector collector = new Collector(evidence.resolve("host2"), List.of(folder.resolve("live/host2/data")),
+                Optional.empty(), Optional.of(0L))) {
+            assertTrue(collector.collect(Instant.parse("2024-04-20T00:00:03Z")).toString().contains("was deleted"));
+        }
+        assertVerdict("INCOMPLETE", "2024-04", "The collected copy host2/2024-04");
+        assertTrue(Ran.run("collect", "--status", evidence + "/host2").flat().contains("last seal 2024-03"));
+    }
+
+    @Test
+    void aLastMonthWithoutItsSealIsNamedAndStillMissesItsFiles() throws Exception {
+        for (Path month : all("host./2024-04")) {
+            Utils.delete(month.toFile());
+        }
+        Files.delete(find("host3/2024-03/SHA256SUMS"));
+        Ran march = Ran.run("check", "--format=csv", "--since=2024-03-01", "--until=2024-03-31", evidence.toString());
+        assertTrue(march.out().contains("host3/2024-03 has no seal."), march.out());
+        Path log = find("host3/2024-03/.*/server.log.*");
+        Files.delete(log);
+        assertVerdict("INCOMPLETE", "2024-03", log.getFileName() + " is missing");
     }
 
     @Test

@@ -54,14 +54,14 @@ record CollectedMonth(Path folder, String prefix, Journal journal, Optional<Stri
         return Stream.concat(seal.flatMap(Seal::previous).stream(), journal.seals().stream()).distinct().toList();
     }
 
-    /** The months before and after this one in which its collector ran. A month is only sealed once a later one has begun. */
-    Stream<YearMonth> neighbours() {
-        return Stream.concat(links().stream().map(Seal.Link::month), seal.map(own -> own.month().plusMonths(1)).stream());
+    /** This also holds if each month lies in an archive of its own. */
+    boolean isOfSameCollector(CollectedMonth other) {
+        return prefix.replaceAll(Months.NAME, "").equals(other.prefix.replaceAll(Months.NAME, ""));
     }
 
-    /** Identifies a month of the same collector, also if each month lies in an archive of its own. */
-    String identityOf(YearMonth other) {
-        return prefix.replaceAll(Months.NAME, "") + other;
+    boolean follows(CollectedMonth earlier) {
+        return links().stream().filter(link -> earlier.month().equals(Optional.of(link.month())))
+            .anyMatch(link -> earlier.list.map(Seal::hashOf).equals(Optional.of(link.sha256())));
     }
 
     /** The name in reports of a month beside this one. */
@@ -75,10 +75,11 @@ record CollectedMonth(Path folder, String prefix, Journal journal, Optional<Stri
         Inventory.Span span = calendar;
         for (Journal.Copy copy : journal.copies()) {
             Inventory.Span records = Inventory.Span.at(copy.first()).with(Inventory.Span.at(copy.last()));
-            if (CollectedNotes.isExcerpt(copy.name()) && (name + "/").startsWith(copy.name() + "/")) {
+            boolean hasEnded = CollectedNotes.isExcerpt(copy.name()) || copy.is(Journal.Reason.DELETED);
+            if (hasEnded && (name + "/").startsWith(copy.name() + "/")) {
                 return records.with(Inventory.Span.at(copy.began()));
             }
-            if (!copy.reason().equals(Journal.Reason.NEW_MONTH.word()) && !CollectedNotes.isExcerpt(copy.name())) {
+            if (!copy.is(Journal.Reason.NEW_MONTH) && !CollectedNotes.isExcerpt(copy.name())) {
                 span = span.with(records);
             }
         }

@@ -107,12 +107,22 @@ final class DirectoryFollower {
             Position origin = new Position(segment, Long.parseLong(saved.getProperty("byte")));
             since = Instant.ofEpochMilli(Long.parseLong(saved.getProperty("since")));
             boolean isOpen = destination.monthOf(directory).filter(month -> !destination.isSealed(month)).isPresent();
-            if (isOpen && !LogListing.of(directory).segments().isEmpty()) {
+            if (Files.notExists(directory)) {
+                reportDeleted(directory, now);
+            } else if (isOpen && !LogListing.of(directory).segments().isEmpty()) {
                 current = Optional.of(new CollectedCopy(destination, directory, origin));
                 journal.addUnlisted(directory, now);
             }
         } catch (NoSuchFileException | IllegalArgumentException nothingToContinue) {
             // This is the first run, or the month was deleted. A new copy begins.
+        }
+    }
+
+    /** Old months may be deleted. The current one may have held the only record of a lost change. */
+    private void reportDeleted(Path copy, Instant now) throws IOException {
+        YearMonth open = destination.openMonth(now);
+        if (destination.monthOf(copy).equals(Optional.of(open)) && journal.addDeleted(copy, Months.start(open), now)) {
+            notices.accept(new Notice(Kind.FINDING, copy + " was deleted before its month was sealed; a new copy begins"));
         }
     }
 

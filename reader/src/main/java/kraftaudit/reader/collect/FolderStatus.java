@@ -47,7 +47,7 @@ public record FolderStatus(Path folder, LastRound round, List<Journal.Gap> gaps,
                     : "no collector has finished a round in this folder; give the folder of collect --into", now);
             }
             List<Journal.Gap> gaps = new ArrayList<>();
-            List<Seal.Link> seals = new ArrayList<>();
+            List<Seal.Link> seals = new ArrayList<>(Sealer.lastSaved(folder).stream().toList());
             for (YearMonth month : Months.in(folder)) {
                 Journal journal = Journal.read(folder.resolve(month.toString()));
                 gaps.addAll(journal.gaps());

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,6 +73,7 @@ public final class Inventory {
         for (DirectoryScan copy : copies) {
             requireJournal(copy);
         }
+        months.forEach(this::requireSuccessor);
     }
 
     public List<Fault> faults() {
@@ -86,14 +86,39 @@ public final class Inventory {
             .filter(seal -> Span.of(seal.month()).overlaps(from, until)).toList();
     }
 
-    /** The months within a time that one collector had and that are not here, although other collectors' are. */
+    /** The old months within a time that one collector had and that are not here, although other collectors' are. */
     public List<String> leftOut(long from, long until) {
-        Set<YearMonth> given = months.stream().flatMap(month -> month.month().stream()).collect(Collectors.toSet());
-        Set<String> present = months.stream().flatMap(month -> month.month().map(month::identityOf).stream())
-            .collect(Collectors.toSet());
-        return months.stream().flatMap(month -> month.neighbours()
-            .filter(other -> given.contains(other) && Span.of(other).overlaps(from, until))
-            .filter(other -> !present.contains(month.identityOf(other))).map(month::nameOf)).distinct().toList();
+        return months.stream().flatMap(month -> month.links().stream().map(Seal.Link::month)
+            .filter(other -> isGiven(other) && Span.of(other).overlaps(from, until))
+            .filter(other -> monthsBeside(month).noneMatch(other::equals)).map(month::nameOf)).distinct().toList();
+    }
+
+    /** The months that ended within a time and have a journal, but no seal. */
+    public List<String> unsealed(long from, long until) {
+        return months.stream().filter(month -> month.list().isEmpty()).flatMap(month -> month.month()
+            .filter(own -> from <= Span.of(own).last() && Span.of(own).last() <= until).map(month::nameOf).stream()).toList();
+    }
+
+    private boolean isGiven(YearMonth wanted) {
+        return months.stream().anyMatch(month -> month.month().equals(Optional.of(wanted)));
+    }
+
+    private Stream<YearMonth> monthsBeside(CollectedMonth month) {
+        return months.stream().filter(month::isOfSameCollector).flatMap(other -> other.month().stream());
+    }
+
+    /** A month is only sealed once a later one has begun. If other collectors' are given, that one is missing. */
+    private void requireSuccessor(CollectedMonth month) {
+        Optional<YearMonth> sealed = month.seal().map(Seal::month);
+        if (sealed.isEmpty() || months.stream().anyMatch(other -> other.follows(month))
+                || monthsBeside(month).anyMatch(sealed.get()::isBefore)) {
+            return;
+        }
+        YearMonth next = sealed.get().plusMonths(1);
+        boolean hasLostJournal = faults.containsKey(month.nameOf(next) + "/" + Journal.FILE);
+        if (isGiven(next) && !hasLostJournal) {
+            add(new Fault(Kind.MONTH_GONE, month.nameOf(next), month.prefix() + Seal.FILE, Span.of(next)));
+        }
     }
 
     public boolean comparedHashes() {

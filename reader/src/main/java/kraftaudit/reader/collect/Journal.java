@@ -36,6 +36,8 @@ public record Journal(List<Copy> copies, SortedMap<String, Long> lengths, List<G
         LOG_REPLACED,
         /** The previous copy was deleted or sealed. */
         NOT_CONTINUED,
+        /** The collector had this copy, and then found it deleted together with its journal. */
+        DELETED,
         TRUNCATED, LEADER,
         /** The copy was there already: release 0.3.0 made it, or the collector was killed before it could record it. */
         FOUND;
@@ -45,7 +47,12 @@ public record Journal(List<Copy> copies, SortedMap<String, Long> lengths, List<G
         }
     }
 
+    /** @param reason as text, because a later release may know others */
     record Copy(Instant began, String name, String reason, Instant first, Instant last) {
+
+        boolean is(Reason wanted) {
+            return reason.equals(wanted.word());
+        }
     }
 
     /** Offsets that were never collected from a node. Both bounds are inclusive. */

@@ -42,6 +42,17 @@ final class JournalWriter {
         add(monthOf(nextCopy), List.of("gap " + nextCopy.getParent().getFileName() + " " + firstOffset + " " + lastOffset), now);
     }
 
+    /** Lists a copy that is gone, unless its journal has survived. Returns whether it had to. */
+    boolean addDeleted(Path copy, Instant since, Instant now) throws IOException {
+        Path month = monthOf(copy);
+        String name = Months.nameIn(month, copy);
+        if (Journal.read(month).copies().stream().anyMatch(listed -> listed.name().equals(name))) {
+            return false;
+        }
+        add(month, List.of("copy " + name + " " + Journal.Reason.DELETED.word() + " " + since + " " + now), now);
+        return true;
+    }
+
     void sealed(Seal.Link seal, Instant now) throws IOException {
         add(destination.folder(destination.openMonth(now)), List.of("sealed " + seal.text()), now);
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
 import kraftaudit.reader.Hashes;
+import kraftaudit.reader.stored.StoredFiles;
 
 /** Seals finished months, oldest first. A list appears in one step, so after a kill the hashing just begins again. */
 final class Sealer {
@@ -38,7 +39,7 @@ final class Sealer {
     Sealer(Destination destination, Consumer<Notice> notices) throws IOException {
         this.destination = destination;
         this.notices = notices;
-        last = Seal.Link.parse(destination.load(PROGRESS).getProperty("seal", ""));
+        last = lastSaved(destination.root());
         last.ifPresent(seal -> destination.closeUpTo(seal.month()));
         for (YearMonth month : destination.unsealedMonths()) {
             Seal.textOf(destination.folder(month).resolve(Seal.FILE)).filter(text -> text.startsWith(Seal.HEADER))
@@ -59,7 +60,9 @@ final class Sealer {
                 throw new FileSystemException(folder.resolve(Seal.FILE).toString(), null,
                     "the collector did not write this file; rename it, so that the month can be sealed");
             }
-            new JournalWriter(destination).addTextLogs(folder, now);
+            if (hashes.isEmpty()) {
+                new JournalWriter(destination).addTextLogs(folder, now);
+            }
             List<Seal.Entry> entries = new ArrayList<>();
             for (Path file : Months.files(folder).stream().filter(any -> Seal.canList(Months.nameIn(folder, any))).toList()) {
                 Version version = new Version(file, Files.size(file), Files.getLastModifiedTime(file));
@@ -76,6 +79,11 @@ final class Sealer {
                 write(month, entries, now);
             }
         }
+    }
+
+    static Optional<Seal.Link> lastSaved(Path root) throws IOException {
+        Path progress = root.resolve(StoredFiles.COLLECTOR_WORK_FOLDER).resolve(PROGRESS);
+        return Seal.Link.parse(Destination.properties(progress).getProperty("seal", ""));
     }
 
     private void write(YearMonth month, List<Seal.Entry> entries, Instant now) throws IOException {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -22,9 +21,9 @@ final class Space {
     static final class NoRoom extends FileSystemException {
         private static final long serialVersionUID = 1L;
 
-        NoRoom(Path folder, String paused, long reserve) {
-            super(folder.toString(), null, paused + " paused, to keep " + String.format(Locale.ROOT, "%,.1f", reserve / 0x1p20)
-                + " MiB of free space; enlarge the volume, move old months away, or lower --keep-free");
+        NoRoom(Path folder, String paused) {
+            super(folder.toString(), null, paused + " paused, to keep the reserve of free space; enlarge the volume, move old "
+                + "months away, or lower --keep-free");
         }
     }
 
@@ -78,7 +77,7 @@ final class Space {
     private void require(long bytes, long reserve, String paused) throws NoRoom {
         boolean reportsItsSize = total.getAsLong() > 0;
         if (reportsItsSize && free() - bytes < reserve) {
-            throw new NoRoom(folder, paused, reserve);
+            throw new NoRoom(folder, paused);
         }
     }
 }
