@@ -133,6 +133,7 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
 
     private boolean mayBeForgotten(Branch excluding, long offset, int epoch) {
         return copies.stream().filter(copy -> copy.held().epochAt(offset).equals(OptionalInt.of(epoch)))
+            .filter(series()::hasFormatSince)
             .anyMatch(holder -> !EmptiedVoters.behind(holder, excluding.held(), excluding.state(), copies).isEmpty());
     }
 

@@ -10,6 +10,7 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.order.CopyOrder;
 import kraftaudit.replay.order.Labels;
+import kraftaudit.replay.traces.EmptiedVoters;
 
 /** Copies of one cluster from several times: which were taken together, and which is the newest of each node. */
 public final class Series {
@@ -17,11 +18,13 @@ public final class Series {
     private final Map<String, CopyHistory> byName = new HashMap<>();
     private final CopyOrder order;
     private final List<CopyHistory> current;
+    private final long lastFormatted;
 
     /** Sorts the copies of one cluster. */
     public Series(List<CopyHistory> copies) {
         this.copies = List.copyOf(copies);
         copies.forEach(copy -> byName.putIfAbsent(copy.id().name(), copy));
+        lastFormatted = copies.stream().mapToLong(EmptiedVoters::formatted).max().orElse(-1);
         order = new CopyOrder(copies, copy -> 0);
         current = copies.stream().filter(copy -> order.isCurrent(copy.id().name())).toList();
     }
@@ -30,6 +33,11 @@ public final class Series {
     public static boolean isShortName(String name, String node, String label) {
         return Stream.of(Labels.date(label).stream(), Labels.stamp(label).stream(), Stream.of(label.split("/")))
             .flatMap(tags -> tags).anyMatch(tag -> name.equals(node + "@" + tag));
+    }
+
+    /** Whether any node was formatted after one of a copy's epochs had begun. */
+    boolean hasFormatSince(CopyHistory copy) {
+        return copy.epochs().stream().anyMatch(span -> span.firstTimestamp() < lastFormatted);
     }
 
     Optional<CopyHistory> named(String name) {

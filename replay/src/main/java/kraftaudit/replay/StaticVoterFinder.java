@@ -85,7 +85,7 @@ final class StaticVoterFinder {
         }
         LeaderLists leaders = new LeaderLists(history, branch);
         Map<Integer, StaticVoters.Claim> lists = new HashMap<>();
-        Map<Integer, StaticList> known = leaders.byEpoch();
+        Map<Integer, StaticList> known = branch.staticLists(history);
         known.forEach((epoch, list) -> lists.put(epoch, claim(list)));
         StaticVoters.Claim otherwise = leaders.stated().filter(stated -> branch.held().isEmpty() || known.containsValue(stated))
             .map(StaticVoterFinder::claim).orElse(NOT_SHOWN);

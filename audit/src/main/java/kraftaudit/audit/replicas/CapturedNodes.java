@@ -36,6 +36,7 @@ public final class CapturedNodes {
     private final List<CapturedFile> others;
     private final Function<CaptureHistory, TextLogs> textLogs;
     private final Map<CaptureHistory, Map<Integer, ServerSettings>> printed = new IdentityHashMap<>();
+    private final Map<CaptureHistory, List<NodeCopy>> newest = new IdentityHashMap<>();
     /** The generations that have ended. Their nodes only claim the settings that lie beside them. */
     private List<CaptureHistory> earlier = List.of();
     private NodeCopies found;
@@ -223,7 +224,11 @@ public final class CapturedNodes {
     }
 
     /** The newest copy of each node, by id. */
-    public List<NodeCopy> newest(CaptureHistory cluster) {
+    public synchronized List<NodeCopy> newest(CaptureHistory cluster) {
+        return newest.computeIfAbsent(cluster, this::findNewest);
+    }
+
+    private List<NodeCopy> findNewest(CaptureHistory cluster) {
         Map<Integer, List<NodeCopy>> byId = all(cluster).stream()
             .collect(Collectors.groupingBy(NodeCopy::id, TreeMap::new, Collectors.toList()));
         Comparator<NodeCopy> age = Comparator.comparing((NodeCopy node) -> BrokerCopy.history(node, cluster)

@@ -44,6 +44,7 @@ public final class Watermarks {
     private final NavigableMap<Long, VoterSpan> spans = new TreeMap<>();
     private final Map<Integer, Event.LeaderChange> minorityLeaders = new HashMap<>();
     private final Map<Long, OptionalLong> searched = new ConcurrentHashMap<>();
+    private final Map<Long, Status> statuses = new ConcurrentHashMap<>();
     private final Map<Integer, StaticList> staticLists;
     /** The first offset at which another quorum committed other records. */
     private final long disputedFrom;
@@ -126,11 +127,15 @@ public final class Watermarks {
 
     /** What the records below a number say, for views of the log itself. The number may only be an offset. */
     public Optional<VoterAnswer> evenIfLost(long highWatermark) {
-        return Optional.ofNullable(spans.floorEntry(highWatermark)).map(Map.Entry::getValue)
-            .filter(span -> highWatermark <= span.to())
+        return spanAt(highWatermark)
             .map(span -> new VoterAnswer(branch, span, below(highWatermark), isExposed(highWatermark),
                 highWatermark > disputedFrom, highWatermark <= firstVoters, basis(span, highWatermark),
                 actedOn(span, highWatermark)));
+    }
+
+    private Optional<VoterSpan> spanAt(long highWatermark) {
+        return Optional.ofNullable(spans.floorEntry(highWatermark)).map(Map.Entry::getValue)
+            .filter(span -> highWatermark <= span.to());
     }
 
     /** Up to its fork, a branch has the answers of the main one. */
@@ -172,7 +177,8 @@ public final class Watermarks {
         long offset = Math.max(0, highWatermark - 1);
         OptionalInt epoch = branch.held().epochAt(offset);
         if (epoch.isPresent()) {
-            return branch.isProven(offset) ? Status.PROVEN : cluster.status(offset, epoch.getAsInt());
+            return branch.isProven(offset) ? Status.PROVEN
+                : statuses.computeIfAbsent(offset, unknown -> cluster.status(offset, epoch.getAsInt()));
         }
         return offset < (branch.isMain() ? cluster.provenEnd() : branch.provenEnd()) ? Status.PROVEN : Status.UNPROVEN;
     }
@@ -238,16 +244,16 @@ public final class Watermarks {
     /** The numbers at which the answer can change. It holds until the next one or the {@link #end}. */
     public NavigableSet<Long> borders() {
         // Whether a record is proven or lost can depend on the epochs and proofs of any branch.
-        NavigableSet<Long> offsets = new TreeSet<>(List.of(firstVoters, cluster.provenEnd()));
+        LongStream.Builder offsets = LongStream.builder().add(firstVoters).add(cluster.provenEnd());
         for (Branch any : cluster.branches()) {
-            any.held().ranges().forEach(range -> offsets.addAll(List.of(range.baseOffset(), range.endOffset())));
+            any.held().ranges().forEach(range -> offsets.add(range.baseOffset()).add(range.endOffset()));
             // A proof excludes the records of older epochs from its own last offset on, even if no copy holds that one.
-            any.proofs().forEach(proof -> offsets.addAll(List.of(proof.endOffset() - 1, proof.endOffset())));
-            any.forkOffset().ifPresent(offsets::add);
-            offsets.addAll(any.contradictions());
+            any.proofs().forEach(proof -> offsets.add(proof.endOffset() - 1).add(proof.endOffset()));
+            any.forkOffset().ifPresent(offsets);
+            any.contradictions().forEach(offsets::add);
         }
         spans.keySet().forEach(first -> offsets.add(first - 1));
-        return offsets.stream().map(offset -> offset + 1).filter(first -> evenIfLost(first).isPresent())
+        return offsets.build().map(offset -> offset + 1).filter(first -> spanAt(first).isPresent()).boxed()
             .collect(Collectors.toCollection(TreeSet::new));
     }
 

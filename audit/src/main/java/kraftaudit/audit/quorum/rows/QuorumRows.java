@@ -27,6 +27,7 @@ import kraftaudit.replay.LogClock;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
@@ -48,7 +49,8 @@ public final class QuorumRows {
         cluster = report.cluster();
         this.branch = branch;
         clock = new LogClock(cluster, branch);
-        clusterIds = new ClusterIdSpans(cluster, branch, report.analysis().profile());
+        clusterIds = new ClusterIdSpans(cluster, branch, report.analysis().derived(ClusterIdRequirement.class,
+            analysis -> ClusterIdRequirement.of(analysis.profile(), cluster)));
         if (branch.isMain() && !cluster.conflict()) {
             cluster.branches().stream().skip(1)
                 .forEach(other -> ofOtherBranches.put(other, new ClusterIdSpans(cluster, other, clusterIds.requirement())));
