@@ -90,8 +90,8 @@ final class Planner {
             plan.add(Action.of(Type.WRITE_SCRIPT, scripted, ""));
         }
         plan.sort(Comparator.comparing(Action::type));
-        restartForSettings(plan).ifPresent(restart -> plan.add(placeOf(restart, plan), restart));
-        return route.into(plan, held);
+        List<Integer> restarted = withPendingSettings(plan);
+        return new SettingsRestart(nodes, restarted).into(plan, sorted -> route.into(sorted, held));
     }
 
     private static boolean holdsAllNodes(Action action) {
@@ -99,23 +99,12 @@ final class Planner {
     }
 
     /** A changed setting only applies from the next start on. */
-    private Optional<Action> restartForSettings(List<Action> plan) {
+    private List<Integer> withPendingSettings(List<Action> plan) {
         Set<Integer> started = plan.stream().filter(action -> action.type().precondition() == Action.Precondition.MAY_START)
             .filter(action -> !action.mayBeSkipped()).flatMap(action -> action.nodes().stream()).collect(Collectors.toSet());
         List<Integer> waiting = nodesOf(Type.CHANGE_SETTING).filter(node -> !started.contains(node) && !held.contains(node))
             .filter(node -> !nodes.liveness(node).mayBeDown()).toList();
-        return waiting.isEmpty() || has(Type.RECOVER_QUORUM) || has(Type.PLACE_RECOVERED_LOG) ? Optional.empty()
-            : Optional.of(Action.of(Type.RESTART, waiting, "Restart Kafka, so that the changed settings apply."
-                + (Set.copyOf(waiting).size() > 1 ? " Restart one node at a time." : "")));
-    }
-
-    /** Brokers need the quorum, so a voter restarts before they start, unless other voters start with them. */
-    private int placeOf(Action restart, List<Action> sorted) {
-        List<Integer> voters = nodes.quorum().voters();
-        boolean startsVoters = sorted.stream().filter(action -> action.type() == Type.START)
-            .anyMatch(action -> !Collections.disjoint(action.nodes(), voters));
-        Type before = startsVoters || Collections.disjoint(restart.nodes(), voters) ? Type.RESTART : Type.START;
-        return (int) sorted.stream().filter(action -> action.type().compareTo(before) < 0).count();
+        return has(Type.RECOVER_QUORUM) || has(Type.PLACE_RECOVERED_LOG) ? List.of() : waiting;
     }
 
     /**
