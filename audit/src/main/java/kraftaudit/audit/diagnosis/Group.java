@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
@@ -52,6 +53,12 @@ final class Group {
                 return assessment.blame().map(Blame::kind).equals(other.assessment.blame().map(Blame::kind));
             }
             return !Collections.disjoint(ownRoots(), other.ownRoots());
+        }
+
+        /** A node that cannot connect also affects its peers. */
+        private boolean affects(List<Integer> nodes) {
+            return !Collections.disjoint(assessment.nodes(), nodes)
+                || finding.map(Finding::ruleId).filter(RuleId.N16::is).isPresent();
         }
 
         /** A cause that is in doubt is not over, even if all that it has brought about is. */
@@ -140,6 +147,14 @@ final class Group {
             && cluster.filter(one -> ClusterEnd.of(one.analysis()).in(NodeEnd.State.UP).containsAll(nodes)).isPresent();
     }
 
+    /** Whether it only says what would go wrong after a start that fails with another error. */
+    boolean isBehindFailedStart() {
+        boolean isForecast = !findings().isEmpty() && findings().stream().allMatch(one -> one.rule().family() == Family.N);
+        return isForecast && !nodes().isEmpty()
+            && cluster.filter(one -> ClusterEnd.of(one.analysis()).in(NodeEnd.State.FAILED_START).containsAll(nodes()))
+                .isPresent();
+    }
+
     /** Whether its headline is about one incident and nothing else. */
     boolean isOneIncident() {
         return lead().rootCauses().size() == 1 && lead().rootCause() instanceof RootCause.OfIncident;
@@ -200,8 +215,8 @@ final class Group {
             return Optional.empty();
         }
         return Stream.concat(Stream.of(this), groups.stream()).filter(group -> group.clusterId().equals(clusterId()))
-            .flatMap(group -> group.ranked().stream()).map(Member::assessment)
-            .filter(other -> other.urgency().isPressing() && !Collections.disjoint(other.nodes(), nodes()))
+            .flatMap(group -> group.ranked().stream()).filter(other -> other.affects(nodes())).map(Member::assessment)
+            .filter(other -> other.urgency().isPressing())
             .filter(other -> other.blame().filter(blame -> blame.kind() == CauseKind.SETTING).isPresent()).findFirst();
     }
 

@@ -216,6 +216,7 @@ final class Grouping {
             .thenComparing(group -> urgencies.get(group) == Urgency.OVER && group.lead().role() == Role.CONSEQUENCE)
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && !group.stopsQuorum())
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && group.isOnlyLoggedByNodesThatAreUp())
+            .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && group.isBehindFailedStart())
             .thenComparing(order::get).thenComparing(group -> !lostChanges.contains(group)));
         return ranked;
     }

@@ -20,6 +20,7 @@ import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairPlanner;
 import kraftaudit.replay.crash.Step;
@@ -89,7 +90,7 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
             actions.removeIf(action -> action.type() == Type.REFETCH_METADATA);
         }
         boolean startsOne = Stream.concat(steps.stream().filter(Step.Start.class::isInstance).map(Step::node),
-            repair.controllers().stream()).anyMatch(cluster.down()::contains);
+            repair.controllers().stream()).anyMatch(id -> cluster.down().contains(id) && !leftWorkingQuorum(nodes, id));
         // A dead broker that nobody has fenced shows that the quorum did not outlive it.
         boolean quorumMayReturn = startsOne || cluster.down().stream().anyMatch(id -> cluster.nodes().get(id).unfenced());
         List<Integer> toConfirm = quorumMayReturn && repair.hold().isEmpty() && !recovering ? nodes.unconfirmed() : List.of();
@@ -97,6 +98,13 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
             actions.add(confirm(nodes, toConfirm));
         }
         return new Repairs(actions, repair, toConfirm);
+    }
+
+    /** A dedicated broker that stopped cleanly is no sign of a crash, and its start cannot bring a quorum back. */
+    private static boolean leftWorkingQuorum(Nodes nodes, int id) {
+        List<Integer> voters = nodes.quorum().voters();
+        boolean quorumWorks = !voters.isEmpty() && !nodes.quorum().hasNoLeader() && nodes.quorum().down().isEmpty();
+        return quorumWorks && !voters.contains(id) && nodes.liveness(id) == Liveness.STOPPED_CLEANLY;
     }
 
     /** What is run once the cluster is back belongs to the plan that follows a hold, which knows more of the nodes. */

@@ -36,9 +36,17 @@ final class Repeats {
                 unsaid.removeAll(check.nodes());
             }
             if (action.nodes().isEmpty() || !unsaid.isEmpty()) {
-                steps.merge(Sentence.of(action), action.on(unsaid), Action::and);
+                steps.merge(Sentence.of(fullest(action, plan)), action.on(unsaid).saying(fullest(action, plan).text()),
+                    Action::and);
             }
         }
         return List.copyOf(steps.values());
+    }
+
+    /** A step for the whole cluster may say the same and add to it. */
+    private static Action fullest(Action action, List<Action> plan) {
+        return plan.stream().filter(other -> other.type() == action.type() && other.nodes().isEmpty())
+            .filter(other -> other.commands().equals(action.commands()) && other.text().startsWith(action.text() + " "))
+            .findFirst().orElse(action);
     }
 }

@@ -58,6 +58,12 @@ public final class NodeFacts {
             .anyMatch(node -> !Changes.of(node).isEmpty());
     }
 
+    /** The keys of the settings and ids that have changed on a node since its last good start. */
+    public static List<String> changedKeys(Analysis analysis, int id) {
+        return NodeFiles.of(analysis).stream().filter(node -> node.id() == id).flatMap(node -> Changes.of(node).stream())
+            .map(NodeFact::subject).toList();
+    }
+
     /** From a text log alone: what its last process repeated most, if that ended with this error and it says no more. */
     public static List<String> complaintsBeforeGivingUp(NodeLog log, LogEvent error) {
         return log.current().filter(process -> process.ending().flatMap(Ending::cause).equals(Optional.of(error))).stream()

@@ -28,11 +28,13 @@ import kraftaudit.replay.state.Value;
 
 /** N09: addresses at which brokers cannot reach each other. No name is looked up. */
 final class AddressChecks {
+    static final String OWN_ADDRESS = "Give each broker its own address in advertised.listeners, one that the other brokers can "
+        + "reach.";
+
     private static final String ENDPOINTS = "endPoints";
     private static final Pattern LOOPBACK = Pattern.compile("(?i).*://(localhost|127\\.[0-9.]+|\\[?::1]?):[0-9]+");
     private static final Action FIX = Action.of(Type.CHANGE_SETTING,
-        "Give each broker its own address in advertised.listeners, one that the other "
-        + "brokers can reach. Elect no unclean leader: only the leaders have the messages.");
+        OWN_ADDRESS + " Elect no unclean leader: only the leaders have the messages.");
 
     private AddressChecks() {
     }

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.KafkaCommand;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.Logins;
@@ -41,6 +43,7 @@ import kraftaudit.replay.state.Kind;
 final class ConnectionChecks {
     static final String RULE = "N16";
     private static final String BROKER_MECHANISM = "sasl.mechanism.inter.broker.protocol";
+    private static final Pattern OF_CONNECTIONS = Pattern.compile("listener|sasl|security");
     private static final String MAPPING_RULES = "ssl.principal.mapping.rules";
     private static final String ANONYMOUS = Logins.ANONYMOUS;
     /** The codes of an ACL record for the resource type CLUSTER, and for the operations ALL and CLUSTER_ACTION. */
@@ -171,37 +174,58 @@ final class ConnectionChecks {
             return;
         }
         String name = listener.get();
-        Optional<String> protocol = node.protocol(name);
-        Optional<String> mechanism = node.text(BROKER_MECHANISM).filter(any -> usesSasl(protocol));
-        Optional<Endpoint> address = node.address(name).filter(own -> !own.host().isEmpty() && !isTemplate(node))
-            .filter(own -> analysis.last().offset() >= 0 || !AdvertisedAddresses.covers(node, own));
-        String same = "Give all brokers the same inter-broker listener, protocol and SASL mechanism.";
+        Optional<String> mechanism = node.text(BROKER_MECHANISM).filter(any -> usesSasl(node.protocol(name)));
         for (NodeSettings other : settings.brokers()) {
-            if (other == node) {
+            Optional<Mismatch> mismatch = mismatch(node, other);
+            if (mismatch.isEmpty() || !other.acceptance().refusals().isEmpty()) {
                 continue;
             }
-            String peer = "broker " + other.id();
-            if (other.advertisedNames().filter(names -> !names.contains(name)).isPresent()) {
-                add(node, Clause.it("talks to other brokers on the listener " + name + ", which " + peer + " does not "
-                    + "advertise"), same);
+            if (!wasEdited(other) || wasEdited(node)) {
+                add(node, mismatch.get().what(), mismatch.get().fix());
                 return;
-            } else if (address.isPresent() && other.address(name).equals(address)) {
-                add(node, Clause.it("advertises " + address.get() + " to other brokers, and so does " + peer), "Give each "
-                    + "broker its own address in advertised.listeners, one that the other brokers can reach.");
-                return;
-            } else if (protocol.isPresent() && other.protocol(name).isPresent() && !other.protocol(name).equals(protocol)) {
-                add(node, Clause.its("listener " + name + " uses " + protocol.get() + ", but that of " + peer + " uses "
-                    + other.protocol(name).orElseThrow()), same);
-                return;
-            } else if (mechanism.isPresent() && lacks(other, name, mechanism.get())) {
-                add(node, Clause.it("logs in to other brokers with " + mechanism.get() + ", which " + peer + " has "
-                    + "not enabled"), same);
-                return;
+            }
+            if (mismatch(other, node).isEmpty()) {
+                add(other, Clause.ofCluster(mismatch.get().what().naming("broker " + node.id())), mismatch.get().fix());
             }
         }
         mechanism.filter(used -> admitsNobody(node, used)).ifPresent(used -> found.add(withoutUsers(node, Effect.BROKEN,
             List.of(used), "brokers cannot log in to each other, because they use " + used + " and no user has credentials "
                 + "for it", "the inter-broker user")));
+    }
+
+    private record Mismatch(Clause what, String fix) {
+    }
+
+    /** Why one broker cannot call another. */
+    private Optional<Mismatch> mismatch(NodeSettings node, NodeSettings other) {
+        if (other == node || node.brokerListener().isEmpty()) {
+            return Optional.empty();
+        }
+        String name = node.brokerListener().get();
+        String peer = "broker " + other.id();
+        String same = "Give all brokers the same inter-broker listener, protocol and SASL mechanism.";
+        if (other.advertisedNames().filter(names -> !names.contains(name)).isPresent()) {
+            return Optional.of(new Mismatch(Clause.it("talks to other brokers on the listener " + name + ", which " + peer
+                + " does not advertise"), same));
+        }
+        Optional<Endpoint> address = node.address(name).filter(own -> !own.host().isEmpty() && !isTemplate(node))
+            .filter(own -> analysis.last().offset() >= 0 || !AdvertisedAddresses.covers(node, own));
+        if (address.isPresent() && other.address(name).equals(address)) {
+            return Optional.of(new Mismatch(Clause.it("advertises " + address.get() + " to other brokers, and so does " + peer),
+                AddressChecks.OWN_ADDRESS));
+        }
+        Optional<String> protocol = node.protocol(name);
+        if (protocol.isPresent() && other.protocol(name).isPresent() && !other.protocol(name).equals(protocol)) {
+            return Optional.of(new Mismatch(Clause.its("listener " + name + " uses " + protocol.get() + ", but that of " + peer
+                + " uses " + other.protocol(name).orElseThrow()), same));
+        }
+        return node.text(BROKER_MECHANISM).filter(used -> usesSasl(protocol) && lacks(other, name, used)).map(used ->
+            new Mismatch(Clause.it("logs in to other brokers with " + used + ", which " + peer + " has not enabled"), same));
+    }
+
+    /** If only one of two brokers was edited since they worked together, the other is left alone. */
+    private boolean wasEdited(NodeSettings node) {
+        return NodeFacts.changedKeys(analysis, node.id()).stream().anyMatch(OF_CONNECTIONS.asPredicate());
     }
 
     /** Delegation tokens log in with SCRAM too, and need no user. */

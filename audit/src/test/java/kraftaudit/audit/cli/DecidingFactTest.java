@@ -44,6 +44,10 @@ class DecidingFactTest {
         newer-bootstrap-2 | Move bootstrap.checkpoint aside > Start broker 2 | Run a release
         started-twice-2 | Two Kafka processes wrote > Stop every Kafka process | another port
         leader-frozen-briefly | controller 2, froze or was cut off | kept running
+        broker-port-mistyped | DOWN Broker 3 looks > Restart broker 3 > On broker 2: Restart > Let broker 3 | Controller 1 is
+        broker-jaas-mistyped | DOWN Broker 3 failed to start > On broker 3: Give all > Let broker 3 | Broker 2's listener
+        broker-unit-added | 1. On broker 3: Correct log.retention.hours | has no leader
+        broker-address-copied | Node 3 changed: advertised.listeners > 1. On broker 3: Give each broker | 2 and 3: Give
         edited-on-3.3 | Node 3 changed: log.cleaner.dedupe.buffer.size was 2000000, and is now -1 | No problem
         """)
     void showsTheFact(String name, String inOrder, String never) {

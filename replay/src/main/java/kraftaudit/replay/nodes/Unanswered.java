@@ -49,6 +49,7 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
                 Stream.concat(refusals(node, other), spells(node, other, end))
                     .filter(failures -> !wentToFormerController(failures.last(), other, own.get()))
                     .filter(failures -> failures.last().millis() - since.millis() > RETRY_MS).findFirst()
+                    .filter(failures -> !hasUntriedAddress(other, node, logs))
                     .ifPresent(failures -> calls.put(other.nodeId().getAsInt(), failures));
             }
         }
@@ -69,6 +70,21 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
             .anyMatch(failed -> failed.peer() == node
                 && since.millis() - failed.first().millis() > Contacts.SENT_AFTER_MS
                 && failed.last().millis() - since.millis() > RETRY_MS);
+    }
+
+    /** A start that looks for a voter on another port than all successful starts did fails whether or not that voter runs. */
+    private static boolean hasUntriedAddress(NodeLog caller, int voter, TextLogs logs) {
+        List<String> working = logs.nodes().stream().flatMap(log -> log.processes().stream())
+            .filter(process -> process.ready().isPresent()).flatMap(process -> process.settings().stream())
+            .flatMap(settings -> settings.list("controller.quorum.voters").stream())
+            .filter(entry -> entry.startsWith(voter + "@")).map(Unanswered::port).distinct().toList();
+        return !working.isEmpty() && caller.current().filter(process -> process.startup().isPresent()).stream()
+            .flatMap(process -> process.reported().stream()).filter(event -> isCallTo(voter, event))
+            .flatMap(event -> event.field(Field.ADDRESS).stream()).anyMatch(address -> !working.contains(port(address)));
+    }
+
+    private static String port(String address) {
+        return address.substring(address.lastIndexOf(':') + 1);
     }
 
     /** A node that has given up its controller role no longer listens on that port, which says nothing about its broker. */
