@@ -172,7 +172,9 @@ final class SameEvent {
 
     /** The other nodes look for a controller that was removed, until they have learnt of the new voters. */
     private boolean endsWithReplacement(LogEvent event) {
-        return analysis.absences().lastRetirement().stream().anyMatch(removed -> event.last().millis() <= removed + AFTERMATH_MS);
+        return analysis.absences().removals().entrySet().stream()
+            .filter(removal -> event.peer().map(removal.getKey().toString()::equals).orElse(true))
+            .anyMatch(removal -> Math.abs(event.last().millis() - removal.getValue()) <= AFTERMATH_MS);
     }
 
     /** A voter tries the last controller that it knew once more, although that node is now only a broker. */

@@ -78,9 +78,9 @@ public final class Absences {
         return removed < absence.from() ? Stream.empty() : Stream.of(absence.until(OptionalLong.of(removed)));
     }
 
-    /** When the last of the retired controllers was removed. */
-    public OptionalLong lastRetirement() {
-        return retired.values().stream().mapToLong(Long::longValue).max();
+    /** When each retired controller was removed from the voters. */
+    public Map<Integer, Long> removals() {
+        return retired;
     }
 
     public boolean isRetired(int node) {
