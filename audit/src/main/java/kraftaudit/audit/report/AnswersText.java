@@ -40,11 +40,11 @@ public final class AnswersText {
 
     /** @param paths the audited PATHs, quoted for a shell */
     public static String render(Answers answers, String paths, Style style) {
-        return ScreenFit.of(FactsText.choices(answers), (facts, tight) -> render(answers, paths, style, facts, tight));
+        return ScreenFit.of(FactsText.choices(answers), (facts, form) -> render(answers, paths, style, facts, form));
     }
 
-    /** @param tight whether to leave what is over or routine to {@code --details}, and to join rows with one name */
-    private static String render(Answers answers, String paths, Style style, FactsText facts, boolean tight) {
+    private static String render(Answers answers, String paths, Style style, FactsText facts, ScreenFit.Form form) {
+        boolean tight = form != ScreenFit.Form.USUAL;
         Page page = new Page(style);
         TriageText.writeFirstScreen(page, answers, paths, facts, tight);
         for (int i = 0; i < answers.clusters().size(); i++) {
@@ -58,7 +58,7 @@ public final class AnswersText {
                     answer.answer() + (answer.reason().isEmpty() ? "" : " (" + answer.reason() + ")"))));
             cluster.overview().routine().filter(any -> !tight).ifPresent(routine -> rows.add(List.of("Routine events", routine)));
             rows.addAll(Sources.lines(sources(answers, i), true));
-            page.table(2, tight ? ScreenFit.joined(rows) : ScreenFit.withoutRepeatedNames(rows));
+            page.table(2, ScreenFit.table(rows, form));
         }
         List<Finding> notes = answers.triage().notes();
         String noted = notes.isEmpty() ? "" : ", including "
