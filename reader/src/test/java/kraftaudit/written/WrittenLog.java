@@ -10,6 +10,7 @@ import java.util.List;
  * <pre>
  * static 1 2 3                      the voters of a static quorum, for the LeaderChange records; no record
  * at 100 epoch 3                    the log starts at offset 100, the next epoch is 4; no record
+ * wait 100                          the remaining batches of these statements are 100 seconds later; no record
  * epoch 5                           the next batches have epoch 5 without a LeaderChange; no record
  * lead 1                            LeaderChange of the next epoch, granted by all voters
  * lead 1 epoch 5 by 1 3             LeaderChange of epoch 5, granted by 1 and 3

@@ -13,6 +13,7 @@ final class WrittenLogParser {
     private final List<WrittenBatch> batches;
     private long endOffset;
     private int epoch;
+    private long waited;
 
     WrittenLogParser(long startOffset, int startEpoch, List<WrittenVoter> voters, List<WrittenBatch> batches) {
         WrittenLog before = new WrittenLog(startOffset, startEpoch, voters, batches);
@@ -38,6 +39,7 @@ final class WrittenLogParser {
         switch (words.first()) {
             case "static" -> voters = voters(words.rest());
             case "at" -> start(words);
+            case "wait" -> waited += Long.parseLong(words.at(1));
             case "epoch" -> epoch = Integer.parseInt(words.at(1));
             case "lead", "voters", "kraft", "control" -> {
                 if (words.first().equals("lead")) {
@@ -47,7 +49,7 @@ final class WrittenLogParser {
                 for (String record : statement.split("\\+")) {
                     records.add(control(new Words(record.strip())));
                 }
-                append(records.size(), Batches.control(endOffset, epoch, WrittenLog.timestamp(endOffset),
+                append(records.size(), Batches.control(endOffset, epoch, WrittenLog.timestamp(endOffset + waited),
                         records.toArray(Control[]::new)));
             }
             case "noop" -> {
@@ -80,7 +82,7 @@ final class WrittenLogParser {
 
     private void data(String statement) {
         String[] records = statement.split("\\+");
-        append(records.length, Batches.data(endOffset, epoch, WrittenLog.timestamp(endOffset),
+        append(records.length, Batches.data(endOffset, epoch, WrittenLog.timestamp(endOffset + waited),
                 Arrays.stream(records).map(record -> value(new Words(record.strip()))).toArray(byte[][]::new)));
     }
 
