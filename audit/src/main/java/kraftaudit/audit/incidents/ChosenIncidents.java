@@ -19,6 +19,7 @@ import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.MissedFetches;
 import kraftaudit.audit.controllers.Replacements;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.lineage.BreakIncidents;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quorum.UndoneChanges;
@@ -44,12 +45,13 @@ import kraftaudit.replay.state.Change;
  * @param lostMajorities for a period without a leader, sentences on the voters that the leader lacked
  * @param truncatedChanges how many lost voter changes of the period only the text logs still show
  * @param breaks     the restores, wipes and splits that are in no incident, each with what it undid
+ * @param endedBy    the restore or wipe that replaced this log
  */
 @SuppressWarnings("exports")
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
     List<Unrecorded> unrecorded, List<Change> changes, Replicas replicas, List<Integer> brokers,
                               Map<Incident, List<String>> lostMajorities, long truncatedChanges,
-                              Map<Break, List<String>> breaks) {
+                              Map<Break, List<String>> breaks, Optional<Break> endedBy) {
 
     /** All of them, or those of the period to which the analysis was narrowed. */
     public static ChosenIncidents of(Analysis period) {
@@ -75,7 +77,7 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),
             period.journal().changes().stream().filter(filter::wants).toList(), period.replicas(),
             Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities), truncatedChanges(period),
-            breaks(period, incidents));
+            breaks(period, incidents), Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()));
     }
 
     private static Map<Break, List<String>> breaks(Analysis period, List<Incident> incidents) {
@@ -92,7 +94,10 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     /** A node that still has the log from before a restore makes the copies look split. That is the same event. */
     boolean isToldAsBreak(Incident incident) {
-        return incident.type() == Incident.Type.SPLIT && breaks.keySet().stream()
+        if (incident.type() != Incident.Type.SPLIT) {
+            return breaks.keySet().stream().anyMatch(event -> BreakIncidents.isReturnFrom(event, incident));
+        }
+        return breaks.keySet().stream()
             .anyMatch(event -> event.kind().isSuccession() && event.basis() == Break.Basis.CURRENT_COPIES);
     }
 

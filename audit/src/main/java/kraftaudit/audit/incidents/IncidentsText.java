@@ -36,7 +36,7 @@ public final class IncidentsText {
         List<Incident> incidents = chosen.incidents().stream().filter(one -> !one.planned() && !chosen.isToldAsBreak(one))
             .toList();
         page.line(0, 2, Words.cluster(chosen.cluster()) + Overview.period(chosen.coverage()).map(period -> ", " + period)
-            .orElse(""));
+            .orElse("") + chosen.endedBy().map(end -> ", before " + BreakWords.name(end)).orElse(""));
         String none = "The metadata log records no incident, but other files do";
         if (unrecorded.isEmpty()) {
             none = chosen.coverage().from().isEmpty() ? "No record could be examined" : "No incident was found";

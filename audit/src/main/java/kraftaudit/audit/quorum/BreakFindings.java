@@ -2,6 +2,7 @@ package kraftaudit.audit.quorum;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.Finding;
@@ -13,6 +14,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.lineage.BreakIncidents;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.words.Names;
@@ -31,7 +33,9 @@ public final class BreakFindings {
     /** @param period only the breaks in it are reported, and one that leaves the present open */
     public static void report(Analysis period, Verdict verdict) {
         Lineage lineage = period.lineage();
-        for (Break event : lineage.breaks()) {
+        List<Break> newestFirst = new ArrayList<>(lineage.breaks());
+        Collections.reverse(newestFirst);
+        for (Break event : newestFirst) {
             boolean hidesPresent = lineage.doubt().equals(Optional.of(event));
             boolean isLeftToOthers = event.basis() == Break.Basis.CURRENT_COPIES && event.isCertain();
             if (!isLeftToOthers && (hidesPresent || event.isIn(period.times()))) {
@@ -51,7 +55,8 @@ public final class BreakFindings {
     private static Assessment assess(Break event, Analysis analysis, boolean hidesPresent) {
         Assessment assessment = Assessment.of(urgency(event, analysis, hidesPresent), RootCause.own(BreakFindings.class, event),
             BreakWords.sentence(event)).as(Assessment.Role.CAUSE).at(event.time()).about(event.nodes()).blaming(blame(event))
-            .shownBy(event.sources());
+            .shownBy(event.sources()).joining(analysis.unplanned().stream()
+                .filter(incident -> BreakIncidents.isReturnFrom(event, incident)).map(RootCause::of).toList());
         String evidence = "Evidence: " + BreakWords.evidence(event) + ".";
         if (event.basis() == Break.Basis.UNORDERED_COPIES) {
             return assessment.as(Assessment.Role.CAUSE_OF_ALL)

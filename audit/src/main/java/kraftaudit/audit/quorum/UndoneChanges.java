@@ -5,6 +5,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
@@ -17,6 +19,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Kind;
 
 /**
@@ -91,8 +94,29 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
             }
         }
         if (undone.others.isEmpty() && event.kind().isSuccession()) {
-            sentences.add("These files do not show which topics, ACLs or settings were affected.");
+            List<String> gone = goneSince(event, any);
+            sentences.add(gone.isEmpty() ? "These files do not show which topics, ACLs or settings were affected."
+                : "The earlier log ends with " + Names.some(gone.stream()) + ", which the later one does not have.");
         }
         return sentences;
+    }
+
+    /** If retention has deleted the place at which the logs part, only their last states can be compared. */
+    private static List<String> goneSince(Break event, Analysis any) {
+        Optional<ClusterState> before = any.generations().stream()
+            .filter(one -> Generations.of(one).endedBy().equals(Optional.of(event))).findFirst().flatMap(Analysis::end);
+        Optional<ClusterState> after = any.generations().stream()
+            .filter(one -> Generations.beginningOf(one).equals(Optional.of(event))).findFirst().flatMap(Analysis::end);
+        if (before.isEmpty() || after.isEmpty() || after.get().isPartial()) {
+            return List.of();
+        }
+        Set<String> kept = named(after.get()).collect(Collectors.toSet());
+        return named(before.get()).filter(name -> !kept.contains(name)).distinct().toList();
+    }
+
+    private static Stream<String> named(ClusterState state) {
+        return Stream.of(state.entities(Kind.TOPIC).map(topic -> "topic " + topic.name()),
+            state.entities(Kind.ACL).map(acl -> "an ACL on " + acl.name()),
+            state.entities(Kind.USER).map(user -> "user " + user.name())).flatMap(Function.identity());
     }
 }

@@ -35,6 +35,7 @@ import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.traces.EmptiedVoters;
 import kraftaudit.replay.traces.RaftMessage;
 
@@ -50,6 +51,7 @@ final class LoggedChanges {
     private final CaptureHistory cluster;
     private final Branch main;
     private final LogClock clock;
+    private final List<Break> breaks;
     /** For each record, the best witness first. */
     private final Map<RaftMessage.Voters, List<Sighting>> sightings = new LinkedHashMap<>();
     private final List<NodeReplay.Abort> aborts = new ArrayList<>();
@@ -62,7 +64,8 @@ final class LoggedChanges {
     private final NavigableMap<Long, Event.LeaderChange> elections = new TreeMap<>();
 
     /** The cluster must have a branch. */
-    LoggedChanges(CaptureHistory cluster, TextLogs logs) {
+    LoggedChanges(CaptureHistory cluster, TextLogs logs, List<Break> breaks) {
+        this.breaks = breaks;
         this.cluster = cluster;
         main = cluster.main().orElseThrow();
         main.state().events().only(Event.LeaderChange.class).forEach(election -> elections.put(election.at().offset(), election));
@@ -204,6 +207,12 @@ final class LoggedChanges {
         boolean replaced = main.isProven(offset) && !isUndecodable(offset);
         boolean dropped = replaced || same.stream().anyMatch(Sighting::overtaken);
         Optional<String> commit = same.stream().flatMap(one -> commit(one).stream()).findFirst();
+        if (replaced && isUndone(same)) {
+            String lines = seen;
+            return commit.or(() -> laterChange(best))
+                .map(shown -> new Fate(Outcome.COMMITTED, "by the text logs", lines + "; " + shown))
+                .orElse(Grounds.perhapsCommitted(lines + "; the log was restored to an earlier offset"));
+        }
         if (commit.isPresent() && (dropped || main.held().epochAt(offset).isPresent() && !isUndecodable(offset))) {
             return Grounds.perhapsCommitted(seen + "; but " + commit.get());
         }
@@ -222,6 +231,24 @@ final class LoggedChanges {
         List<Integer> emptied = emptied(same, next);
         return !emptied.isEmpty() ? Grounds.forgotten(seen, emptied) : Grounds.lost(seen,
             next.stream().mapToInt(Event.LeaderChange::leaderId).findFirst(), replaced ? main.proofsOf(offset) : List.of());
+    }
+
+    /** Whether a restore took the record away, before any node had truncated it. */
+    private boolean isUndone(List<Sighting> same) {
+        Sighting best = same.get(0);
+        long truncated = same.stream().flatMap(one -> one.truncated().stream()).mapToLong(line -> line.time().millis()).min()
+            .orElse(Long.MAX_VALUE);
+        return breaks.stream().filter(event -> event.kind() == Break.Kind.RESTORE && event.isCertain())
+            .anyMatch(event -> event.undid(best.record().offset(), best.line().time().millis()) && truncated >= event.time());
+    }
+
+    /** A leader accepts a change only after the one before it is committed. */
+    private Optional<String> laterChange(Sighting written) {
+        return sightings.values().stream().flatMap(List::stream)
+            .filter(next -> written.arrival() == Sighting.Arrival.WRITTEN && next.arrival() == Sighting.Arrival.WRITTEN)
+            .filter(next -> next.epoch() == written.epoch() && next.record().offset() > written.record().offset())
+            .filter(next -> !next.line().mayBeForged() && next.before().equals(Optional.of(written.record().voters())))
+            .findFirst().map(next -> next.line().line() + " shows that its leader accepted the next change");
     }
 
     private boolean isUndecodable(long offset) {

@@ -20,10 +20,13 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.lineage.Lineage;
 
 /**
  * Every change of a cluster's voters.
@@ -39,15 +42,20 @@ public record Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindS
 
     /** Worked out once for each analysis. */
     public static Reconfigurations of(Analysis analysis) {
-        return analysis.derived(Reconfigurations.class, self -> of(self.cluster(), self.textLogs()));
+        return analysis.derived(Reconfigurations.class,
+            self -> of(self.cluster(), self.textLogs(), Generations.of(self).breaks()));
     }
 
     public static Reconfigurations of(CaptureHistory cluster, TextLogs logs) {
+        return of(cluster, logs, Lineage.of(cluster, logs).breaks());
+    }
+
+    private static Reconfigurations of(CaptureHistory cluster, TextLogs logs, List<Break> breaks) {
         if (cluster.main().isEmpty()) {
             return new Reconfigurations(List.of(), List.of());
         }
         Branch main = cluster.main().get();
-        LoggedChanges logged = new LoggedChanges(cluster, logs);
+        LoggedChanges logged = new LoggedChanges(cluster, logs, breaks);
         Map<Attempt.Identity, Attempt> written = new LinkedHashMap<>();
         Stream<Attempt> recorded = cluster.branches().stream()
             .flatMap(branch -> new RecordedChanges(cluster, branch, logged).all().stream());

@@ -16,6 +16,7 @@ import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.Shortfall;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.MemberAdvice;
+import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.replay.members.Ids;
 
@@ -43,7 +44,8 @@ final class TruncatedChanges {
                 verdict.broken(Severity.NOTE, when, subject, "",
                     "was lost: " + change.summary() + "; " + change.evidence(),
                     List.of(assess(analysis, change, written.subList(i + 1, written.size()))));
-            } else if (change.outcome() == Reconfiguration.Outcome.UNDECIDED) {
+            } else if (change.outcome() == Reconfiguration.Outcome.UNDECIDED
+                    && UndoneChanges.undoing(change, analysis).isEmpty()) {
                 verdict.undecided("what became of " + subject + ", which only a text log shows");
             }
         }

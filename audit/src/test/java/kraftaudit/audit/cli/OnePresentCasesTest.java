@@ -6,11 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.replay.WrittenCopies;
+import kraftaudit.written.Checkpoints;
+import kraftaudit.written.DataValues;
+import kraftaudit.written.NodeDirectory;
+import kraftaudit.written.Samples;
+import kraftaudit.written.WrittenLog;
+import kraftaudit.written.WrittenVoter;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +83,30 @@ class OnePresentCasesTest {
     }
 
     @Test
+    void aRestoreThatOnlyTheTextLogsShowIsOneIncidentAndNamesTheVoterChange() {
+        String audit = run("audit", "restore-within-one-epoch", "").flat();
+        assertTrue(audit.contains("committed changes: added controller 3") && !audit.contains("OVER"), audit);
+        assertTrue(run("incidents", "restore-within-one-epoch", "").flat().contains(" 1 incident."));
+        assertFalse(run("voters", "restore-within-one-epoch", "").flat().contains("took over"));
+    }
+
+    @Test
+    void theNewestOfTwoBreaksComesFirst(@TempDir Path folder) {
+        String born = "lead 1 + kraft 1 + voters 1; mv 21; noop";
+        WrittenCopies.write(folder, "/" + born + "/ wait 60;" + born + "/ wait 120;" + born,
+            "1 a in=day1; 1 b in=day2; 1 c in=day3");
+        assertTrue(Ran.run("audit", folder.toString()).flat().matches("LOST [^\\[]*22:15:20Z.*Also LOST.*22:14:20Z.*"));
+    }
+
+    @Test
+    void logsThatShareNoRecordAreComparedByTheirStates(@TempDir Path folder) {
+        WrittenCopies.write(folder, "lead 1 + kraft 1 + voters 1; mv 21 / lead 1 epoch 5; topic bills / wait 99; lead 1; noop 9",
+            "1 a in=day1; 1 b 10-14 cp=10:2 in=day2");
+        CausesTest.assertHas(Ran.run("audit", folder.toString()).flat(), "restored from a backup or wiped",
+            "ends with topic bills, which the later one does not have");
+    }
+
+    @Test
     void aHighWatermarkThatOccurredTwiceSaysSo() {
         Ran ran = run("voters", "restore-old-side-current", "--at 400");
         assertTrue(ran.err().contains("High watermark 400 occurred twice"), ran.err());
@@ -92,6 +127,19 @@ class OnePresentCasesTest {
         assertEquals(0, audit.code(), audit.out());
         assertFalse(audit.out().contains("DOWN") || audit.out().contains("Start "), audit.out());
         assertTrue(run("incidents", "replaced-leader-still-down", "").flat().contains(" 1 incident."));
+    }
+
+    @Test
+    void aDirectoryThatWasFormattedAndNeverUsedIsNoNewDisk(@TempDir Path folder) throws Exception {
+        Samples.copy(DecidingFactTest.capture("broker-address-copied"), folder);
+        for (String unwanted : List.of("node3", "node2/server.properties", "node2/logs")) {
+            Utils.delete(folder.resolve(unwanted).toFile());
+        }
+        Files.writeString(folder.resolve("node2/data/replication-offset-checkpoint"), "0\n0\n");
+        new NodeDirectory().identity("q1Sh-9_ISia_zwGINzRvyQ", 2, WrittenVoter.directory(2, 2))
+            .file("bootstrap.checkpoint", Checkpoints.of(0, WrittenLog.START, List.of(), List.of(DataValues.metadataVersion(21))))
+            .write(folder.resolve("node2/unused"));
+        CausesTest.assertHas(Ran.run("audit", folder.toString()).flat(), "Brokers 2 and 3 online");
     }
 
     @Test

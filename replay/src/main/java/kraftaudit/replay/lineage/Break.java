@@ -72,7 +72,10 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
 
     /** When a split began, or when the later log is first seen; -1 if that is unknown. */
     public long time() {
-        return during.equals(Interval.ALWAYS) ? -1 : kind.isSuccession() ? during.last() : during.first();
+        if (during.equals(Interval.ALWAYS)) {
+            return -1;
+        }
+        return kind.isSuccession() ? during.last() : during.first();
     }
 
     /** The first whole second of a period that does not contain it. A new log covers the second of its first record. */

@@ -16,10 +16,14 @@ final class LineageBuilder {
     /** The nodes of a restore log their first lines this long before or after the first record. */
     private static final long SLACK_MS = 5000;
 
-    private LineageBuilder() {
+    /** What the copies with this cluster id show, in any of their histories. A text log does not report these again. */
+    private final List<Break> copied;
+
+    LineageBuilder(List<Break> copied) {
+        this.copied = copied;
     }
 
-    static Lineage of(CaptureHistory present, List<SortedCopies.Found> found, TextLogs logs) {
+    Lineage of(CaptureHistory present, List<SortedCopies.Found> found, TextLogs logs) {
         List<Generation> generations = new ArrayList<>();
         List<Break> ofCopies = new ArrayList<>();
         TextLogs left = logs;
@@ -27,14 +31,14 @@ final class LineageBuilder {
             Break event = confirmed(one, present, left);
             ofCopies.add(event);
             if (one.ended().isPresent() && event.kind().isSuccession()) {
-                generations.add(generation(one.ended().get(), before(event, left), Optional.of(event), found, List.of()));
+                generations.add(generation(one.ended().get(), before(event, left), Optional.of(event), List.of()));
                 left = after(event, left, present);
             } else if (one.ended().isPresent()) {
                 generations.add(new Generation(one.ended().get(), TextLogs.NONE, Optional.of(event), List.of()));
             }
         }
         List<Break> open = ofCopies.stream().filter(event -> event.basis() != Break.Basis.EARLIER_COPIES).toList();
-        generations.add(generation(present, left, Optional.empty(), found, open));
+        generations.add(generation(present, left, Optional.empty(), open));
         return new Lineage(generations);
     }
 
@@ -50,11 +54,10 @@ final class LineageBuilder {
         return logged.time() >= event.during().first() - SLACK_MS && logged.time() - SLACK_MS <= event.during().last();
     }
 
-    private static Generation generation(CaptureHistory replayed, TextLogs logs, Optional<Break> endedBy,
-        List<SortedCopies.Found> found, List<Break> open) {
+    private Generation generation(CaptureHistory replayed, TextLogs logs, Optional<Break> endedBy, List<Break> open) {
         CaptureHistory history = LoggedLists.areWanted(replayed) ? LoggedLists.addedTo(replayed, logs) : replayed;
         Stream<Break> logged = LoggedBreaks.of(history, logs).stream()
-            .filter(one -> found.stream().noneMatch(known -> one.time() < 0 || areAtOneTime(known.event(), one)));
+            .filter(one -> copied.stream().noneMatch(known -> one.time() < 0 || areAtOneTime(known, one)));
         return new Generation(history, logs, endedBy, Stream.concat(open.stream(), logged).toList());
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Branch;
@@ -64,8 +65,14 @@ public final class SortedCopies {
 
     /** @param cluster one of {@link #present}, which may have gained directories since */
     public Lineage lineageOf(CaptureHistory cluster, TextLogs logs) {
-        return LineageBuilder.of(cluster, cluster.copies().stream()
-            .flatMap(copy -> breaks.getOrDefault(copy.id().name(), List.of()).stream()).toList(), logs);
+        List<Found> own = foundIn(cluster).toList();
+        Stream<Found> ofOtherSides = present.stream().filter(other -> other.clusterIds().equals(cluster.clusterIds()))
+            .flatMap(this::foundIn);
+        return new LineageBuilder(Stream.concat(own.stream(), ofOtherSides).map(Found::event).toList()).of(cluster, own, logs);
+    }
+
+    private Stream<Found> foundIn(CaptureHistory cluster) {
+        return cluster.copies().stream().flatMap(copy -> breaks.getOrDefault(copy.id().name(), List.of()).stream());
     }
 
     private void sort(List<CaptureHistory> family) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.copy.CopyHistory;
@@ -164,7 +165,11 @@ final class TwoSides {
         return rejoined() < Long.MAX_VALUE ? Break.Basis.EARLIER_COPIES : Break.Basis.UNORDERED_COPIES;
     }
 
+    /** A log that began anew beside one that is still in use is the second one. Otherwise it is the one that ended first. */
     private List<Integer> splitOff() {
+        if (resumedAt() == 0 && abandoned.stream().anyMatch(this::isCurrent)) {
+            return List.copyOf(new TreeSet<>(later.furthest().voters()));
+        }
         return earlier.nodesFrom(divergence.orElse(0)).stream().filter(earlier.furthest().voters()::contains).toList();
     }
 

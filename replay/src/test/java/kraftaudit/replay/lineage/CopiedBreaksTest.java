@@ -1,0 +1,157 @@
+package kraftaudit.replay.lineage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.nodes.Interval;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Breaks that the copies show by themselves. Each row says what was written, what was copied, and what must be concluded. */
+class CopiedBreaksTest {
+
+    static final String RESTORED = "D / noop 10 / wait 100; lead 2; noop 5";
+    static final String TWO_DAYS = "123 a in=day1; 123 b in=day2";
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        123 a in=day1; 123 b in=day2         | RESTORE NONE EARLIER_COPIES 110..110 fork=10 kept=9 reached=20 nodes=123
+        123 a in=day1; 123 b in=day2         | holders= recovery=false settled copies=3
+        12 a in=day1; 3 in=day1; 123 b in=day2 | RESTORE copies=4
+        123 a in=day1; 1235 b in=day2        | RESTORE nodes=123
+        1 a in=day1; 123 b in=day2           | breaks=0
+        14 a state=-1:2 in=day1; 123 b in=day2 | breaks=0
+        1 a state=-1:2 in=day1; 2 a 0-15 state=-1:2 in=day1; 123 b in=day2 | RESTORE reached=15
+        3 a cp=15:1; 12 b                    | RESTORE CURRENT_COPIES holders=3 open
+        5 a cp=15:1; 123 b                   | RESTORE CURRENT_COPIES holders=5 open
+        3 a cp=15:1 notes=held:30; 12 b      | RESTORE EARLIER_COPIES holders= settled copies=2
+        3 a cp=15:1 notes=free:200; 12 b     | RESTORE CURRENT_COPIES holders=3
+        123 a in=day1; 3 a in=day2; 12 b in=day2 | RESTORE EARLIER_COPIES holders=3 open copies=3
+        123 a in=day1; 123 b 12-16 cp=12:2 in=day2 | RESTORE_OR_WIPE NONE 20..112
+        """)
+    void aRestore(String copies, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, RESTORED, copies, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        / D / wait 100; D                                       | WIPE 100..100 fork=0 reached=10 settled
+        S / noop 10 / wait 100; lead 2; noop                    | RESTORE nodes=123
+        D / lead 2; noop 9 / wait 100; lead 3; noop 5           | RESTORE fork=10
+        D / noop 10 / wait 100; epoch 9; noop; lead 2; noop     | RESTORE recovery=true
+        D / noop 10 / wait 3; lead 2; noop 20                   | CLONE UNORDERED_COPIES open
+        D / noop 10 / wait 9; lead 2; noop 20                   | CLONE
+        D / noop 10 / wait 3; lead 2; noop; wait 99; lead 3; noop | CLONE 13..
+        D / noop 10 / noop 10; wait -15; lead 2; noop           | breaks=0
+        """)
+    void twoCapturesOfAllVoters(String logs, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, logs, TWO_DAYS, ""));
+    }
+
+    /** The copies share no record, so only their epochs, leaders and times can contradict each other. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        D / lead 2 epoch 5; noop / wait 100; lead 2; noop 20   | 20-31 cp=20:2 | RESTORE_OR_WIPE NONE
+        D / lead 2; noop / wait 100; lead 3; noop 20           | 20-31 cp=20:2 | RESTORE_OR_WIPE NONE
+        D / lead 2; noop / noop 10; wait 100; lead 2; noop 10  | 20-31 cp=20:1 | RESTORE_OR_WIPE NONE
+        D / lead 2; noop / lead 2; noop 20                     | 20-31 cp=20:2 | breaks=0
+        D / lead 2; noop / lead 2; noop 9; lead 3; noop 10     | 20-31 cp=20:2 | breaks=0
+        D / wait 100; lead 2; noop / lead 2; noop 20           | 20-31 cp=20:2 | RESTORE WRONG_CLOCK open
+        """)
+    void capturesWithAGapBetweenThem(String logs, String held, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, logs, TWO_DAYS + " " + held, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        S / static 3; wait 2; lead 3; noop 3 / noop 30 | 3 a; 12 b cp=30:1 | SPLIT CURRENT_COPIES nodes=3 12.. fork=10 settled
+        S / static 3; lead 3; noop 3 / noop 30 | 3 a in=day1; 123 b cp=30:1 in=day2 | SPLIT EARLIER_COPIES 10..39 copies=3
+        / D / wait 100; lead 1 + kraft 1 + voters 1; noop      | 23 a; 1 b           | SPLIT nodes=1 100..
+        D / voters 1 2 3 4; noop 5 / wait 100; lead 2; noop    | 4 a cp=15:1; 123 b  | RESTORE EARLIER_COPIES holders=4 settled
+        D / voters 1 2 3 4; broker 4 epoch 11 / wait 99; lead 2; noop | 4 a cp=12:1; 123 b | RESTORE CURRENT_COPIES
+        D / voters 1 2 3 4; voters 1 2 3; noop / wait 99; lead 2; noop | 4 a cp=13:1; 123 b | RESTORE EARLIER_COPIES
+        D / noop 5 / wait 100; lead 2              | 12 a state=-1:3; 3 b            | breaks=0
+        D / noop; voters 1 2 3 4; noop 3 / wait 99; lead 2; noop | 12 a state=-1:2 in=day1; 123 b in=day2 | RESTORE reached=12
+        """)
+    void differentNodesOnEachSide(String logs, String copies, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, logs, copies, ""));
+    }
+
+    @Test
+    void twoRestoresMakeThreeGenerations() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, RESTORED + " / wait 200; lead 3; noop", TWO_DAYS + "; 123 c in=day3", "");
+        WrittenLineage.assertFacts("breaks=2 110..110 210..210 copies=3", lineage);
+        assertEquals(2, lineage.earlier().size());
+        List<Long> times = Stream.of(15, 109, 110, 209, 210).map(WrittenLineage::time).toList();
+        assertEquals(List.of(1, 1, 2, 2, 3), times.stream().map(lineage::numberAt).toList());
+        assertEquals(List.of(0, 0, 1, 1, 2), times.stream().map(lineage::at).map(lineage.generations()::indexOf).toList());
+    }
+
+    @Test
+    void theCommonPastGoesToTheGenerationThatHasMoreOfIt() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, RESTORED, "123 a 8-20 cp=8:1 in=day1; 123 b in=day2", "");
+        long kept = WrittenLineage.time(9);
+        long restored = WrittenLineage.time(110);
+        assertEquals(List.of(new Interval(Long.MIN_VALUE, kept), new Interval(kept + 1, restored - 1), Interval.since(restored)),
+            lineage.parts().stream().map(Lineage.Part::time).toList());
+        assertSame(lineage.present(), lineage.at(kept));
+        assertSame(lineage.earlier().get(0), lineage.at(kept + 1));
+    }
+
+    @Test
+    void aRestoreIsInItsOwnSecondAndUndoesWhatFollowsTheFork() throws Exception {
+        Break restore = WrittenLineage.of(folder, RESTORED, TWO_DAYS, "").breaks().get(0);
+        long time = restore.time();
+        assertEquals(List.of(false, true, true, false),
+            Stream.of(-1, 0, 999, 1000).map(later -> restore.isIn(Interval.at(time + later))).toList());
+        assertEquals(List.of(false, true, false),
+            List.of(restore.undid(9, time - 1), restore.undid(10, time - 1), restore.undid(10, time)));
+    }
+
+    /** The standing of the first copy of node 3. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        D; noop 50                               | 12; 3 0-10                       | CURRENT
+        D; noop 50                               | 3 0-10 in=day1; 123 in=day2      | EARLIER
+        D; voters 1 2; noop 50                   | 12; 3 0-10                       | RETIRED
+        D; voters 1 2; noop 5                    | 12; 3 0-10                       | RETIRED
+        D; voters 1 2; noop 5                    | 12; 3 0-11                       | CURRENT
+        D; voters 1 2; noop 50                   | 12; 3 0-20                       | RETIRED
+        D; voters 1 2; noop 50                   | 123                              | CURRENT
+        D; voters 1 2; noop 50                   | 1; 3 0-10                        | CURRENT
+        D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:60         | CURRENT
+        D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:9          | RETIRED
+        D; voters 1 2; noop 50                   | 12; 3 0-10 notes=free:60         | RETIRED
+        D; voters 1 2; noop; voters 1 2 3; noop  | 12; 3 0-10                       | CURRENT
+        D; broker 3 epoch 10; voters 1 2; noop 50 | 12; 3 0-10                      | CURRENT
+        D; broker 5 epoch 10; voters 1 2; noop 50 | 12; 3 0-10                      | RETIRED
+        lead 1 + kraft 1 + voters 1 2; noop 50   | 12; 3 0-10                       | CURRENT
+        S; static 1 2; lead 2; noop 50           | 12; 3 0-10                       | RETIRED
+        S; static 1 2; lead 2; noop 50           | 12 5-61 cp=5:1; 3 5-10 cp=5:1    | RETIRED
+        S; static 1 2; lead 2                    | 2; 3 0-10                        | CURRENT
+        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-10                       | FORMER_DISK
+        """)
+    void aStanding(String logs, String copies, Standings.Standing expected) throws Exception {
+        CaptureHistory history = WrittenLineage.of(folder, logs, copies, "").present().history();
+        assertEquals(expected, Standings.of(history, history.series().of(3).get(0)));
+        assertEquals(expected != Standings.Standing.CURRENT, expected.isOver());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3: 5 follows 1, true", "3: 20 follows 1, true", "3: 55 follows 1, false"})
+    void aControllerIsRetiredByItsRemovalUnlessItsTextLogGoesOn(String lines, boolean retired) throws Exception {
+        Generation present = WrittenLineage.of(folder, "D; voters 1 2; noop 50", "12", lines).present();
+        assertEquals(retired ? Map.of(3, WrittenLineage.time(10)) : Map.of(),
+            Standings.retirements(present.history(), present.logs()));
+    }
+}

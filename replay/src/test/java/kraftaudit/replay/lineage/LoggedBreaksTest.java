@@ -1,0 +1,111 @@
+package kraftaudit.replay.lineage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Breaks that need a text log. See {@link WrittenLineage} for the notation. */
+class LoggedBreaksTest {
+
+    @TempDir
+    Path folder;
+
+    /** In the copied log, controller 2 begins epoch 2 with offset 10 at second 110, and writes until second 160. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1: 20 commit 15 1                                   | RESTORE NONE TEXT_LOG 110..110 fork=10 kept=9 reached=15 settled
+        1: 20 commit 15 1; 2: 30 commit 18 1                | RESTORE reached=18 nodes=123 recovery=false
+        1: 20 commit 10 1                                   | breaks=0
+        1: 20 commit 15 1 forged                            | breaks=0
+        1: 120 commit 15 1                                  | breaks=0
+        2: 20 commit 15 2, 108 start, 110 leads 2           | RESTORE reached=15
+        2: 20 commit 15 2, 108 oldstart, 110 leads 2        | RESTORE
+        2: 20 commit 15 2, 110 leads 2                      | breaks=0
+        2: 20 commit 15 2, 108 start, 110 leads 2 forged    | breaks=0
+        2: 20 commit 15 3, 100 start, 101 follows 1, 110 leads 2 | RESTORE
+        3: 20 commit 15 2, 108 start, 111 commit 11 2       | RESTORE reached=15
+        3: 20 commit 15 2, 108 start, 115 commit 15 2       | breaks=0
+        3: 120 commit 20 2, 130 start, 131 commit 11 2      | breaks=0
+        3: 120 commit 20 2, 130 start, 131 follows 1        | breaks=0
+        2: 20 voters 12, 21 voters 14, 108 start, 110 leads 2 | RESTORE reached=13
+        2: 20 voters 12, 108 start, 110 leads 2             | breaks=0
+        2: 20 voters 12, 21 voters 14 forged, 108 start, 110 leads 2     | breaks=0
+        2: 20 voters 12, 21 voters 14, 30 cut 10, 108 start, 110 leads 2 | breaks=0
+        2: 20 voters 12, 21 voters 14, 99 start, 100 cut 10, 110 leads 2 | breaks=0
+        2: 20 voters 12, 21 voters 14, 50 start, 52 leads 2 | breaks=0
+        1: -50 commit 30 4, -2 start, 0 leads 1             | WIPE 0..0 fork=0 reached=30 nodes=1
+        3: 120 commit 20 2, 200 start, 201 leads 1          | RESTORE_OR_WIPE NONE 201..201 open
+        3: 120 commit 20 2, 200 start, 201 follows 1        | RESTORE_OR_WIPE ONLY_ONE_NODE
+        3: 120 commit 20 2, 200 start, 201 follows 2        | breaks=0
+        3: 120 commit 20 2, 200 start, 201 leads 1; 1: 120 commit 20 2, 200 start, 202 follows 1 | NONE nodes=3
+        3: 120 commit 20 2, 200 start, 201 leads 1; 1: 120 commit 20 2, 900 start, 902 leads 1   | breaks=2
+        3: 120 commit 20 2, 130 start, 131 leads 1          | SPLIT NONE 131.. nodes=3 settled
+        3: 120 commit 20 2, 130 start, 131 leads 1, 140 start, 141 follows 2    | SPLIT 131..141
+        3: 120 commit 20 2, 130 start, 131 leads 1, 141 follows 2               | SPLIT 131..
+        3: 120 commit 20 2, 130 start, 131 leads 1, 140 start, 141 follows 7    | SPLIT 131..
+        3: 120 commit 20 2, 130 start, 131 leads 1, 140 commit 41 2             | SPLIT 131..140
+        3: 120 commit 20 2, 130 start, 131 leads 1, 140 commit 39 2             | SPLIT 131..140
+        3: 120 commit 20 2, 130 start, 131 leads 1, 140 commit 41 2 forged      | SPLIT 131..
+        3: 120 commit 20 2, 130 start, 131 leads 1, 140 commit 30 2, 141 commit 50 2 | SPLIT 131..
+        3: 120 commit 20 2, 130 start, 131 leads 1; 1: 120 commit 20 2, 130 start, 132 leads 1   | breaks=2
+        """)
+    void besideOneCapture(String lines, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "D; wait 100; lead 2; noop 50", "123", lines));
+    }
+
+    /** The copied log has only the epochs 1 and 5. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        3: 50 list 3 3                               | SPLIT ONLY_ONE_NODE 50.. nodes=3
+        3: 50 list 3 123                             | breaks=0
+        3: 5 list 1 3                                | breaks=0
+        3: 500 list 6 3                              | breaks=0
+        3: 5 commit 5 1, 50 list 3 3, 111 commit 11 5 | breaks=0
+        3: 50 list 3 3, 60 gap, 111 commit 11 5      | SPLIT 50..111
+        3: 50 list 3 3, 51 commit 9 4                | SPLIT
+        3: 50 list 3 3, 60 list 4 3                  | SPLIT
+        3: 50 list 3 3; 1: 20 commit 15 1            | RESTORE
+        3: 5 list 3 3; 1: 20 commit 15 1             | breaks=2
+        3: 120 list 6 3; 1: 20 commit 15 1           | breaks=2
+        """)
+    void aStaticLeaderWithItsOwnList(String lines, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "S; wait 100; lead 2 epoch 5; noop 50", "123", lines));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ''            | 1: 20 commit 25 1                                   | RESTORE EARLIER_COPIES 110..110 reached=25
+        12-16 cp=12:2 | 2: 15 commit 15 2, 108 start, 110 leads 2           | RESTORE_OR_WIPE 110..110
+        12-16 cp=12:2 | 3: 15 commit 15 3, 108 start, 110 follows 2         | RESTORE_OR_WIPE 20..112
+        ''            | 2: 111 commit 11 2, 300 start, 301 leads 1          | breaks=2 110..110 301..301
+        """)
+    void aTextLogAddsToWhatTheCopiesShow(String held, String lines, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected,
+            WrittenLineage.of(folder, CopiedBreaksTest.RESTORED, CopiedBreaksTest.TWO_DAYS + " " + held, lines));
+    }
+
+    /** The log went back to its state of second 9, and began again at second 110. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1: 9 commit 9 1, 15 commit 15 1, 100 start, 111 follows 2 | 9 15      | 9 100 111
+        1: 2 start, 15 commit 15 1, 111 follows 2                 | 2 15      | 2 111
+        1: 9 commit 9 1, 100 start, 108 commit 9 1                | 9         | 9 100 108
+        1: 9 commit 9 1, 15 gap                                   | 9 15      | 9 15
+        1: 100 start, 111 follows 2                               | ''        | 100 111
+        4: 9 commit 9 1, 15 commit 15 1                           | 9 15      | ''
+        4: 9 commit 9 1, 120 follows 2                            | 9         | 9 120
+        """)
+    void eachGenerationGetsItsOwnLines(String lines, String before, String after) throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, CopiedBreaksTest.RESTORED, CopiedBreaksTest.TWO_DAYS, lines);
+        assertEquals(List.of(before, after), lineage.generations().stream().map(one -> one.logs().nodes().stream()
+            .flatMap(node -> node.raftLines().stream()).map(line -> WrittenLineage.second(line.time().millis()))
+            .collect(Collectors.joining(" "))).toList());
+        assertEquals(before.isEmpty() ? List.of() : List.of(1),
+            lineage.earlier().get(0).logs().nodes().stream().map(node -> node.processes().size()).toList());
+    }
+}
