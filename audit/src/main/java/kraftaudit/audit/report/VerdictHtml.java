@@ -29,7 +29,7 @@ final class VerdictHtml {
         page.open("header", "flowing").element("h1", "Compliance report on a Kafka controller quorum");
         verdicts.forEach(this::summary);
         picture.ifPresent(svg -> {
-            page.open("figure").raw(svg);
+            page.open("figure").raw(CoverageBar.svg(verdicts.get(0).history().coverage()).orElse("")).raw(svg);
             CoverageSentences.notDrawn(verdicts.get(0).history().coverage())
                 .ifPresent(caption -> page.open("figcaption", "small").text(caption).close("figcaption"));
             page.close("figure");

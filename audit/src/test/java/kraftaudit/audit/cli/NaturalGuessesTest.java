@@ -47,5 +47,6 @@ class NaturalGuessesTest {
         Ran.run("check", "--since", "-90d", "--output", folder.resolve("q4").toString(), SAMPLE);
         String report = Files.readString(folder.resolve("q4/report.html"));
         assertTrue(report.contains("The picture shows only the copied") && !report.contains("The list covers 2026"), report);
+        assertTrue(report.contains("light where it is not"), report);
     }
 }
