@@ -24,15 +24,14 @@ class DocumentationTest {
     private static final Path ROOT = Samples.all().toAbsolutePath().normalize().getParent();
     private static final Path README = ROOT.resolve("README.md");
     private static final Path RULES = ROOT.resolve("docs/rules.md");
-    private static final String HEAD = "| rule | severity | what holds |\n|---|---|---|\n";
+    private static final String HEAD = "| rules | subject |\n|---|---|\n";
     private static final String COLUMNS = "\n\n| column | meaning |\n|---|---|\n";
 
     private static String table() {
         StringBuilder table = new StringBuilder(HEAD);
         for (Family family : Family.values()) {
-            table.append("| **").append(family).append("** | | **").append(family.title()).append("** |\n");
-            Rules.ALL.stream().filter(rule -> rule.family() == family).forEach(rule -> table.append("| ").append(rule.id())
-                .append(" | ").append(rule.severity()).append(" | ").append(rule.title()).append(" |\n"));
+            List<String> ids = Rules.ALL.stream().filter(rule -> rule.family() == family).map(Rule::id).sorted().toList();
+            table.append("| " + ids.get(0) + " to " + ids.get(ids.size() - 1) + " | " + family.title() + " |\n");
         }
         return table.toString();
     }
