@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.VoterKey;
@@ -24,6 +25,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Evidence;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.ProofKind;
+import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.HeldOffsets;
@@ -36,7 +38,7 @@ import kraftaudit.replay.copy.VoterSet;
  * @param history the replay that the copy was sorted into, before any break was known
  * @param branch  the offsets of its branch in that replay
  * @param end     exclusive end of its committed records
- * @param spans   its epochs that begin below that end
+ * @param spans   its epochs in which something was committed
  * @param undone  shows that a majority had records of its branch which the main branch replaced
  */
 record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch, long end, List<EpochSpan> spans,
@@ -57,7 +59,8 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
                 long end = Math.max(branch.provenEndWithin(held.startOffset(), held.endOffset()),
                     Math.min(held.endOffset(), majority.map(Proof::endOffset).orElse(0L)));
                 all.add(new CommittedLog(copy, history, branch.held(), end,
-                    copy.epochs().stream().filter(span -> span.startOffset() < end).toList(), majority));
+                    copy.epochs().stream().filter(span -> span.startOffset() < end || continuesCheckpoint(copy, span)).toList(),
+                    majority));
             }
         }
         return all;
@@ -92,6 +95,21 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
             .map(copy -> new Evidence(copy.id().name(), new Place(copy.id().label(), 0, 0), OptionalLong.of(end - 1))).toList();
         return replacedForGood ? Optional.of(new Proof(ProofKind.MAJORITY, end, epoch, end, -1, evidence,
             List.of(Assumption.FSYNC, Assumption.NOT_EDITED))) : Optional.empty();
+    }
+
+    private static boolean continuesCheckpoint(CopyHistory copy, EpochSpan span) {
+        return checkpoints(copy).anyMatch(id -> id.endOffset() == span.startOffset() && id.epoch() == span.epoch());
+    }
+
+    private static Stream<CheckpointId> checkpoints(CopyHistory copy) {
+        return copy.checkpoints().stream().filter(CheckpointFacts::usable).map(CheckpointFacts::id);
+    }
+
+    /** A checkpoint shows the epoch of a committed record that this copy no longer holds. */
+    private boolean hasCheckpointAgainst(CommittedLog other) {
+        return checkpoints(copy).filter(id -> id.endOffset() <= other.end && held().epochAt(id.endOffset() - 1).isEmpty())
+            .filter(id -> held().epochAt(id.endOffset()).equals(OptionalInt.of(id.epoch())))
+            .anyMatch(id -> other.held().epochAt(id.endOffset() - 1).orElse(id.epoch()) != id.epoch());
     }
 
     HeldOffsets held() {
@@ -130,7 +148,8 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
             return Contradiction.NONE;
         }
         if (overlaps(other)) {
-            return divergence(other).isPresent() ? Contradiction.RECORDS : Contradiction.NONE;
+            boolean differ = divergence(other).isPresent() || hasCheckpointAgainst(other) || other.hasCheckpointAgainst(this);
+            return differ ? Contradiction.RECORDS : Contradiction.NONE;
         }
         return held().startOffset() < other.held().startOffset() ? below(other) : other.below(this);
     }
