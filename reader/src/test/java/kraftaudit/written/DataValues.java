@@ -151,10 +151,14 @@ public final class DataValues {
 
     /** RegisterController with one endpoint and a range for metadata.version. */
     public static byte[] registerController(int controllerId, Uuid incarnation, int maxMetadataVersion) {
+        return registerController(controllerId, incarnation, maxMetadataVersion, 9093);
+    }
+
+    static byte[] registerController(int controllerId, Uuid incarnation, int maxMetadataVersion, int port) {
         RegisterControllerRecord.ControllerEndpointCollection endpoints =
             new RegisterControllerRecord.ControllerEndpointCollection();
         endpoints.add(new RegisterControllerRecord.ControllerEndpoint().setName("CONTROLLER")
-                .setHost("c" + controllerId + ".example").setPort(9093).setSecurityProtocol((short) 0));
+                .setHost("c" + controllerId + ".example").setPort(port).setSecurityProtocol((short) 0));
         RegisterControllerRecord.ControllerFeatureCollection features =
             new RegisterControllerRecord.ControllerFeatureCollection();
         features.add(new RegisterControllerRecord.ControllerFeature().setName("metadata.version")

@@ -22,7 +22,7 @@ import java.util.List;
  * begin + mv 21 + cid 30 ID + end   also: abort, feature NAME LEVEL, topic NAME, hex DIGITS
  * broker 11 epoch 40                RegisterBroker (fenced); also: unfence, fence, shutdown, dirs, unregister
  * ids 11 epoch 40 next 2000         ProducerIds; the next producer id is 1000 if left out
- * controller 1 process 2            RegisterController; it is the first process if that is left out
+ * controller 1 process 2            RegisterController; it is the first process if that is left out; also: port N
  * </pre>
  *
  * All records of a batch have the timestamp {@code START + 1000 * o} milliseconds, where {@code o} is the batch's base

@@ -124,7 +124,7 @@ final class WrittenLogParser {
             case "unregister" -> DataValues.unregisterBroker(words.id(), words.epoch());
             case "ids" -> DataValues.producerIds(words.id(), words.epoch(), words.number("next", 1000));
             case "controller" -> DataValues.registerController(words.id(),
-                new Uuid(words.id() + 3000, words.number("process", 1)), 33);
+                new Uuid(words.id() + 3000, words.number("process", 1)), 33, words.number("port", 9093));
             default -> throw new IllegalArgumentException("not a data record: " + words);
         };
     }

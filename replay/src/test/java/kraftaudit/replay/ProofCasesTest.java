@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,9 @@ class ProofCasesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         D; noop 8                         | 1 cp=8:1                    | 8 epoch=1 node1:7
+        D; noop 8                         | 1 0-5 cp=8:1                | 8
+        D; noop 3; lead 2; noop           | 1 0-4 7-9; 2 0-4 cp=6:1     | 6
+        D; noop 8                         | 1 7-12; 2 8-12 cp=8:1       | 8
         D; noop 8                         | 1 empty=8:1                 | none
         D; noop 4; lead 2; noop           | 1 cp=8:1                    | 8
         D; noop 4; lead 2; noop           | 1 cp=8:2                    | none agreed
@@ -87,10 +91,36 @@ class ProofCasesTest {
         OLD; lead 2; noop; feature x 12   | 1                           | 2
         OLD; lead 2; noop; begin + end    | 1                           | 3
         D; lead 2; noop                   | 12                          | 5 at=5 node1 node2
+        D; epoch 2; kraft 1; lead 2 epoch 2; noop | 1                   | 3
         D; kraft 1; lead 2; noop          | 1; 2 0-4                    | 6 node1 !node2
         """)
     void dataOfAnEpoch(String logs, String copies, String expected) {
         assertProof(ProofKind.EPOCH_DATA, ReplayOptions.NONE, logs, copies, expected);
+    }
+
+    @Test
+    void aLostBranchIsProvenUpToItsForkAndNoFurther() {
+        Branch lost = replay(ReplayOptions.NONE, "D; noop 2 / lead 2; voters 1 2 / lead 3 epoch 3; noop 3",
+            "1 a 0-7; 23 b cp=9:3").branches().get(1);
+        assertEquals(List.of(6L), Replayed.ends(lost, ProofKind.CHECKPOINT));
+        assertEquals(6, lost.provenEnd());
+    }
+
+    @Test
+    void everyProofThatIsShownEarlierIsKeptWhateverTheOrderOfTheCopies() {
+        Branch main = replay(ReplayOptions.NONE, "D; lead 2; noop; lead 3; noop", "1 5-8 cp=5:2; 2 0-6").main().orElseThrow();
+        assertEquals(List.of(3L, 5L, 7L), Replayed.ends(main, ProofKind.EPOCH_DATA));
+    }
+
+    @Test
+    void aFirmProofMakesAnEqualOneWithAssumptionsNeedless() {
+        Proof firm = later(9, Assumption.NOT_EDITED);
+        Proof earlier = later(5, Assumption.NO_QUEUED_CHANGE);
+        assertEquals(List.of(earlier, firm), ProofReach.needed(List.of(later(9, Assumption.NO_QUEUED_CHANGE), firm, earlier)));
+    }
+
+    private static Proof later(long end, Assumption assumed) {
+        return new Proof(ProofKind.LATER_CHANGE, end, OptionalInt.of(1), end, -1, List.of(), List.of(assumed));
     }
 
     @Test
@@ -137,6 +167,11 @@ class ProofCasesTest {
         static 0 1; lead 0; mv 12; lead 1; noop; broker 5 epoch 4; unfence 5 epoch 4         | 1 | 5 ONE_BROKER_EPOCH
         D; lead 2; broker 5 epoch 5; broker 6 epoch 6; unfence 6 epoch 6; unfence 5 epoch 5  | 1 | 7 !ONE_BROKER_EPOCH
         S; mv 15; controller 1                                       | 1             | 3 ONE_LEVEL_RECORD
+        D; noop 4; controller 1                                      | 1 6-9 cp=6:1  | none
+        D; broker 5 epoch 4; hex 010800 00000005 0000000000000004 00 | 1             | 5
+        lead 1 + kraft 1 + voters 1 2; lead 2; broker 5 epoch 4; unfence 5 epoch 4           | 1 | 5 !ONE_BROKER_EPOCH
+        OLD; lead 2; broker 5 epoch 3; kraft 1; unfence 5 epoch 3    | 1             | 4 ONE_BROKER_EPOCH
+        D; lead 2; noop; broker 5 epoch 6; unfence 5 epoch 6 / noop / lead 3 | 1 a; 4 b | 7 ONE_BROKER_EPOCH
         S; mv 14; controller 1                                       | 1             | none
         D; lead 2; noop / broker 5 epoch 6; unfence 5 epoch 6 / lead 3; noop 3 | 1 a; 2 b | none agreed
         """)
@@ -152,6 +187,10 @@ class ProofCasesTest {
         D; noop 8                  | 1; 2 state=-1:1                | none
         static 1 2 3; lead 1       | 12                             | 1 !MATCHED_BY_ID
         S; noop 2                  | 12                             | 4 STATIC_VOTERS
+        S; noop 2                  | 12; 3 state=7:0                | 4
+        S; kraft 0; noop 2         | 12                             | 5
+        S; noop; kraft 0; kraft 1; noop | 12                        | 4
+        D; voters 1 4 5; noop; voters 1 4 5 6 | 145                 | 7
         S; noop 2                  | 12; 3 state=7:1                | none
         D; voters 1 2 3 4          | 123                            | 5
         D; noop 2; voters 1 2 3 4  | 1; 3 0-5; 4 0-6                | 5
@@ -172,6 +211,8 @@ class ProofCasesTest {
         D; noop 4                  | 12; 3 0-6                      | 8 node1:7 node3:5 NO_QUEUED_CHANGE !STATIC_VOTERS
         S; noop 4                  | 123                            | 6 STATIC_VOTERS NO_WIPED_VOTER !NO_QUEUED_CHANGE
         static 1 2 3; lead 1       | 123                            | 1
+        S; noop / kraft 1 + voters 1 2 3 | 1 a; 23                  | 3 STATIC_VOTERS
+        S; lead 2; noop            | 12; 3 0-1                      | 4 !LATEST_VOTERS
         D; noop 4                  | 12; 3 0-6 state=3:2            | none
         D; noop 4                  | 12; 3 0-6 state=2:2            | 8
         D; noop 4                  | 23; 1 0-6                      | 8

@@ -12,6 +12,7 @@ import kraftaudit.replay.clusterid.Exemption;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
+import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,9 @@ class SpanCasesTest {
         static 1; lead 1; kraft 1; noop   | 1                     | 3  | 0-3 STATIC
         D; noop 6                         | 1 6-10 cp=6:1; 4 6-10 cp=8:1 | 7 | CHECKPOINT PROVEN
         D; noop 6                         | 1 6-10 cp=6:1; 4 6-10 cp=8:1 | 7 | level 1 [node1]
+        D; voters 1 2                     | 1 0-4 cp=5:1          | 5  | CHECKPOINT PROVEN [CHECKPOINT]
+        D; voters 1 2; lead 2; noop       | 1                     | 7  | 5-7 VOTERS_RECORD
+        D; noop 3; kraft 1; noop          | 1 0-4 6-9             | 9  | UNKNOWN
         D; lead 2; voters 1 2; noop       | 1 0-4 cp=7:2          | 7  | CHECKPOINT PROVEN [CHECKPOINT]
         D / voters 1 2 / lead 2; noop     | 1 a; 2 b              | 5  | 5-5 VOTERS_RECORD LOST [EPOCH_DATA] level 1 [node1]
         D / voters 1 2 / lead 2; noop     | 1 a; 23 b cp=4:1      | 5  | LOST [EPOCH_DATA, MAJORITY]
@@ -105,6 +109,16 @@ class SpanCasesTest {
             .identity(WrittenCopies.CLUSTER, 1, WrittenVoter.directory(1, 1)));
         assertEquals(expected,
             ClusterIdSpans.asFormatted(history, history.others().get(0).bootstraps().get(0), Replayed.profile()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"33, PREMATURE", "34, MATCHES"})
+    void anIdFromACheckpointIsJudgedByTheLevelBesideIt(int level, ClusterIdCheck expected) {
+        byte[] checkpoint = Checkpoints.dynamic(1, 0, 0, WrittenVoter.upTo(1), DataValues.metadataVersion(level),
+            DataValues.clusterId(30, WrittenCopies.CLUSTER));
+        CaptureHistory history = Replayed.nodes(ReplayOptions.NONE,
+            WrittenLog.of("at 9 epoch 1; mv 32").node(WrittenCopies.CLUSTER, 1, 1).checkpoint(9, 1, checkpoint));
+        assertEquals(expected, new ClusterIdSpans(history, history.main().orElseThrow(), Replayed.profile()).at(10).check());
     }
 
     private ClusterIdSpans spans(String logs, String copies, int firstLevel) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
+import kraftaudit.written.Batches;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
@@ -31,12 +32,17 @@ import org.apache.kafka.common.record.internal.RecordBatch;
  * index=4         an index file; "timeindex" is the other kind
  * clean=4         a clean shutdown with that broker epoch
  * notes=held:60   collect saw this state of the lock at that second
+ * disk=3:2        it is the second disk of node 3
+ * formatted=60    it was formatted at that second
+ * followed=30     after notes: a collector has followed it since that second
  * in=day1         the folder that it lies in
  * </pre>
  */
 public final class WrittenCopies {
 
     public static final String CLUSTER = "kRaftAuditSampleClust0";
+
+    private static final String NOTES = "kraft-audit-collect.txt";
 
     private WrittenCopies() {
     }
@@ -93,7 +99,13 @@ public final class WrittenCopies {
             case "epochs" -> node.leaderEpochs(List.of(new long[] {number.applyAsInt(1), number.applyAsInt(2)}));
             case "index", "timeindex" -> node.inLog("0".repeat(20 - parts[1].length()) + parts[1] + "." + parts[0], new byte[0]);
             case "clean" -> node.file(".kafka_cleanshutdown", bytes("{\"version\":0,\"brokerEpoch\":" + parts[1] + "}"));
-            case "notes" -> node.file("kraft-audit-collect.txt", notes(parts[1], number.applyAsInt(2)));
+            case "notes" -> node.file(NOTES, notes(parts[1], at(number.applyAsInt(2))));
+            case "disk" -> node.identity(CLUSTER, number.applyAsInt(1),
+                WrittenVoter.directory(number.applyAsInt(1), number.applyAsInt(2)));
+            case "formatted" -> node.file("bootstrap.checkpoint",
+                Checkpoints.fixed(0, 0, at(number.applyAsInt(1)).toEpochMilli(), DataValues.metadataVersion(21)));
+            case "followed" -> node.file(NOTES,
+                Batches.join(node.bytes(NOTES), bytes(" followed-since " + at(number.applyAsInt(1)) + "\n")));
             case "in" -> node;
             default -> throw new IllegalArgumentException(word);
         };
@@ -105,8 +117,11 @@ public final class WrittenCopies {
             : Checkpoints.dynamic(epoch, time, time, below.voters(), DataValues.metadataVersion(21));
     }
 
-    private static byte[] notes(String lock, int second) {
-        Instant time = Instant.ofEpochMilli(WrittenLog.START).plusSeconds(second);
+    private static Instant at(int second) {
+        return Instant.ofEpochMilli(WrittenLog.START).plusSeconds(second);
+    }
+
+    private static byte[] notes(String lock, Instant time) {
         String look = " at " + time + "\n lock " + lock + "\n";
         return bytes("kraft-audit collect 1\nhost kafka\ndirectory /var/lib/kafka\n" + look
             + "/__cluster_metadata-0/00000000000000000000.log read " + time + "\n/__cluster_metadata-0/quorum-state read " + time

@@ -96,12 +96,9 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
         return kind.isSuccession() && written < time() && offset >= fork.map(Fork::offset).orElse(0L);
     }
 
-    /** The same break, with what a text log adds to the copies. */
+    /** The same break, with what a certain one from a text log adds to the copies. */
     Break confirmedBy(Break logged) {
         Interval dated = fork.isEmpty() || !kind.isSuccession() ? logged.during : during;
-        if (!logged.isCertain()) {
-            return this;
-        }
         Interval both = new Interval(dated.first(), Math.max(dated.first(), Math.min(during.last(), dated.last())));
         return new Break(kind, Doubt.NONE, basis, both, fork, Math.max(reached, logged.reached), nodes, holders, sources);
     }

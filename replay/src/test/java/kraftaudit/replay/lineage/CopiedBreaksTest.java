@@ -2,12 +2,15 @@ package kraftaudit.replay.lineage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Interval;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +35,13 @@ class CopiedBreaksTest {
         1 a in=day1; 123 b in=day2           | breaks=0
         14 a state=-1:2 in=day1; 123 b in=day2 | breaks=0
         1 a state=-1:2 in=day1; 2 a 0-15 state=-1:2 in=day1; 123 b in=day2 | RESTORE reached=15
+        1 a state=-1:2; 2 a disk=2:2 state=-1:2; 3 b | breaks=0
+        3 a cp=15:1 disk=3:2 in=old; 123 b   | RESTORE EARLIER_COPIES holders=
+        123 a in=day1; 123 b 0-8 12-16 cp=12:2 in=day2 | RESTORE_OR_WIPE
+        123 a in=day1; 123 b 12-16 cp=12:2 state=-1:3 in=day2 | RESTORE_OR_WIPE EARLIER_COPIES
+        5; 123 a in=day1; 123 b in=day2      | RESTORE copies=4
+        123 a in=day1; 2 b in=day2           | RESTORE nodes=123
+        123 a in=2023-11-15; 123 b in=2023-11-14 | RESTORE UNORDERED_COPIES open
         3 a cp=15:1; 12 b                    | RESTORE CURRENT_COPIES holders=3 open
         5 a cp=15:1; 123 b                   | RESTORE CURRENT_COPIES holders=5 open
         3 a cp=15:1 notes=held:30; 12 b      | RESTORE EARLIER_COPIES holders= settled copies=2
@@ -46,6 +56,10 @@ class CopiedBreaksTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         / D / wait 100; D                                       | WIPE 100..100 fork=0 reached=10 settled
+        D; controller 1 / noop 9 / wait 99; lead 2; controller 1 port 9 | CLONE
+        D; controller 1 / noop 9 / wait 99; lead 2; controller 1        | RESTORE
+        D; controller 1 / noop 9 / wait 99; epoch 9; noop; lead 2; controller 1 port 9 | RESTORE recovery=true
+        D / wait 200; noop; wait -200; lead 3 epoch 3; noop / wait 99; lead 2; noop    | CLONE
         S / noop 10 / wait 100; lead 2; noop                    | RESTORE nodes=123
         D / lead 2; noop 9 / wait 100; lead 3; noop 5           | RESTORE fork=10
         D / noop 10 / wait 100; epoch 9; noop; lead 2; noop     | RESTORE recovery=true
@@ -80,6 +94,22 @@ class CopiedBreaksTest {
         D / voters 1 2 3 4; noop 5 / wait 100; lead 2; noop    | 4 a cp=15:1; 123 b  | RESTORE EARLIER_COPIES holders=4 settled
         D / voters 1 2 3 4; broker 4 epoch 11 / wait 99; lead 2; noop | 4 a cp=12:1; 123 b | RESTORE CURRENT_COPIES
         D / voters 1 2 3 4; voters 1 2 3; noop / wait 99; lead 2; noop | 4 a cp=13:1; 123 b | RESTORE EARLIER_COPIES
+        S / static 3; lead 3; noop 3 / wait 99; lead 1 epoch 3 by 1 2; noop | 3 a; 12 b | SPLIT nodes=3
+        S / lead 3 by 3; noop 3 / wait 99; lead 1 epoch 3 by 1 2; noop      | 3 a; 12 b | SPLIT
+        S; static 1 2 / noop 5 / wait 99; static 1; lead 1; noop | 23 a cp=15:1; 1 b    | SPLIT
+        D; voters 1 2 / noop 5 / wait 99; lead 1 by 1; noop      | 2 a cp=15:1; 1 b     | RESTORE
+        D / lead 2; noop 9 / lead 3 epoch 3; noop 20             | 1 a; 3 b             | SPLIT CURRENT_COPIES
+        S / noop 10 / wait 99; static 3; lead 3; noop            | 12 a 8-20 cp=15:1; 3 b | SPLIT
+        D / noop 5 / wait 100; lead 2; lead 3; noop | 12 a state=-1:2 in=day1; 123 b in=day2 | breaks=0
+        S / static 3; lead 3; noop 3 / noop 30 | 3 a in=day1; 12 b cp=30:1 in=day2; 3 b 0-30 in=day2 | SPLIT 10..29
+        S / static 3; lead 3; noop 3 / noop 30 | 3 a in=day1; 1 b 0-20 in=day2; 23 b cp=30:1 in=day2 | SPLIT 10..39
+        S / static 3; lead 3; noop 3 / noop 30 | 3 a in=day1; 123 b cp=30:1 in=day2 notes=held:40 followed=20 | SPLIT 10..20
+        S / static 3; lead 3; noop 3 / noop 30 | 3 a in=day1; 123 b cp=30:1 in=day2 notes=held:40 followed=2  | SPLIT 10..39
+        S / static 3; lead 3; noop 3 / noop 30 | 3 a in=day1; 1 in=day1; 12 b cp=30:1 in=day2 | SPLIT UNORDERED_COPIES
+        D; wait 500; noop; wait -500; lead 2; noop 20 | 1 10-11 cp=11:1; 2 15-32 cp=15:2; 3 cp=30:2 | breaks=0
+        D / lead 2; noop / wait 99; lead 3; noop 20   | 12 a state=1:3 in=day1; 12 b 20-31 cp=20:2 in=day2 | RESTORE_OR_WIPE
+        D; lead 2; noop 20                            | 12 0-12 state=1:3 in=day1; 12 20-31 cp=20:2 in=day2 | breaks=0
+        D; noop 20                                    | 12 0-10; 3 20-30     | breaks=0
         D / noop 5 / wait 100; lead 2              | 12 a state=-1:3; 3 b            | breaks=0
         D / noop; voters 1 2 3 4; noop 3 / wait 99; lead 2; noop | 12 a state=-1:2 in=day1; 123 b in=day2 | RESTORE reached=12
         """)
@@ -95,6 +125,42 @@ class CopiedBreaksTest {
         List<Long> times = Stream.of(15, 109, 110, 209, 210).map(WrittenLineage::time).toList();
         assertEquals(List.of(1, 1, 2, 2, 3), times.stream().map(lineage::numberAt).toList());
         assertEquals(List.of(0, 0, 1, 1, 2), times.stream().map(lineage::at).map(lineage.generations()::indexOf).toList());
+    }
+
+    /** The second restore goes back further than the first, or the other way round. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        D / noop 10 / noop 4; wait 99; lead 2; noop / wait 199; lead 3; noop         | 0-14 | fork=14 fork=10 copies=3
+        D / noop 10 / noop 4; wait 99; lead 2; noop / wait 199; lead 3; noop         | 0-10 | fork=14 fork=10 copies=4
+        D / noop 10 / wait 99; lead 2; noop 5 / wait 99; lead 2; noop; wait 99; lead 3; noop | 0-10 | fork=10 fork=12 copies=4
+        D / noop 10 / wait 99; lead 2; noop 5 / noop 4; wait 199; lead 3; noop       | 0-10 | 109..109
+        """)
+    void anOldCopyStaysInThePresentOnlyIfEveryRestoreKeptIt(String logs, String held, String expected) throws Exception {
+        WrittenLineage.assertFacts("breaks=2 " + expected,
+            WrittenLineage.of(folder, logs, "12 a in=day1; 3 a " + held + " in=day1; 123 b in=day2; 123 c in=day3", ""));
+    }
+
+    @Test
+    void theTailsOfTwoRestoresAreNotOneLog() throws Exception {
+        String kept = "wait 99; lead 2; noop 19";
+        WrittenLineage.assertFacts("breaks=2 fork=10 fork=30", WrittenLineage.of(folder,
+            "D / noop 5 / " + kept + "; noop 5 / " + kept + "; wait 99; lead 3; noop",
+            "123 a in=day1; 123 b 29-35 cp=29:2 in=day2; 123 c in=day3", ""));
+    }
+
+    @Test
+    void aSideOfASplitIsNeverTheClustersHistory() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, "S / static 3; lead 3; noop 3 / noop 30",
+            "3 a in=day1; 123 b cp=30:1 in=day2", "");
+        assertEquals(List.of(new Lineage.Part(lineage.present(), Interval.ALWAYS)), lineage.parts());
+        assertThrows(IllegalArgumentException.class, () -> new Lineage(lineage.earlier()));
+    }
+
+    @Test
+    void theProofOfAnUndoneTailNamesTheVotersThatHadIt() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, RESTORED, "12 a state=-1:2 in=day1; 3 a 0-12 in=day1; 123 b in=day2", "");
+        assertEquals(List.of(19L, 19L), lineage.earlier().get(0).history().main().orElseThrow().proofsOf(19).get(0).evidence()
+            .stream().map(one -> one.offset().orElseThrow()).toList());
     }
 
     @Test
@@ -139,12 +205,24 @@ class CopiedBreaksTest {
         S; static 1 2; lead 2; noop 50           | 12; 3 0-10                       | RETIRED
         S; static 1 2; lead 2; noop 50           | 12 5-61 cp=5:1; 3 5-10 cp=5:1    | RETIRED
         S; static 1 2; lead 2                    | 2; 3 0-10                        | CURRENT
+        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-10 disk=3:2              | CURRENT
+        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-12 disk=3:3 formatted=5  | FORMER_DISK
+        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-12 disk=3:3 formatted=12 | CURRENT
+        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-12 disk=3:3              | CURRENT
+        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 formatted=5                | CURRENT
+        S; noop 50                               | 3 0-10 in=old; 3 disk=3:2 formatted=20 | FORMER_DISK
+        S; noop 50                               | 3 0-10 in=old; 3 disk=3:2 formatted=9  | TWIN
+        S; noop 50                               | 3 0-10 in=old; 3 0-10 disk=3:2 formatted=20 | TWIN
+        S; noop 50                               | 3 0-10; 12 formatted=20          | CURRENT
+        S; static 1 2; lead 2                    | 12; 3 0-10                       | RETIRED
+        lead 1 + kraft 1 + voters 1 2; noop 50   | 12; 3 0-0                        | CURRENT
         D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-10                       | FORMER_DISK
         """)
     void aStanding(String logs, String copies, Standings.Standing expected) throws Exception {
         CaptureHistory history = WrittenLineage.of(folder, logs, copies, "").present().history();
         assertEquals(expected, Standings.of(history, history.series().of(3).get(0)));
-        assertEquals(expected != Standings.Standing.CURRENT, expected.isOver());
+        assertEquals(!Set.of(Standings.Standing.CURRENT, Standings.Standing.TWIN).contains(expected), expected.isOver());
+        assertEquals(expected == Standings.Standing.RETIRED, Standings.retirements(history, TextLogs.NONE).containsKey(3));
     }
 
     @ParameterizedTest

@@ -1,10 +1,13 @@
 package kraftaudit.replay.lineage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import kraftaudit.replay.nodes.Interval;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +23,17 @@ class LoggedBreaksTest {
     @CsvSource(delimiter = '|', textBlock = """
         1: 20 commit 15 1                                   | RESTORE NONE TEXT_LOG 110..110 fork=10 kept=9 reached=15 settled
         1: 20 commit 15 1; 2: 30 commit 18 1                | RESTORE reached=18 nodes=123 recovery=false
+        1: -20 commit 15 1                                  | breaks=0
+        3: 20 commit 15 2, 108 start, 110 leads 2           | SPLIT
+        2: 20 commit 15 2, 50 start, 52 leads 2             | SPLIT
+        2: 20 commit 15 3, 108 start, 110 follows 2         | breaks=0
+        3: 20 commit 10 2, 108 start, 111 commit 9 2        | breaks=0
+        2: 5 commit 5 1, 20 commit 15 2, 21 commit 6 1, 108 start, 110 leads 2  | RESTORE reached=15
+        2: 19 commit 12 2, 20 commit 15 2, 108 start, 110 leads 2               | RESTORE reached=15
+        2: 20 commit 15 3, 99 start, 100 follows 1, 101 commit 5 1, 110 leads 2 | breaks=0
+        2: 20 commit 15 2, 108 start, 110 leads 2 zoneless  | RESTORE_OR_WIPE ..
+        2: 20 commit 15 3, 108 start, 110 follows 2 zoneless | breaks=0
+        2: 20 voters 12, 21 voters 14, 50 start, 52 leads 1, 110 leads 2        | breaks=0
         1: 20 commit 10 1                                   | breaks=0
         1: 20 commit 15 1 forged                            | breaks=0
         1: 120 commit 15 1                                  | breaks=0
@@ -56,6 +70,28 @@ class LoggedBreaksTest {
         """)
     void besideOneCapture(String lines, String expected) throws Exception {
         WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "D; wait 100; lead 2; noop 50", "123", lines));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        D; wait 99; lead 2; noop; lead 3; noop       | 123 | 1: 20 commit 15 1, 110 commit 20 2 | breaks=2 fork=10 fork=12
+        D; wait 99; epoch 9; noop; lead 2; noop      | 123 | 1: 20 commit 15 1                  | RESTORE recovery=true
+        D; wait 99; lead 2                           | 2 cp=10:1 | 1: 20 commit 15 1            | breaks=0
+        D; noop 50                                   | 123 | 3: 20 list 3 3                     | breaks=0
+        S; static 3; lead 3; noop 50                 | 3   | 3: 20 list 7 3                     | breaks=0
+        D; noop 50                   | 123 0-10 30-60 cp=30:1 | 3: 5 commit 5 1, 19 start, 20 leads 1 | RESTORE_OR_WIPE settled
+        / D / wait 99; lead 1 + kraft 1 + voters 1; noop | 23 a; 1 b | 1: 5 commit 5 1, 98 start, 99 leads 1 | SPLIT
+        """)
+    void besideOtherLogs(String logs, String copies, String lines, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, logs, copies, lines));
+    }
+
+    @Test
+    void aBreakWithoutATimeIsInEveryPeriod() throws Exception {
+        Generation present = WrittenLineage.of(folder, "D", "123", "2: 5 commit 5 1, 19 start, 20 leads 1 zoneless").present();
+        Break undated = Lineage.of(present.history(), present.logs()).breaks().get(0);
+        assertEquals(-1, undated.time());
+        assertTrue(undated.isIn(Interval.at(WrittenLineage.time(999))));
     }
 
     /** The copied log has only the epochs 1 and 5. */

@@ -56,7 +56,8 @@ final class WrittenLineage {
         List<KafkaProcess> processes = new ArrayList<>();
         for (String text : node.split(":")[1].split(",")) {
             String[] words = text.strip().split(" ");
-            LogTime time = new LogTime(time(Long.parseLong(words[0])), Optional.of(ZoneOffset.UTC));
+            LogTime time = new LogTime(time(Long.parseLong(words[0])),
+                Optional.of(ZoneOffset.UTC).filter(zone -> !node.endsWith("zoneless")));
             LogLine place = new LogLine("server.log", lines.size() + 1);
             lines.add(new NodeLog.RaftLine(time, place, message(words), text.endsWith("forged")));
             boolean starts = words[1].endsWith("start");
