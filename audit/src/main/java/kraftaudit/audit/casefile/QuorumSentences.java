@@ -201,7 +201,7 @@ public final class QuorumSentences {
             return summary + " The record was " + numbers.get() + ".";
         }
         boolean recorded = !where(facts -> facts.clusterId().isPresent()).isEmpty();
-        if (recorded && !ClusterIdWords.fails(table)) {
+        if (recorded && !table.failsClusterId()) {
             boolean compared = !where(facts -> facts.check() == ClusterIdCheck.MATCHES).isEmpty();
             return summary + (compared ? " The recorded id matches that of all copied nodes." : "");
         }

@@ -89,7 +89,7 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
             case FAIL -> QuorumRow.Result.FAIL;
             case UNDECIDED, NOT_APPLICABLE -> row.result();
         };
-        List<String> broken = ClusterIdWords.brokenRules(table);
+        List<String> broken = table.brokenClusterIdRules();
         return new Row(table.cluster().clusterId(), Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(),
             Optional.empty(), Optional.empty(), List.of(), now.level(), Optional.empty(), now.id(), result, name(now.level()),
             Optional.of(now.check(broken)), Optional.empty(), broken,

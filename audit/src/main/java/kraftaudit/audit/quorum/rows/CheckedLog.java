@@ -3,6 +3,7 @@ package kraftaudit.audit.quorum.rows;
 import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Finding;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /** The rows of a cluster's main branch. */
@@ -27,6 +28,16 @@ public interface CheckedLog {
     /** Without a log, one row says so. */
     static List<QuorumRow> atLeastOne(List<QuorumRow> rows) {
         return rows.isEmpty() ? List.of(QuorumRow.outsideLog(QuorumRow.Place.NO_LOG, -1, -1)) : List.copyOf(rows);
+    }
+
+    /** Whether the cluster id check fails at a high watermark, by one of its rules, or between the nodes. */
+    default boolean failsClusterId() {
+        return stretches().stream().anyMatch(stretch -> stretch.result() == ClusterIdCheck.Result.FAIL)
+            || !brokenClusterIdRules().isEmpty() || cluster().cluster().clusterIds().size() > 1;
+    }
+
+    default List<String> brokenClusterIdRules() {
+        return cluster().findings().stream().filter(ClusterIdNow::isFailedBy).map(Finding::ruleId).distinct().sorted().toList();
     }
 
     default List<Stretch> stretches() {

@@ -29,7 +29,7 @@ public record ClusterIdNow(Result result, Optional<Integer> level, Optional<Stri
         ClusterIdNow now = bootstrap(table.cluster().cluster()).map(file -> formatted(table.cluster(), file))
             .orElseGet(() -> new ClusterIdNow(last.clusterIdResult(), last.facts().flatMap(QuorumRow.Facts::level),
                 last.facts().flatMap(QuorumRow.Facts::clusterId), Optional.empty()));
-        return ClusterIdWords.fails(table) ? new ClusterIdNow(Result.FAIL, now.level, now.id, now.bootstrap) : now;
+        return table.failsClusterId() ? new ClusterIdNow(Result.FAIL, now.level, now.id, now.bootstrap) : now;
     }
 
     /** One version of KIP-1262 allows a voter without a cluster.id, so M15 only leaves the check undecided. */

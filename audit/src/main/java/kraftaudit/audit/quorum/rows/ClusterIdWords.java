@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Family;
-import kraftaudit.audit.Finding;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.meaning.RuleId;
@@ -27,15 +26,9 @@ public final class ClusterIdWords {
     private ClusterIdWords() {
     }
 
-    /** Whether the check fails in a row, or in a file or on a branch that no row covers. */
-    public static boolean fails(CheckedLog table) {
-        return !spans(table, Result.FAIL).isEmpty() || !brokenRules(table).isEmpty()
-            || table.cluster().cluster().clusterIds().size() > 1;
-    }
-
-    /** Why the check {@link #fails}, and which rules say more. */
+    /** Why the check fails, and which rules say more. */
     public static String whyItFails(CheckedLog table) {
-        List<String> rules = brokenRules(table);
+        List<String> rules = table.brokenClusterIdRules();
         return (rules.isEmpty() ? "" : "see " + English.and(rules) + "; ") + reason(table).orElseThrow()
             + (isProvisional(table) ? " (provisional)" : "");
     }
@@ -54,7 +47,7 @@ public final class ClusterIdWords {
     }
 
     private static boolean isProvisional(CheckedLog table) {
-        boolean byProfile = table.rows().stream().anyMatch(QuorumRow::failsByProfile) || !brokenRules(table).isEmpty();
+        boolean byProfile = table.rows().stream().anyMatch(QuorumRow::failsByProfile) || !table.brokenClusterIdRules().isEmpty();
         return byProfile && table.cluster().analysis().profile().tentative();
     }
 
@@ -99,7 +92,7 @@ public final class ClusterIdWords {
 
     /** Such as {@code passes at high watermarks 26 to 122}. */
     public static String result(CheckedLog table) {
-        if (fails(table)) {
+        if (table.failsClusterId()) {
             boolean inRows = !spans(table, Result.FAIL).isEmpty();
             return "FAILS" + (inRows ? " at " + where(table, Result.FAIL) : "") + (isProvisional(table) ? " (provisional)" : "");
         }
@@ -143,7 +136,7 @@ public final class ClusterIdWords {
 
     /** Why the check fails or is undecided. */
     public static Optional<String> reason(CheckedLog table) {
-        if (!fails(table)) {
+        if (!table.failsClusterId()) {
             Optional<QuorumRow> open = table.rows().stream().filter(row -> row.clusterIdResult() == Result.UNDECIDED
                 && row.facts().filter(ClusterIdWords::isOpen).isPresent()).findFirst();
             if (open.isPresent()) {
@@ -152,7 +145,7 @@ public final class ClusterIdWords {
             boolean undecided = decided(table).isEmpty() && ClusterIdNow.of(table).result() == Result.UNDECIDED;
             return undecided ? Optional.of(whyUndecided(table)) : Optional.empty();
         }
-        List<String> rules = brokenRules(table);
+        List<String> rules = table.brokenClusterIdRules();
         String otherwise = rules.isEmpty() ? whyBroken(RuleId.M16) : whyBroken(RuleId.of(rules.get(0))) + " ("
             + English.list(rules) + ")";
         return table.rows().stream().filter(row -> row.facts().filter(facts -> facts.check().fails()).isPresent()).findFirst()
@@ -195,11 +188,6 @@ public final class ClusterIdWords {
 
     private static List<QuorumRow> decided(CheckedLog table) {
         return table.rows().stream().filter(row -> row.clusterIdResult() != Result.UNDECIDED).toList();
-    }
-
-    public static List<String> brokenRules(CheckedLog table) {
-        return table.cluster().findings().stream().filter(ClusterIdNow::isFailedBy)
-            .map(Finding::ruleId).distinct().sorted().toList();
     }
 
     private static List<CheckedLog.Stretch> spans(CheckedLog table, Result result) {
