@@ -4,14 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
@@ -21,7 +24,10 @@ import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Row;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.written.Checkpoints;
+import kraftaudit.written.DataValues;
 import kraftaudit.written.Samples;
+import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +51,32 @@ class RowsTest {
         assertEquals(List.of("6 copies"), rows(night, Group.COPIES));
         night.choice().set(Layout.Choice.DEFAULT);
         assertEquals(List.of("6 copies", "node1", "node2", "node3", "node11", "node12", "node13"), rows(night, Group.COPIES));
+    }
+
+    @Test
+    void aFoldedRowCoversTheTimesOfAllItsCopies(@TempDir Path folder) throws Exception {
+        WrittenLog log = WrittenLog.of("lead 1 + kraft 1 + voters 1 2; mv 21; noop 96");
+        for (int id = 1; id <= 2; id++) {
+            log.upTo(20).node("an-id", id, 1).file("kraft-audit-collect.txt", notes(20))
+                .write(folder.resolve("2023-11-14/node" + id));
+            log.node("an-id", id, 1).without("__cluster_metadata-0/00000000000000000000.log").segment(15, log.bytes(15, 100))
+                .leaderEpochs(List.of(new long[] {1, 15})).checkpoint(15, 1, Checkpoints.dynamic(1, WrittenLog.START + 14_000,
+                    WrittenLog.START + 14_000, log.voters(), DataValues.metadataVersion(21)))
+                .file("kraft-audit-collect.txt", notes(100)).write(folder.resolve("2023-11-15/node" + id));
+        }
+        Row folded = model(folder).layout().get().lines().stream().filter(line -> line.group() == Group.COPIES)
+            .flatMap(line -> line.row().stream()).findFirst().orElseThrow();
+        assertEquals("node1, node2", folded.title());
+        for (long time : List.of(WrittenLog.START + 5_000, WrittenLog.START + 90_000)) {
+            assertEquals(1, folded.lanes().stream().mapToInt(lane -> lane.between(Axis.TIME, time, time + 1).size()).sum());
+        }
+    }
+
+    private static byte[] notes(int second) {
+        Instant begun = Instant.ofEpochMilli(WrittenLog.START);
+        String look = " at " + begun.plusSeconds(second) + "\n lock unknown\n";
+        return ("kraft-audit collect 1\nhost kafka\ndirectory /data\n" + look + look + " followed-since " + begun + "\n")
+            .getBytes(StandardCharsets.UTF_8);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package kraftaudit.gui.model;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -158,11 +159,11 @@ final class Rows {
         return rows;
     }
 
-    /** The row of several copies with the lane of a timeline that may be filtered. */
+    /** The row of several copies with the lanes of a timeline that may be filtered. */
     private static Row filtered(Row row, Timeline timeline) {
-        String copy = row.lanes().get(0).copy();
+        List<String> copies = row.lanes().stream().map(Lane::copy).toList();
         return new Row(row.group(), row.name(), row.detail(), timeline.lanes().stream()
-            .filter(lane -> lane.copy().equals(copy) && lane.subject().is(Subject.Type.LOG)).toList());
+            .filter(lane -> copies.contains(lane.copy()) && lane.subject().is(Subject.Type.LOG)).toList());
     }
 
     /** The layout of the rows that pass a filter. */
@@ -197,9 +198,11 @@ final class Rows {
     private static Summary together(List<Lane> logs) {
         String names = logs.stream().map(Lane::row).distinct().collect(Collectors.joining(", "));
         boolean fits = names.length() <= LONGEST;
+        List<Item> covering = Lane.together(logs).items();
+        List<Lane> needed = logs.stream().filter(log -> !Collections.disjoint(log.items(), covering)).toList();
         // The title of a row is its name without the detail. The name has to differ from those of all other rows.
         return new Summary(new Row(Group.COPIES, fits ? names : logs.size() + " copies, " + names, fits ? "" : names,
-            List.of(Lane.together(logs))), logs.stream().map(log -> Group.COPIES + "/" + log.row()).distinct().toList());
+            needed.isEmpty() ? logs : needed), logs.stream().map(log -> Group.COPIES + "/" + log.row()).distinct().toList());
     }
 
     /**
