@@ -121,8 +121,11 @@ class MissingEvidenceTest {
         for (Path month : all("host./2024-04")) {
             Utils.delete(month.toFile());
         }
+        CausesTest.assertHas(Ran.run("check", "--since=2024-03-01", evidence.toString()).flat(),
+            "INCOMPLETE The month host1/2024-04 is missing");
         Files.delete(find("host3/2024-03/SHA256SUMS"));
         Ran march = Ran.run("check", "--format=csv", "--since=2024-03-01", "--until=2024-03-31", evidence.toString());
+        assertEquals(0, march.code(), march.out());
         assertTrue(march.out().contains("host3/2024-03 has no seal."), march.out());
         Path log = find("host3/2024-03/.*/server.log.*");
         Files.delete(log);

@@ -233,6 +233,10 @@ final class DirectoryFollower {
         }
         Reason reason = reasonFor(copy);
         Path directory = publish(unfinished, destination.openMonth(now), reason, now);
+        if (reason == Reason.LOG_REPLACED) {
+            notices.accept(new Notice(Kind.EVENT, source + ": Kafka's log no longer continues the collected one, as after a "
+                + "restore, a wipe or a fetched snapshot; both are kept"));
+        }
         long end = current.map(CollectedCopy::endOffset).or(() -> collected.map(record -> record.offset() + 1)).orElse(base);
         if (end < base && reason != Reason.NEW_DISK) {
             journal.missed(directory, end, base - 1, now);

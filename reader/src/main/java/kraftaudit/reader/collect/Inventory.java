@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,11 +19,14 @@ import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.Hashes;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.stored.StoredFiles;
 
 /** Compares the collected months of a capture with their journals and seals. */
 public final class Inventory {
     private final Optional<Map<Path, String>> hashes;
     private final List<CollectedMonth> months;
+    /** The folders that were given with the collector's own files, and so are no selection of months. */
+    private final Set<Path> wholeFolders;
     private final Map<String, Fault> faults = new LinkedHashMap<>();
 
     public enum Kind {
@@ -65,6 +69,8 @@ public final class Inventory {
     public Inventory(Capture capture, List<DirectoryScan> copies, Optional<Map<Path, String>> hashes) throws IOException {
         this.hashes = hashes;
         months = CollectedMonth.in(capture);
+        wholeFolders = capture.others().stream().map(CapturedFile::path)
+            .filter(path -> path.endsWith(StoredFiles.COLLECTOR_WORK_FOLDER)).map(Path::getParent).collect(Collectors.toSet());
         for (CollectedMonth month : months) {
             compareJournal(month);
             compareSeal(month);
@@ -107,7 +113,7 @@ public final class Inventory {
         return months.stream().filter(month::isOfSameCollector).flatMap(other -> other.month().stream());
     }
 
-    /** A month is only sealed once a later one has begun. If other collectors' are given, that one is missing. */
+    /** A month is only sealed once a later one has begun. That one may only be left out on purpose, for all collectors. */
     private void requireSuccessor(CollectedMonth month) {
         Optional<YearMonth> sealed = month.seal().map(Seal::month);
         if (sealed.isEmpty() || months.stream().anyMatch(other -> other.follows(month))
@@ -116,7 +122,7 @@ public final class Inventory {
         }
         YearMonth next = sealed.get().plusMonths(1);
         boolean hasLostJournal = faults.containsKey(month.nameOf(next) + "/" + Journal.FILE);
-        if (isGiven(next) && !hasLostJournal) {
+        if ((isGiven(next) || wholeFolders.contains(month.folder().getParent())) && !hasLostJournal) {
             add(new Fault(Kind.MONTH_GONE, month.nameOf(next), month.prefix() + Seal.FILE, Span.of(next)));
         }
     }
