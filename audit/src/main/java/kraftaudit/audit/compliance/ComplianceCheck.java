@@ -142,7 +142,8 @@ public final class ComplianceCheck {
 
     private Judgement expectedVoters(QuorumTable period, List<Integer> expected) throws IOException {
         Analysis analysis = whole.cluster().analysis();
-        Optional<Break> doubt = analysis.lineage().doubt().filter(event -> event.doubt() == Break.Doubt.WRONG_CLOCK);
+        Optional<Break> doubt = analysis.lineage().doubt()
+            .filter(event -> event.doubt() == Break.Doubt.WRONG_CLOCK || event.doubt() == Break.Doubt.NOT_STARTED);
         if (doubt.isPresent() && period.period().until().isEmpty() && CommittedVoters.ofPresent(analysis).ids().isEmpty()) {
             return BreakRulings.judgement(doubt.get());
         }

@@ -70,6 +70,10 @@ public final class BreakWords {
 
     /** The {@link #sentence}, in lower case and without its full stop. */
     public static String clause(Break event) {
+        if (event.doubt() == Break.Doubt.NOT_STARTED) {
+            return controllers(event) + " went back to " + backup(event)
+                + ", so a start from those files can lose committed metadata";
+        }
         if (event.doubt() == Break.Doubt.ONLY_ONE_NODE) {
             return controllers(event) + (event.kind().isSuccession()
                 ? " went back to an earlier epoch" + when(event) + ", so the quorum may have been restored or wiped"
@@ -99,6 +103,9 @@ public final class BreakWords {
         if (event.basis() == Break.Basis.TEXT_LOG) {
             return first + (event.reached() == 0 ? " shows that election"
                 : " shows it; the log had already been committed up to offset " + Names.number(event.reached()));
+        }
+        if (event.doubt() == Break.Doubt.NOT_STARTED) {
+            return event.sources().get(1) + " was collected after the last record of " + first + ", but ends before it";
         }
         return "the committed records of " + event.sources().get(1) + " do not continue those of " + first
             + (event.isCertain() ? "" : " in time");

@@ -91,6 +91,9 @@ public final class BreakFindings {
     }
 
     private static Urgency urgency(Break event, Analysis analysis, boolean hidesPresent) {
+        if (event.doubt() == Break.Doubt.NOT_STARTED) {
+            return Urgency.ACT_NOW;
+        }
         if (!event.isCertain() || event.basis() == Break.Basis.UNORDERED_COPIES || !event.during().hasEnd()) {
             return hidesPresent || event.isCertain() ? Urgency.AT_RISK : Urgency.UNCERTAIN;
         }

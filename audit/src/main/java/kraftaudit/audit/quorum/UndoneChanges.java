@@ -40,7 +40,8 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
         List<Reconfiguration> voters = Reconfigurations.of(lost).all().stream()
             .filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED)
             .filter(change -> undoing(change, lost).equals(Optional.of(event))).toList();
-        if (event.basis() != Break.Basis.EARLIER_COPIES || event.fork().isEmpty()) {
+        boolean hasLostRecords = event.basis() == Break.Basis.EARLIER_COPIES || event.doubt() == Break.Doubt.NOT_STARTED;
+        if (!hasLostRecords || event.fork().isEmpty()) {
             return new UndoneChanges(voters, Optional.empty());
         }
         long from = event.fork().get().offset();
@@ -76,7 +77,11 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
             others.stream().map(ChangeSentences::of)).limit(NAMED).toList();
         int more = undone.voters.size() + others.size() - named.size();
         List<String> sentences = new ArrayList<>();
-        String undid = event.isCertain() ? "This undid " : "That would have undone ";
+        String undid = switch (event.doubt()) {
+            case NONE -> "This undid ";
+            case NOT_STARTED -> "That would undo ";
+            case WRONG_CLOCK, ONLY_ONE_NODE -> "That would have undone ";
+        };
         if (!named.isEmpty() && event.fork().isPresent()) {
             sentences.add(undid + BreakWords.loss(event).map(records -> records + ", with ").orElse("")
                 + "these committed changes: "

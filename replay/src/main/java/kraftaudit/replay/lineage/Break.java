@@ -45,7 +45,11 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
     }
 
     /** What else could explain the evidence. */
-    public enum Doubt { NONE, WRONG_CLOCK, ONLY_ONE_NODE }
+    public enum Doubt {
+        NONE, WRONG_CLOCK, ONLY_ONE_NODE,
+        /** The disks have gone back, but no leader has written to them since. */
+        NOT_STARTED
+    }
 
     public enum Basis {
         /** The earlier side has ended, and its copies are replayed as a generation of their own. */

@@ -78,23 +78,35 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
         if (epoch.isEmpty() || replacing.orElse(-1) <= epoch.getAsInt()) {
             return Optional.empty();
         }
-        List<CopyHistory> holders = history.copies().stream().filter(copy -> copy.held().epochAt(fork).equals(epoch)).toList();
+        List<CopyHistory> holders = history.copies().stream()
+            .filter(copy -> copy.held().epochAt(fork).equals(epoch) || tail.copies().contains(copy.id().name())
+                && copy.held().startOffset() > fork && tail.held().gaps().isEmpty()).toList();
         VoterSet voters = tail.state().voters().at(fork - 1).value().or(tail::lastVoters)
             .or(history.main().orElseThrow()::lastVoters).orElse(new VoterSet(List.of()));
-        List<Long> ends = voters.voters().stream().flatMap(voter -> holders.stream().filter(copy -> Standings.isOf(voter, copy))
-            .map(copy -> copy.held().endOfEpoch(epoch.getAsInt(), Long.MAX_VALUE - 1)).max(Long::compare).stream())
-            .sorted(Comparator.reverseOrder()).toList();
-        if (ends.size() < voters.majority()) {
+        long reached = majorityEnd(voters, holders, epoch.getAsInt());
+        for (Step<VoterSet> change : tail.state().voters().steps()) {
+            if (change.offset() > fork && change.offset() < reached) {
+                reached = Math.max(change.offset() + 1,
+                    change.value().map(next -> majorityEnd(next, holders, epoch.getAsInt())).orElse(0L));
+            }
+        }
+        if (reached <= fork) {
             return Optional.empty();
         }
         boolean replacedForGood = history.copies().stream().flatMap(copy -> copy.epochs().stream())
             .anyMatch(span -> span.epoch() == replacing.getAsInt() && span.firstData().isPresent());
-        long end = Math.min(ends.get(voters.majority() - 1), tail.state().voters().steps().stream().mapToLong(Step::offset)
-            .filter(change -> change > fork).map(change -> change + 1).findFirst().orElse(Long.MAX_VALUE));
+        long end = reached;
         List<Evidence> evidence = holders.stream().filter(copy -> copy.held().endOffset() >= end)
             .map(copy -> new Evidence(copy.id().name(), new Place(copy.id().label(), 0, 0), OptionalLong.of(end - 1))).toList();
         return replacedForGood ? Optional.of(new Proof(ProofKind.MAJORITY, end, epoch, end, -1, evidence,
             List.of(Assumption.FSYNC, Assumption.NOT_EDITED))) : Optional.empty();
+    }
+
+    /** Exclusive end of the records of an epoch that a majority of some voters has; 0 if too few have any. */
+    private static long majorityEnd(VoterSet voters, List<CopyHistory> holders, int epoch) {
+        return voters.voters().stream().flatMap(voter -> holders.stream().filter(copy -> Standings.isOf(voter, copy))
+                .map(copy -> copy.held().endOfEpoch(epoch, Long.MAX_VALUE - 1)).max(Long::compare).stream())
+            .sorted(Comparator.reverseOrder()).skip(voters.majority() - 1).findFirst().orElse(0L);
     }
 
     private static boolean continuesCheckpoint(CopyHistory copy, EpochSpan span) {
@@ -141,6 +153,13 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
         return held().divergence(other).stream()
             .filter(fork -> fork < end && held().epochAt(fork - 1).isPresent() && other.epochAt(fork - 1).isPresent())
             .findFirst();
+    }
+
+    /** Whether the records that lead up to this copy, which other copies hold, leave what another log has committed. */
+    boolean descendsFromRivalOf(CommittedLog other) {
+        long fork = history == other.history ? branch.divergence(other.held()).orElse(end) : end;
+        return fork < Math.min(end, other.end) && fork < held().startOffset()
+            && branch.gaps().stream().noneMatch(gap -> gap.endOffset() > fork && gap.baseOffset() < held().startOffset());
     }
 
     Contradiction against(CommittedLog other) {

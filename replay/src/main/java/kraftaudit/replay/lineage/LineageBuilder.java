@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
@@ -37,9 +38,28 @@ final class LineageBuilder {
                 generations.add(new Generation(one.ended().get(), TextLogs.NONE, Optional.of(event), List.of()));
             }
         }
+        RestoredDisks.of(present).ifPresent(ofCopies::add);
+        if (ofCopies.stream().allMatch(event -> event.basis() == Break.Basis.EARLIER_COPIES)) {
+            unsorted(present).ifPresent(ofCopies::add);
+        }
         List<Break> open = ofCopies.stream().filter(event -> event.basis() != Break.Basis.EARLIER_COPIES).toList();
         generations.add(generation(present, left, Optional.empty(), open));
         return new Lineage(generations);
+    }
+
+    /** Damage can keep the copies from being sorted. A conflict with earlier copies alone is still no ongoing split. */
+    private static Optional<Break> unsorted(CaptureHistory history) {
+        List<String> current = history.series().current().stream().filter(copy -> !copy.held().isEmpty())
+            .map(copy -> copy.id().name()).toList();
+        Optional<Branch> inUse = history.branches().stream().filter(branch -> branch.copies().containsAll(current)).findFirst();
+        if (!history.conflict() || current.isEmpty() || inUse.isEmpty()) {
+            return Optional.empty();
+        }
+        LogPlaces log = new LogPlaces(history);
+        Interval during = Interval.at(log.start()).with(Interval.at(log.end()));
+        return history.branches().stream().filter(other -> other != inUse.get()).findFirst()
+            .map(other -> new Break(Break.Kind.RESTORE_OR_WIPE, Break.Doubt.NONE, Break.Basis.UNORDERED_COPIES, during,
+                Optional.empty(), 0, List.of(), List.of(), List.of(other.copies().get(0), current.get(0))));
     }
 
     /** A repeated election rules out a wrong clock, and dates a break that lies between two copies. */

@@ -42,6 +42,7 @@ final class Side {
         for (CommittedLog log : byTime) {
             OptionalLong fork = log.forkFrom(newest.orElseThrow());
             sides.stream().filter(side -> side.furthest.against(log) == CommittedLog.Contradiction.NONE)
+                .filter(side -> !log.descendsFromRivalOf(side.furthest))
                 .filter(side -> fork.isEmpty() || side.fork.isEmpty() || side.fork.equals(fork))
                 .max(Comparator.<Side, Boolean>comparing(side -> side.furthest.history() == log.history()
                     && side.furthest.overlaps(log)).thenComparing(side -> side.sharesDiskWith(log))

@@ -39,6 +39,13 @@ class CopiedBreaksTest {
         3 a cp=15:1 disk=3:2 in=old; 123 b   | RESTORE EARLIER_COPIES holders=
         123 a in=day1; 123 b 0-8 12-16 cp=12:2 in=day2 | RESTORE_OR_WIPE
         123 a in=day1; 123 b 12-16 cp=12:2 state=-1:3 in=day2 | RESTORE_OR_WIPE EARLIER_COPIES
+        123 a cp=15:1 notes=held:20 in=day1; 123 notes=free:30 in=day2       | RESTORE NOT_STARTED 30..30 fork=10 nodes=123 open
+        123 a cp=15:1 notes=held:20 in=day1; 1 notes=free:30 in=day2         | breaks=0
+        123 a cp=15:1 notes=held:20 in=day1; 12 cp=10:1 notes=held:9 in=day0 | breaks=0
+        123 a cp=15:1 notes=held:20 in=day1; 123 a 0-15 notes=free:30 in=day2 | breaks=0
+        1 a cp=15:1 notes=held:20 in=day1; 23 notes=free:20 in=day1; 23 notes=free:30 in=day2 | breaks=0
+        12 a 0-14 in=day0; 12 a 13-20 cp=13:1 state=-1:2 in=day1; 123 b in=day2 | RESTORE reached=20
+        123 a in=day1; 123 b 13-16 cp=12:2 state=-1:3 in=day2                | RESTORE_OR_WIPE UNORDERED_COPIES open
         5; 123 a in=day1; 123 b in=day2      | RESTORE copies=4
         123 a in=day1; 2 b in=day2           | RESTORE nodes=123
         123 a in=2023-11-15; 123 b in=2023-11-14 | RESTORE UNORDERED_COPIES open
@@ -110,6 +117,8 @@ class CopiedBreaksTest {
         D / lead 2; noop / wait 99; lead 3; noop 20   | 12 a state=1:3 in=day1; 12 b 20-31 cp=20:2 in=day2 | RESTORE_OR_WIPE
         D; lead 2; noop 20                            | 12 0-12 state=1:3 in=day1; 12 20-31 cp=20:2 in=day2 | breaks=0
         D; noop 20                                    | 12 0-10; 3 20-30     | breaks=0
+        D / noop; voters 1 2; noop 3 / wait 99; lead 2; noop | 12 a state=-1:2 in=day1; 123 b in=day2 | RESTORE reached=15
+        D / noop 20 / wait 99; lead 2; noop 29 | 1 a cp=12:1 in=day1; 123 b in=day2; 1 b 20-25 cp=20:2 in=day3 | RESTORE
         D / noop 5 / wait 100; lead 2              | 12 a state=-1:3; 3 b            | breaks=0
         D / noop; voters 1 2 3 4; noop 3 / wait 99; lead 2; noop | 12 a state=-1:2 in=day1; 123 b in=day2 | RESTORE reached=12
         """)
