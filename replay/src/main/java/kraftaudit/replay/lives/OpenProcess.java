@@ -12,6 +12,7 @@ import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.Role;
@@ -19,6 +20,8 @@ import kraftaudit.replay.cluster.Startup;
 
 /** Collects the lines of one process, and decides how it ended. */
 final class OpenProcess {
+
+    private static final long AT_ONCE = 1_000;
     private static final int RETRIES_A_SECOND = 5;
     /** Other threads can still log while one halts the process. A later line shows that it did not end. */
     private static final long HALT_TAKES = 5_000;
@@ -159,7 +162,18 @@ final class OpenProcess {
             return silentAfter <= HALT_TAKES;
         }
         boolean shutDown = stopped.isPresent() && stopped.get().first().compareTo(event.first()) >= 0;
-        return silentAfter <= HALT_TAKES || shutDown || role == Role.FAILED_START && startSeen();
+        return silentAfter <= HALT_TAKES || shutDown || beginsShutdown(event) || role == Role.FAILED_START && startSeen();
+    }
+
+    /** Without a quorum, the shutdown after a fatal error can go on for minutes. */
+    private boolean beginsShutdown(LogEvent fatal) {
+        return !fatal.mayBeForged() && !has(Life.SIGNAL)
+            && firstOf(Life.SHUTDOWN_BEGINS).filter(begun -> followsAtOnce(begun, fatal)).isPresent();
+    }
+
+    private static boolean followsAtOnce(LogEvent later, LogEvent earlier) {
+        long delay = later.first().millis() - earlier.last().millis();
+        return delay >= 0 && delay <= AT_ONCE;
     }
 
     private Ending failure(List<LogEvent> fatal, boolean whileStarting) {
@@ -182,7 +196,11 @@ final class OpenProcess {
                 return earlier;
             }
         }
-        return Optional.empty();
+        // An exception without a message only passes on the error that was just logged.
+        boolean saysNothing = stated.reason().isEmpty()
+            && stated.exception().filter(root -> root.message().isEmpty()).isPresent();
+        return lastOf(event -> saysNothing && !event.role().isFatal() && event.exception().isPresent()
+            && event.level() == LogLevel.ERROR && followsAtOnce(stated, event));
     }
 
     /** Health checks and scanners send invalid requests too, but only another node retries many times a second. */
