@@ -162,7 +162,8 @@ public final class Diagnoser {
         Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), Members.of(analysis).quorum(), worded,
             cluster.clusterId(), several ? "Cluster " + name + ": " : "", steps.size() + 1,
             new StepWords.Commands(analysis.upgrade(), Pods.of(analysis), folder,
-                ClusterEnd.of(analysis).in(NodeEnd.State.STARTING), analysis.lossAccepted()));
+                ClusterEnd.of(analysis).in(NodeEnd.State.STARTING), ClusterEnd.of(analysis).in(NodeEnd.State.PERHAPS_STARTING),
+                analysis.lossAccepted()));
         files.addAll(plan.files());
         effects.put(cluster.clusterId(), plan.actions().stream().flatMap(action -> action.effects().stream()).toList());
         newVoters.put(cluster.clusterId(), plan.newVoters());

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.nodes.Nodes;
 
 /** Nobody has to start a node that is starting already. To the gate it is the same start, so this comes after the gate. */
 final class StartsUnderWay {
@@ -33,6 +34,20 @@ final class StartsUnderWay {
                     + "unclean election meanwhile. A restart would lose the progress, so start Kafka only if the process has "
                     + "ended."));
             }
+        }
+        return steps;
+    }
+
+    /** A process that is stuck in its start keeps its old settings, and a second start beside it would change nothing. */
+    static List<Action> replaced(List<Action> plan, List<Integer> perhapsRunning, Nodes nodes) {
+        List<Integer> edited = plan.stream().filter(action -> action.type() == Action.Type.CHANGE_SETTING)
+            .flatMap(action -> action.nodes().stream()).filter(perhapsRunning::contains).toList();
+        List<Action> steps = new ArrayList<>();
+        for (Action action : plan) {
+            List<Integer> stuck = action.nodes().stream().filter(edited::contains).toList();
+            boolean isPlain = action.type() != Action.Type.START || action.isOfRoute() || stuck.isEmpty();
+            steps.add(isPlain ? action : action.saying(("If Kafka is still running on " + nodes.name(stuck)
+                + ", stop it first, so that the changed settings apply. " + action.text()).strip()));
         }
         return steps;
     }

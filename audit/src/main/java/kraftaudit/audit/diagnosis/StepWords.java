@@ -38,8 +38,9 @@ final class StepWords {
      * @param lossAccepted the partitions in which the operator has chosen the other way
      */
     record Commands(Optional<Release> upgrade, Optional<Pods> pods, String folder, List<Integer> starting,
-        Set<String> lossAccepted) {
-        static final Commands USUAL = new Commands(Optional.empty(), Optional.empty(), Script.FOLDER, List.of(), Set.of());
+        List<Integer> perhapsStarting, Set<String> lossAccepted) {
+        static final Commands USUAL = new Commands(Optional.empty(), Optional.empty(), Script.FOLDER, List.of(), List.of(),
+            Set.of());
     }
 
     StepWords(Nodes nodes, List<Action> plan, int firstNumber, Commands commands) {
