@@ -69,7 +69,23 @@ final class Outages {
             .forEach(tail -> add(Type.NOT_FOLLOWING, tail.firstLost(), tail.elected(), CauseKind.NOT_SHOWN, Optional.empty()));
         Histories.of(analysis).node(node).absences().forEach(this::withoutTextLog);
         ClusterEnd.of(analysis).nodes().stream().filter(state -> state.id() == node).forEach(state -> atEnd(state, end));
+        Optional.ofNullable(analysis.absences().removals().get(node)).ifPresent(this::retired);
         return found;
+    }
+
+    /** An outage as a voter ends with the removal. What became of the machine afterwards is unknown. */
+    private void retired(long removed) {
+        long lastSign = processes.stream().mapToLong(process -> process.last().millis()).reduce(aliveBefore(Outage.OPEN),
+            Math::max);
+        Optional<Ending> ending = processes.stream().reduce((earlier, later) -> later).flatMap(KafkaProcess::ending);
+        Optional<Absence> fault = faults.stream().filter(analysis.absences()::endedWithRemoval).findFirst();
+        if (lastSign < removed && ending.isPresent()) {
+            down(lastSign, lastSign, removed, CauseKind.of(ending.get()), ending.map(Ending::line));
+        } else if (fault.isPresent()) {
+            Type type = fault.get().cause() == CauseKind.KILLED ? Type.DOWN : Type.UNREACHABLE;
+            add(type, Math.max(lastSign, fault.get().from()), removed, fault.get().cause(), line(fault.get()));
+        }
+        add(Type.UNKNOWN, lastSign, Outage.OPEN, CauseKind.NOT_SHOWN, Optional.empty());
     }
 
     private void betweenProcesses() {
