@@ -193,8 +193,16 @@ public final class Describe {
         Stream<Integer> elected = history.series().current().stream().flatMap(node -> Leader.named(node).stream())
             .map(Leader::epoch);
         Stream<Integer> known = history.conflict() ? branch.held().lastEpoch().stream().boxed() : Stream.concat(logs, elected);
-        Optional<Integer> latest = Stream.concat(known, proven).max(Comparator.naturalOrder());
+        Optional<Integer> latest = Stream.concat(known.filter(epoch -> !lacksCommitted(epoch)), proven)
+            .max(Comparator.naturalOrder());
         return latest.isPresent() ? OptionalInt.of(latest.get()) : OptionalInt.empty();
+    }
+
+    /** A later leader has every committed record. One whose epoch begins among them is from before a restore. */
+    private boolean lacksCommitted(int epoch) {
+        return epoch > branch.held().lastEpoch().orElse(epoch) && history.branches().stream()
+            .flatMap(other -> other.held().ranges().stream())
+            .anyMatch(range -> range.epoch() == epoch && branch.isProven(range.baseOffset()));
     }
 
     private boolean isLost(Branch other) {

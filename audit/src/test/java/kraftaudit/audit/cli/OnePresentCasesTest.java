@@ -143,6 +143,21 @@ class OnePresentCasesTest {
     }
 
     @Test
+    void theLaneOfAReplacedLeaderIsDownUntilItsRemoval() throws Exception {
+        List<String> states = run("timeline", "replaced-leader-still-down", "--format csv").csv().stream()
+            .map(row -> row.get("label")).filter(label -> label.startsWith("Controller 1: ")).toList();
+        assertEquals(List.of("Controller 1: down (voter)", "Controller 1: may be down (observer)"),
+            states.subList(states.size() - 2, states.size()));
+    }
+
+    @Test
+    void aLeaderThatLacksCommittedRecordsIsNotThePresentOne(@TempDir Path folder) {
+        WrittenCopies.write(folder, "lead 1 + kraft 1 + voters 1 2 3; mv 21 / lead 2; noop 9 / noop; lead 3 epoch 4",
+            "123 a; 5 b");
+        CausesTest.assertHas(Ran.run("describe", folder.toString()).flat(), "LeaderId: 2");
+    }
+
+    @Test
     void aVerdictMentionsAQuorumThatIsDown() {
         assertTrue(run("check", "dead-majority-passes", "").flat().contains("the quorum has no leader at the end"));
         assertTrue(run("incidents", "dead-majority-passes", "--since 19:48:20").out().contains("The quorum has no leader"));
