@@ -15,6 +15,7 @@ import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.Role;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.NodeEnd;
 
@@ -23,8 +24,10 @@ import kraftaudit.replay.nodes.NodeEnd;
  *
  * @param lastRecord the time of the last record in the node's metadata log; negative without one
  * @param stopped    the nodes that are known to be down
+ * @param peers      the text logs of the cluster
  */
-record Complaints(KafkaProcess process, Optional<ServerSettings> settings, long lastRecord, List<Integer> stopped) {
+record Complaints(KafkaProcess process, Optional<ServerSettings> settings, long lastRecord, List<Integer> stopped,
+    TextLogs peers) {
 
     /** A complaint is over if it was not repeated for this long. Connections take up to 30 seconds to time out. */
     private static final long RECENT_MS = 45_000;
@@ -38,7 +41,8 @@ record Complaints(KafkaProcess process, Optional<ServerSettings> settings, long 
 
     static List<NodeFact> of(NodeFiles node) {
         return node.process().map(process -> new Complaints(process, node.settings().map(NodeFiles.Source::settings),
-                node.copy().map(NodeCopy::lastTime).orElse(-1L), ClusterEnd.of(node.analysis()).in(NodeEnd.State.DOWN)))
+                node.copy().map(NodeCopy::lastTime).orElse(-1L), ClusterEnd.of(node.analysis()).in(NodeEnd.State.DOWN),
+                node.analysis().textLogs()))
             .stream().flatMap(complaints -> complaints.said().stream()).map(said -> node.fact(said.kind(), said.event().kind(),
                 said.text(), said.event().count(), List.of(said.event().line().toString()))).toList();
     }
@@ -57,8 +61,8 @@ record Complaints(KafkaProcess process, Optional<ServerSettings> settings, long 
             return mostRepeated();
         }
         boolean gaveUp = Meaning.of(fatal.get()).is(Meaning.Trait.VAGUE);
-        LogEvent deepest = gaveUp || fatal.get().exception().isPresent() ? fatal.get()
-            : failure().flatMap(Ending::cause).orElseThrow();
+        boolean tells = fatal.get().exception().filter(root -> !root.message().isEmpty()).isPresent();
+        LogEvent deepest = gaveUp || tells ? fatal.get() : failure().flatMap(Ending::cause).orElseThrow();
         Said error = new Said(NodeFact.Kind.FATAL_ERROR, deepest, gaveUp ? LogWords.cause(deepest) : LogWords.deepest(deepest));
         return Stream.concat(Stream.of(error), gaveUp ? mostRepeated().stream() : Stream.empty()).toList();
     }
@@ -66,6 +70,7 @@ record Complaints(KafkaProcess process, Optional<ServerSettings> settings, long 
     /** That a node waits says less than what it fails at. A complaint about several addresses is listed for each. */
     private List<Said> mostRepeated() {
         List<LogEvent> ranked = process.reported().stream().filter(event -> isComplaint(event) && isOngoing(event))
+            .filter(event -> process.ending().isPresent() || !hasPeerStartedSince(event))
             .sorted(Comparator.comparing(this::explainsFailure).thenComparing(Complaints::isSpecific)
                 .thenComparingLong(LogEvent::count).reversed()).toList();
         if (ranked.isEmpty()) {
@@ -111,6 +116,12 @@ record Complaints(KafkaProcess process, Optional<ServerSettings> settings, long 
         long interval = (event.last().millis() - event.first().millis()) / (event.count() - 1);
         long patience = hasFailed() ? RECENT_MS : RETRY_MS + MISSED_REPEATS * interval;
         return end - event.last().millis() <= patience && event.last().compareTo(process.ready().orElse(process.first())) >= 0;
+    }
+
+    private boolean hasPeerStartedSince(LogEvent event) {
+        return peers.nodes().stream().filter(log -> event.peer().equals(Optional.of("" + log.nodeId().orElse(-1))))
+            .flatMap(log -> log.current().flatMap(KafkaProcess::ready).stream())
+            .anyMatch(ready -> ready.compareTo(event.last()) > 0);
     }
 
     private static boolean namesTarget(LogEvent event) {

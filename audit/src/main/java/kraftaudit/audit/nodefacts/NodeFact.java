@@ -32,7 +32,7 @@ public record NodeFact(String clusterId, List<Integer> nodes, Kind kind, String 
     public String sentence() {
         String what = switch (kind) {
             case FATAL_ERROR -> " ended with: ";
-            case COMPLAINT -> " logged " + LogWords.times(count) + ": ";
+            case COMPLAINT -> " logged " + LogWords.times(count) + (nodes.size() > 1 ? " in all: " : ": ");
             case CHANGED -> " changed: ";
             case DIFFERS -> Names.verb(nodes.size(), "differs", "differ") + ": ";
         };

@@ -12,6 +12,7 @@ import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.TextLogs;
 
 /** Chooses the nodes in trouble, and gathers their facts. */
 public final class NodeFacts {
@@ -32,13 +33,16 @@ public final class NodeFacts {
             .toList();
         Map<List<Object>, NodeFact> shared = new LinkedHashMap<>();
         for (NodeFiles node : troubled) {
-            // The others often complain of a node that has failed, and still work.
-            List<NodeFiles> healthy = all.stream()
-                .filter(other -> other != node && !other.hasFailed() && (node.hasFailed() || !named.contains(other.id())))
-                .toList();
+            // The others often complain of a node with a more urgent problem, and still work.
+            List<NodeFiles> healthy = all.stream().filter(other -> other != node && !other.hasFailed())
+                .filter(other -> node.hasFailed() || rank(other, problems) > rank(node, problems)).toList();
             of(node, healthy).forEach(fact -> shared.merge(List.of(fact.kind(), fact.text()), fact, NodeFact::and));
         }
         return List.copyOf(shared.values());
+    }
+
+    private static long rank(NodeFiles node, List<List<Integer>> problems) {
+        return problems.stream().takeWhile(nodes -> !nodes.contains(node.id())).count();
     }
 
     private static List<NodeFact> of(NodeFiles node, List<NodeFiles> healthy) {
@@ -67,7 +71,7 @@ public final class NodeFacts {
     /** From a text log alone: what its last process repeated most, if that ended with this error and it says no more. */
     public static List<String> complaintsBeforeGivingUp(NodeLog log, LogEvent error) {
         return log.current().filter(process -> process.ending().flatMap(Ending::cause).equals(Optional.of(error))).stream()
-            .flatMap(process -> new Complaints(process, log.settings(), -1, List.of()).said().stream())
+            .flatMap(process -> new Complaints(process, log.settings(), -1, List.of(), TextLogs.NONE).said().stream())
             .filter(said -> said.kind() == NodeFact.Kind.COMPLAINT)
             .map(said -> said.text() + " (" + LogWords.times(said.event().count()) + ", " + said.event().line() + ")").toList();
     }

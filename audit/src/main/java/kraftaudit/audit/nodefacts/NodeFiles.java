@@ -69,7 +69,9 @@ record NodeFiles(Analysis analysis, int id, Optional<NodeCopy> copy, Optional<No
     /** The last process before the present one that started well. */
     Optional<KafkaProcess> lastGoodStart() {
         return process().flatMap(now -> parts().flatMap(part -> part.processes().stream()).takeWhile(process -> process != now)
-            .filter(process -> process.ready().isPresent() && !failedAtOnce(process)).reduce((earlier, later) -> later));
+            .filter(process -> process.ready().isPresent() && !failedAtOnce(process))
+            .filter(process -> analysis.absences().wrongAddresses().stream().noneMatch(wrong -> wrong.process() == process))
+            .reduce((earlier, later) -> later));
     }
 
     /** Its text log has a part for each cluster id that the node has had. The present one comes last. */

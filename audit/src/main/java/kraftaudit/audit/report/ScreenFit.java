@@ -52,7 +52,8 @@ final class ScreenFit {
     /** One row for each name. */
     private static List<List<String>> joined(Stream<List<String>> rows) {
         Map<String, String> byName = new LinkedHashMap<>();
-        rows.forEachOrdered(row -> byName.merge(row.get(0), row.get(1), (first, next) -> first + "; " + next));
+        rows.forEachOrdered(row -> byName.merge(row.get(0), row.get(1),
+            (first, next) -> first + (first.endsWith(".") ? " " : "; ") + next));
         return byName.entrySet().stream().map(row -> List.of(row.getKey(), row.getValue())).toList();
     }
 

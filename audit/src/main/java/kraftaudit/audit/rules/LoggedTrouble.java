@@ -46,6 +46,7 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.Remedy;
 import kraftaudit.replay.nodes.Standstill;
@@ -327,7 +328,7 @@ final class LoggedTrouble {
         Optional<LogLine> earlier = trouble.endings().stream().findFirst().flatMap(Ending::cause)
             .filter(first -> !first.kind().equals(cause.kind())).map(LogEvent::line);
         List<String> why = new ArrayList<>(LogWords.meaning(cause)
-            .filter(any -> !sameEvent.isExplainedByFiles(trouble)).stream().toList());
+            .filter(any -> !sameEvent.isExplainedByFiles(trouble) && !isOutweighed(trouble)).stream().toList());
         // Details continue the headline, so they come before what the error means, unless they tell of later starts.
         boolean past = trouble.kind() == Kind.FAILED_EARLIER;
         boolean detailsFirst = !details.isEmpty() && trouble.endings().isEmpty();
@@ -343,6 +344,12 @@ final class LoggedTrouble {
                 .map(means -> means.replaceFirst("\\.?$", "") + " (" + cause.line() + ").").orElse(citation)));
         return trouble.node().clusterId().isPresent() ? assessment
             : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");
+    }
+
+    /** A usual reason says less than what has changed on a node since it last started well. */
+    private boolean isOutweighed(LogTrouble trouble) {
+        return trouble.kind() == Kind.DOWN && Meaning.of(cause(trouble)).is(Meaning.Trait.USUAL)
+            && trouble.node().nodeId().stream().anyMatch(id -> NodeFacts.failsSinceChange(input.analysis(), id));
     }
 
     /** The catalogue can only say to read the stack trace, and the screen has its deepest cause already. */

@@ -48,6 +48,8 @@ class DecidingFactTest {
         broker-jaas-mistyped | DOWN Broker 3 failed to start > On broker 3: Give all > Let broker 3 | Broker 2's listener
         broker-unit-added | 1. On broker 3: Correct log.retention.hours | has no leader
         broker-address-copied | Node 3 changed: advertised.listeners > 1. On broker 3: Give each broker | 2 and 3: Give
+        broker-password-wrong | Node 3 differs: listener.name.internal.plain.sasl.jaas.config is not the same | LoginModule
+        controller-tls-on-one | Nodes 1 and 2 ended with: OutOfMemoryError > on node 3, stop it first | Node 2 changed
         edited-on-3.3 | Node 3 changed: log.cleaner.dedupe.buffer.size was 2000000, and is now -1 | No problem
         """)
     void showsTheFact(String name, String inOrder, String never) {
