@@ -86,7 +86,14 @@ final class LoggedBreaks {
         }
         return Optional.ofNullable(elections.higherEntry(commit.epoch())).map(Map.Entry::getValue)
             .filter(next -> next.at().offset() < commit.endOffset() && line.time().millis() < next.at().timestamp())
-            .flatMap(next -> restore(next, commit.endOffset(), line));
+            .flatMap(next -> restore(firstSince(line, next), commit.endOffset(), line));
+    }
+
+    /** A restored quorum can use the epoch of that line again, so it may have gone back several elections earlier. */
+    private Event.LeaderChange firstSince(NodeLog.RaftLine line, Event.LeaderChange latest) {
+        return elections.headMap(latest.at().epoch(), false).descendingMap().values().stream()
+            .takeWhile(election -> election.at().timestamp() > line.time().millis() + AT_ONCE_MS)
+            .reduce(latest, (later, earlier) -> earlier);
     }
 
     /**
