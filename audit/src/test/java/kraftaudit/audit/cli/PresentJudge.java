@@ -34,6 +34,7 @@ public final class PresentJudge {
                 boolean lostCommits = truth.get("lostCommits").asBoolean();
                 laws.require(lostCommits ? input.equals(List.of("later")) || !views.verdict().equals("PASS")
                     : !views.verdict().equals("FAIL"), "verdict", views.verdict() + " for " + views);
+                laws.require(views.breaks().size() <= (lostCommits ? 1 : 0), "breaks", "too many for " + views);
                 boolean isOpen = views.voters().isEmpty() || views.described().isEmpty() || views.leader().isEmpty();
                 System.out.println(history.getFileName() + " " + input + " " + views.verdict() + " "
                     + views.breaks().stream().map(one -> one.path("kind").asText()).toList() + (isOpen ? " undecided" : ""));

@@ -148,7 +148,8 @@ final class LoggedBreaks {
         long passed = back.passed().time().millis();
         if (!back.enters()) {
             return election.filter(own -> passed >= places.start() && passed < own.at().timestamp())
-                .filter(own -> own.at().offset() < back.reached()).flatMap(own -> restore(own, back.reached(), back.passed()));
+                .filter(own -> own.at().offset() < back.reached())
+                .flatMap(own -> restore(firstSince(back.passed(), own), back.reached(), back.passed()));
         }
         election = election.filter(own -> back.node().nodeId().equals(OptionalInt.of(own.leaderId())));
         if (passed < places.start() && main.held().epochAt(0).isPresent()) {
@@ -158,7 +159,7 @@ final class LoggedBreaks {
         }
         Optional<Break> restore = election.filter(own -> back.leads())
             .filter(own -> Math.abs(back.time() - own.at().timestamp()) <= AT_ONCE_MS)
-            .flatMap(own -> restore(own, back.reached(), back.line()));
+            .flatMap(own -> restore(firstSince(back.passed(), own), back.reached(), back.line()));
         if (restore.isPresent()) {
             return restore;
         }

@@ -76,6 +76,8 @@ class LoggedBreaksTest {
     @CsvSource(delimiter = '|', textBlock = """
         D; wait 99; lead 2; noop; lead 3; noop       | 123 | 1: 20 commit 15 1, 110 commit 20 2 | breaks=2 fork=10 fork=12
         D; wait 99; lead 2; noop; lead 3; noop       | 123 | 2: 20 commit 15 2, 108 start, 109 leads 2 | RESTORE fork=10
+        D; wait 99; lead 2; lead 3; noop             | 123 | 2: 20 commit 15 2, 108 start, 111 commit 12 3 | RESTORE fork=10
+        D; wait 99; lead 2; lead 3; noop             | 123 | 3: 20 commit 15 4, 108 start, 110 leads 3     | RESTORE fork=10
         D; wait 99; epoch 9; noop; lead 2; noop      | 123 | 1: 20 commit 15 1                  | RESTORE recovery=true
         D; wait 99; lead 2                           | 2 cp=10:1 | 1: 20 commit 15 1            | breaks=0
         D; noop 50                                   | 123 | 3: 20 list 3 3                     | breaks=0
