@@ -37,8 +37,9 @@ final class ClusterIdRecorded implements PeriodControl {
             .map(row -> failure(row).during(Extent.of(row))).toList();
     }
 
-    private static Judgement failure(QuorumRow row) {
+    private Judgement failure(QuorumRow row) {
         return row.facts().flatMap(QuorumRow.Facts::problem).filter(problem -> row.facts().get().check().fails())
+            .or(() -> ClusterIdSentences.ofRule(RuleId.of(row.brokenRules(Family.M).get(0)), whole))
             .map(ClusterIdRecorded::judgement).orElseGet(() -> Judgement.fail(
                 ClusterIdWords.sentence(RuleId.of(row.brokenRules(Family.M).get(0))), RuleControls.AUDIT));
     }

@@ -278,7 +278,7 @@ final class QuorumFaults {
             problem.kind() == ClusterIdProblem.Kind.OTHER_ON_NODE ? scene.hold(step) : Action.of(Type.FOLLOW_UP, step));
     }
 
-    /** A finding that no high watermark shows, such as one about a checkpoint, is worded by its rule. */
+    /** A finding that no high watermark shows, such as one about a lost record, is worded by its rule. */
     private static Fault ofClusterId(Scene scene) {
         Optional<ClusterIdProblem> problem = scene.cluster()
             .flatMap(report -> ClusterIdSentences.problemOf(scene.finding(), report));

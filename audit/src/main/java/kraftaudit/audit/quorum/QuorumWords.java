@@ -31,6 +31,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.clusterid.ClusterIdProblem;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.StaticList;
@@ -285,7 +286,9 @@ public final class QuorumWords {
             case NOT_APPLICABLE -> "not applicable";
             case UNDECIDED -> row.facts().isEmpty() ? withoutRecords(row) : "undecided";
             case FAIL -> switch (row.facts().orElseThrow().check()) {
-                case MISSING -> "FAILS: missing";
+                case MISSING -> row.facts().flatMap(QuorumRow.Facts::problem)
+                    .filter(problem -> problem.kind() == ClusterIdProblem.Kind.LATE).isPresent() ? "FAILS: late"
+                    : "FAILS: missing";
                 case DIFFERS -> "FAILS: differs";
                 case PREMATURE -> "FAILS: too early";
                 default -> "FAILS " + English.list(row.brokenRules(Family.M));

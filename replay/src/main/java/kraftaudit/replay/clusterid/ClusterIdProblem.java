@@ -26,6 +26,10 @@ public record ClusterIdProblem(Kind kind, long first, long last, Optional<Intege
 
     public enum Kind {
         MISSING, LATE, PREMATURE,
+        /** A checkpoint has no record, or several. */
+        IN_CHECKPOINT,
+        /** The level was raised again after a downgrade, without a new record. */
+        NOT_REPEATED,
         /** An earlier record has another id. */
         SECOND_ID,
         /** A meta.properties has another id. */

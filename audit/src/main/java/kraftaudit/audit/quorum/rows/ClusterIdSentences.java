@@ -1,5 +1,6 @@
 package kraftaudit.audit.quorum.rows;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,8 +24,11 @@ public final class ClusterIdSentences {
     private ClusterIdSentences() {
     }
 
-    /** The problem that a finding reports. One about a checkpoint or a lost record may have none. */
+    /** The problem that a finding reports. One about a lost record may have none. */
     public static Optional<ClusterIdProblem> problemOf(Finding finding, ClusterReport report) {
+        if (RuleId.M11.is(finding.ruleId()) || RuleId.M17.is(finding.ruleId())) {
+            return ofRule(RuleId.of(finding.ruleId()), CheckedLog.undated(report));
+        }
         Set<ClusterIdProblem.Kind> kinds = KINDS.get(RuleId.of(finding.ruleId()));
         if (kinds == null) {
             return Optional.empty();
@@ -32,6 +36,25 @@ public final class ClusterIdSentences {
         return CheckedLog.undated(report).rows().stream().flatMap(row -> row.facts().flatMap(QuorumRow.Facts::problem).stream())
             .filter(problem -> kinds.contains(problem.kind()) && problem.last() > finding.where().offset().orElse(-1))
             .findFirst();
+    }
+
+    /** The problem of a rule that can fail high watermarks although the log has the right id there. */
+    public static Optional<ClusterIdProblem> ofRule(RuleId rule, CheckedLog log) {
+        List<QuorumRow> rows = log.rows().stream().filter(row -> row.brokenRules().contains(rule.name())).toList();
+        if (rows.isEmpty() || rule != RuleId.M11 && rule != RuleId.M17) {
+            return Optional.empty();
+        }
+        QuorumRow.Facts facts = rows.get(0).facts().orElseThrow();
+        long first = rows.get(0).first().orElseThrow();
+        long last = rows.get(rows.size() - 1).last().orElseThrow();
+        if (rule == RuleId.M11) {
+            return facts.problem().or(() -> Optional.of(new ClusterIdProblem(ClusterIdProblem.Kind.NOT_REPEATED, first, last,
+                facts.level(), facts.clusterId(), List.of(), List.of())));
+        }
+        return log.cluster().cluster().copies().stream().flatMap(copy -> copy.checkpoints().stream())
+            .filter(file -> file.usable() && rows.get(0).holds(file.id().endOffset()) && file.clusterIds().size() != 1)
+            .findFirst().map(file -> new ClusterIdProblem(ClusterIdProblem.Kind.IN_CHECKPOINT, first, last, facts.level(),
+                facts.clusterId(), file.clusterIds(), List.of(file.file().name())));
     }
 
     public static String sentence(ClusterIdProblem problem) {
@@ -54,6 +77,9 @@ public final class ClusterIdSentences {
         return switch (problem.kind()) {
             case MISSING -> level + " requires a cluster id record, and there is none";
             case LATE -> level + " requires a cluster id record, and the id " + id + " was recorded late";
+            case IN_CHECKPOINT -> (id.isEmpty() ? level + " requires one cluster id record" : records) + ", but " + copies
+                + " has " + (problem.otherIds().isEmpty() ? "no such record" : "several: " + English.and(problem.otherIds()));
+            case NOT_REPEATED -> records + ", but that level was set without a new cluster id record";
             case PREMATURE -> "the id " + id + " was recorded " + (problem.level().isPresent()
                 ? "at " + level + ", which does not support the record" : "before any metadata.version");
             case SECOND_ID -> records + ", but an earlier record has " + English.and(problem.otherIds());
@@ -70,8 +96,10 @@ public final class ClusterIdSentences {
             case MISSING -> "Keep cluster.id in the meta.properties of every node, because no node can learn it from this log. "
                 + "If your build of Kafka should write the record, report a bug to its maintainers. If it writes the record "
                 + "under another key, see `kraft-audit explain profile`.";
-            case LATE, PREMATURE -> "No node needs a repair. Report to the maintainers of your build of Kafka that it did not "
-                + "write the record together with the metadata.version that supports it.";
+            case IN_CHECKPOINT -> "Keep cluster.id in the meta.properties of every node, because a node that loads this "
+                + "checkpoint cannot rely on it for the id. Report the checkpoint to the maintainers of your build of Kafka.";
+            case LATE, PREMATURE, NOT_REPEATED -> "No node needs a repair. Report to the maintainers of your build of Kafka "
+                + "that it did not write the record together with the metadata.version that supports it.";
             case SECOND_ID -> "Compare both ids with cluster.id in the meta.properties of every node before you restart one, "
                 + "and report the second record to the maintainers of your build of Kafka.";
             case OTHER_ON_NODE -> "Do not start " + copies + " until you know which cluster the directory belongs to. If it "

@@ -149,7 +149,9 @@ public final class ClusterIdWords {
         String otherwise = rules.isEmpty() ? whyBroken(RuleId.M16) : whyBroken(RuleId.of(rules.get(0))) + " ("
             + English.list(rules) + ")";
         return table.rows().stream().filter(row -> row.facts().filter(facts -> facts.check().fails()).isPresent()).findFirst()
-            .flatMap(ClusterIdWords::why).or(() -> Optional.of(otherwise));
+            .flatMap(ClusterIdWords::why).or(() -> rules.stream().findFirst()
+                .flatMap(rule -> ClusterIdSentences.ofRule(RuleId.of(rule), table)).map(ClusterIdSentences::why))
+            .or(() -> Optional.of(otherwise));
     }
 
     /** Whether the check is undecided although the log is there. */
