@@ -57,8 +57,8 @@ public final class CoverageSentences {
 
     /** For a picture of the copied records, if the period has more. */
     public static Optional<String> notDrawn(HistoryCoverage coverage) {
-        return coverage.missing().isEmpty() ? Optional.empty() : Optional.of("The picture shows only the copied "
-            + share(coverage) + " of the period. No copy covers " + gaps(coverage.missing(), coverage) + ".");
+        return coverage.missing().isEmpty() ? Optional.empty() : Optional.of("The picture shows only the copied part "
+            + "of the period. No copy covers " + gaps(coverage.missing(), coverage) + ".");
     }
 
     /** About the text logs, unless they only end with a quiet time. */

@@ -22,10 +22,13 @@ final class ControlsHtml {
 
     /** For page one. */
     static void brief(HtmlPage page, Compliance compliance, LineBudget room) {
+        String above = "";
         page.open("table", "controls").open("tbody");
         for (Compliance.Control control : compliance.controls()) {
+            String details = control.details().equals(above) ? "For the same reason." : control.details();
+            above = control.details();
             page.open("tr", style(control.result())).inline("td", signed(control.result())).inline("td", control.title());
-            page.open("td").clamped("div", room.linesFor(control.details(), 2, 65)).text(control.details()).close("div")
+            page.open("td").clamped("div", room.linesFor(details, 2, 65)).text(details).close("div")
                 .close("td").close("tr");
         }
         page.close("tbody").close("table");

@@ -46,7 +46,7 @@ class NaturalGuessesTest {
     void aReportSaysHowLittleOfAQuarterItCovers(@TempDir Path folder) throws Exception {
         Ran.run("check", "--since", "-90d", "--output", folder.resolve("q4").toString(), SAMPLE);
         String report = Files.readString(folder.resolve("q4/report.html"));
-        assertTrue(report.contains("The picture shows only the copied") && !report.contains("The list covers 2026"), report);
+        assertTrue(report.contains("only the copied part of the period") && !report.contains("The list covers 2026"), report);
         assertTrue(report.contains("light where it is not"), report);
     }
 }
