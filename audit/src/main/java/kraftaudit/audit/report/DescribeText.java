@@ -21,6 +21,7 @@ import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.Standing;
+import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
@@ -121,7 +122,10 @@ public final class DescribeText {
             return;
         }
         String when = described.ofTime() ? "At that time" : "At high watermark " + Names.number(answer.highWatermark());
-        page.line(0, 2, when + ", the committed voters were " + voters.get() + "." + inProgress(answer)).blank();
+        String earlier = then(described, answer).filter(AnswerThen::isOpen).flatMap(then -> then.earliest()
+                .flatMap(VoterAnswer::ids).filter(ids -> !then.latest().ids().equals(Optional.of(ids))))
+            .map(ids -> " They may still have been " + English.list(ids) + ".").orElse("");
+        page.line(0, 2, when + ", the committed voters were " + voters.get() + "." + earlier + inProgress(answer)).blank();
     }
 
     private static String inProgress(Description answer) {
