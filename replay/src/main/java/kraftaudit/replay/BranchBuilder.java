@@ -26,7 +26,7 @@ final class BranchBuilder {
                                   List<Proof> known) {
         List<Proof> proofs = ProofFinder.with(ProofFinder.proofs(copies, branches, options), known);
         boolean conflict = ProofReach.conflict(proofs) || ProofReach.conflictWithinEpoch(branches, proofs);
-        Series series = new Series(copies);
+        Series series = new Series(copies, others.stream().map(CaptureHistory.OtherDirectory::scan).toList());
         List<Branch> bare = new ArrayList<>();
         for (BranchRecords branch : branches) {
             List<Proof> here = ProofFinder.with(ProofReach.applicable(branch, proofs),

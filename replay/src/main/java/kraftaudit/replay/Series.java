@@ -6,9 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.order.CopyOrder;
+import kraftaudit.replay.order.EmptiedDisks;
 import kraftaudit.replay.order.Labels;
 import kraftaudit.replay.traces.EmptiedVoters;
 
@@ -22,10 +24,14 @@ public final class Series {
 
     /** Sorts the copies of one cluster. */
     public Series(List<CopyHistory> copies) {
+        this(copies, List.of());
+    }
+
+    Series(List<CopyHistory> copies, List<DirectoryScan> withoutLog) {
         this.copies = List.copyOf(copies);
         copies.forEach(copy -> byName.putIfAbsent(copy.id().name(), copy));
         lastFormatted = copies.stream().mapToLong(EmptiedVoters::formatted).max().orElse(-1);
-        order = new CopyOrder(copies, copy -> 0);
+        order = new CopyOrder(copies, copy -> 0, EmptiedDisks.nodes(copies, withoutLog));
         current = copies.stream().filter(copy -> order.isCurrent(copy.id().name())).toList();
     }
 

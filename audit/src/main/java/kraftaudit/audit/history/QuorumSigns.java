@@ -66,7 +66,7 @@ public final class QuorumSigns {
             .anyMatch(other -> other.id().nodeId().equals(OptionalInt.of(node)));
         boolean here = formatted || analysis.nodes().stream().anyMatch(copy -> copy.id() == node);
         return analysis.last().offset() >= 0 && here
-            && analysis.cluster().copies().stream().noneMatch(copy -> copy.id().nodeId().equals(OptionalInt.of(node)))
+            && analysis.cluster().series().of(node).stream().noneMatch(CopyDates::isDisk)
             && analysis.nodes().stream().noneMatch(copy -> copy.id() == node && copy.disks().get(0).hasMetadataLog());
     }
 

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.FileReading;
@@ -29,6 +30,8 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.lineage.Lineage;
+import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.order.EmptiedDisks;
 
 /** The nodes of a capture, by cluster. The directories of one node can have different cluster ids. Thread-safe. */
 public final class CapturedNodes {
@@ -125,7 +128,7 @@ public final class CapturedNodes {
 
     private synchronized NodeCopies found() {
         if (found == null) {
-            NodeCopies byPlace = NodeCopies.of(Stream.concat(clusters.stream(), earlier.stream()).flatMap(CapturedNodes::scans)
+            NodeCopies byPlace = NodeCopies.of(Stream.concat(clusters.stream(), earlier.stream()).flatMap(CapturedNodes::ofDisks)
                 .distinct().toList(), others);
             List<String> notOwn = new ArrayList<>(byPlace.notOwn());
             List<NodeCopy> nodes = new ArrayList<>();
@@ -135,6 +138,9 @@ public final class CapturedNodes {
                 node.settingsFile().filter(file -> own.isEmpty()).ifPresent(file -> notOwn.addAll(names(file)));
                 nodes.add(new NodeCopy(node.disks(), own, Optional.ofNullable(printed(cluster).get(node.id()))));
             }
+            List<Integer> unformatted = nodes.stream().filter(this::replacesCollected).map(NodeCopy::id).toList();
+            nodes.removeIf(node -> unformatted.contains(node.id())
+                && node.disks().get(0).scan().flatMap(CollectedNotes::followedSince).isPresent());
             found = new NodeCopies(nodes, byPlace.loose(), notOwn);
         }
         return found;
@@ -215,6 +221,14 @@ public final class CapturedNodes {
             cluster.others().stream().map(CaptureHistory.OtherDirectory::scan));
     }
 
+    /** A collected folder does not stand in for a disk that was copied without its metadata log. */
+    private static Stream<DirectoryScan> ofDisks(CaptureHistory cluster) {
+        List<DirectoryScan> withoutLog = cluster.others().stream().map(CaptureHistory.OtherDirectory::scan).toList();
+        Set<Integer> emptied = EmptiedDisks.nodes(cluster.copies(), withoutLog);
+        return Stream.concat(cluster.copies().stream().filter(copy -> !emptied.contains(copy.id().nodeId().orElse(-1)))
+            .map(CopyHistory::scan), withoutLog.stream());
+    }
+
     /** Every copy of every node of a cluster. */
     public List<NodeCopy> all(CaptureHistory cluster) {
         Set<DirectoryScan> own = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -237,6 +251,16 @@ public final class CapturedNodes {
             .thenComparing(node -> node.disks().get(0).label());
         return byId.entrySet().stream().flatMap(same -> same.getKey() < 0 ? same.getValue().stream()
             : Stream.of(Collections.max(same.getValue(), age))).toList();
+    }
+
+    /** An unformatted directory has no date. It shows the present if the disks that were copied with it do. */
+    private boolean replacesCollected(NodeCopy node) {
+        if (node.disks().stream().anyMatch(disk -> disk.meta().isPresent())) {
+            return false;
+        }
+        CaptureHistory cluster = clusterOf(node);
+        return cluster.series().of(node.id()).stream()
+            .allMatch(copy -> !CopyDates.isDisk(copy) && EmptiedDisks.endsWithDisks(copy, cluster.copies()));
     }
 
     /** The same, and the brokers whose metadata log belongs to another history of that cluster. A recovery takes them along. */

@@ -211,7 +211,8 @@ final class IdentityRules {
                 .filter(r -> nodes.stream().anyMatch(n -> n.id().equals(r.id()))).count();
             long times = input.clusters().stream().filter(c -> c.series().hasSeveralTimes())
                 .mapToLong(c -> c.series().of(nodes.get(0).id().nodeId().orElse(-1)).size()).sum();
-            if (distinct > 1 || nodes.size() > Math.max(1, times) && logs <= 1) {
+            long disks = nodes.stream().filter(node -> CollectedNotes.followedSince(node.scan()).isEmpty()).count();
+            if (distinct > 1 || disks > Math.max(1, times) && logs <= 1) {
                 List<CapturedFile> files = nodes.stream().flatMap(n -> n.scan().metaProperties().stream()).map(FileReading::file)
                     .toList();
                 verdict.broken(distinct > 1 ? VIOLATION : IRREGULAR, nodes.get(1).where(), "directory id " + id, distinct > 1

@@ -4,11 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A collected folder is evidence, and never a node's disk. The notes in the captures say what Kafka did. */
 class CollectedBesideDisksTest {
@@ -57,5 +64,25 @@ class CollectedBesideDisksTest {
         Ran asked = Ran.run("recover", history("recovery-stops-running-brokers"), "--voters", "7", "--plan");
         assertEquals("", asked.out());
         assertTrue(asked.err().contains("add --running"), asked.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, __cluster_metadata-0", "2, __cluster_metadata-0", "1, ''", "2, ''"})
+    void aCollectedFolderDoesNotStandInForALostLog(int nodes, String lost, @TempDir Path home) throws Exception {
+        Path disks = home.resolve("disks");
+        Samples.copy(DecidingFactTest.capture("broker-password-wrong"), disks);
+        for (int node = 1; node <= nodes; node++) {
+            Path data = disks.resolve("node" + node + "/data");
+            assertEquals(0, Ran.run("collect", "--into", home + "/evidence/host" + node, data.toString()).code());
+            Utils.delete(data.resolve(lost).toFile());
+            Files.createDirectories(data);
+        }
+        List<List<String>> plans = new ArrayList<>();
+        for (Path input : List.of(disks, home)) {
+            plans.add(Ran.run("plan", "--format=csv", input.toString()).csv().stream()
+                .map(step -> step.get("action") + " " + step.get("nodes")).toList());
+        }
+        assertEquals(nodes == 2, plans.get(0).toString().contains("RECOVER_QUORUM"), plans::toString);
+        assertEquals(plans.get(0), plans.get(1));
     }
 }

@@ -3,6 +3,7 @@ package kraftaudit.audit.drill;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +69,11 @@ public final class Drill {
                 wrong.add(failure.toString());
             }
             machines.kill(layout.nodes());
-            wrong.addAll(MetadataJudge.faults(machines.folder(1).getParent(), layout.nodes()));
+            try {
+                wrong.addAll(MetadataJudge.faults(machines.folder(1).getParent(), layout.nodes()));
+            } catch (NoSuchFileException neverRecovered) {
+                wrong.add(neverRecovered.toString());
+            }
             told = String.join(", ", drill.faults.story()) + "; " + String.join("; ", drill.report);
         }
         System.out.printf("%s %s seed %d, %s %s, %d s: %s%n", wrong.isEmpty() ? "passed" : "FAILED", kafka.version(), seed,

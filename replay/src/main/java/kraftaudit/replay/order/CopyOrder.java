@@ -44,6 +44,11 @@ public final class CopyOrder {
 
     /** @param generation numbers the logs that followed each other, because epochs and offsets only grow within one of them */
     public CopyOrder(List<CopyHistory> copies, ToIntFunction<CopyHistory> generation) {
+        this(copies, generation, Set.of());
+    }
+
+    /** @param emptied the nodes whose disks have lost the log that was collected from them */
+    public CopyOrder(List<CopyHistory> copies, ToIntFunction<CopyHistory> generation, Set<Integer> emptied) {
         all = copies.stream().map(CopyDates::of).toList();
         all.forEach(one -> dates.put(one.copy(), one));
         byProgress = Comparator.<CopyDates>comparingInt(one -> generation.applyAsInt(one.copy()))
@@ -55,6 +60,7 @@ public final class CopyOrder {
             .collect(Collectors.groupingBy(one -> one.copy().id().nodeId().getAsInt()))
             .forEach((node, own) -> byNode.put(node, sort(own).stream().map(CopyDates::copy).toList()));
         past.addAll(earlier);
+        emptied.forEach(node -> of(node).forEach(copy -> past.add(copy.id().name())));
         addAbandoned();
         if (past.size() == copies.size()) {
             // The folders mix the times, so none of them is the newest capture.
