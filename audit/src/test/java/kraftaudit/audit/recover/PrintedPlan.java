@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 public record PrintedPlan(List<Step> steps) {
 
     private static final Pattern STEP = Pattern.compile("(?ms)^(\\d+)\\. (.*?)(?=^\\d+\\. |^## |\\z)");
-    private static final Pattern NODES = Pattern.compile("(?:node|broker|controller)s? ((?:\\d+(?:, | and )?)+)");
+    private static final String ROLE = "(?:node|broker|controller)s? ";
+    private static final Pattern NODES = Pattern.compile(ROLE + "(\\d+(?:(?:, | and )(?:" + ROLE + ")?\\d+)*)");
     private static final Pattern COMMAND = Pattern.compile("Run: `(.*)`");
     private static final Pattern CHANGE_WITHIN_VALUE = Pattern.compile("# (\\S+): .* set .* to (\\S+)");
     private static final Pattern SETTING = Pattern.compile("(?m)^ {7,}((?:# )?[a-z.]+[=:].*)$");
