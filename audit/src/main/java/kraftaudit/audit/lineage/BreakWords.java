@@ -79,8 +79,9 @@ public final class BreakWords {
                 ? " went back to an earlier epoch" + when(event) + ", so the quorum may have been restored or wiped"
                 : " led with its own list of voters" + when(event) + ", so the quorum may have split");
         }
-        if (event.isCertain() && mayBothBeInUse(event)) {
-            return "two " + (event.kind() == Break.Kind.WIPE ? "unrelated" : "different")
+        boolean formattedApart = event.kind() == Break.Kind.CLONE && event.fork().filter(fork -> fork.offset() == 0).isPresent();
+        if (event.isCertain() && (formattedApart || mayBothBeInUse(event))) {
+            return "two " + (formattedApart || event.kind() == Break.Kind.WIPE ? "unrelated" : "different")
                 + " metadata logs have the same cluster id";
         }
         String what = switch (event.kind()) {
