@@ -91,8 +91,8 @@ class AnswersTest {
     void theCursorStandsWhereTheCheckFails() {
         opened.open("made/later-batch");
         assertTrue(opened.words("verdict").contains("FAILS at high watermarks 9 to 11"), opened.words("verdict"));
-        assertTrue(opened.words("cursor").matches("(?s)High watermark 9,.*FAILS: missing.*"), opened.words("cursor"));
-        assertEquals(List.of("cluster id check: FAILS: missing"), redBars());
+        assertTrue(opened.words("cursor").matches("(?s)High watermark 9,.*FAILS: late.*"), opened.words("cursor"));
+        assertEquals(List.of("cluster id check: FAILS: late"), redBars());
         assertTrue(opened.words("legend").contains("check failed"), opened.words("legend"));
         selects("9 to 11");
     }

@@ -33,7 +33,7 @@ class ConsistentScreenTest {
         "voters/static-list-rewritten | nothing | --running | 0 | The voters are unknown | controllers 4 and 5",
         "causes/shutdown-without-record | nothing | --running | 0 | It has no metadata.version record | the cause",
         "members/recovered-from-standalone | .*node2/.* | --running | 1 | Controller 2 leading | Stop Kafka",
-        "causes/listener-renamed | nothing | --running | 1 | may be the cause: Node 1 talks | do not show the cause",
+        "causes/listener-renamed | nothing | --running | 1 | may be the cause: Node 3 talks | do not show the cause",
         "causes/requests-too-large | nothing | --stopped | 1 | socket.request.max.bytes | cannot reach",
         "causes/disks-exchanged | nothing | --running | 1 | have each other's disks | node.id=",
         "causes/ids-exchanged | nothing | --running | 0 | OVER Node 2 failed to start | DOWN",
