@@ -44,7 +44,6 @@ module kraftaudit.audit {
     exports kraftaudit.audit.quorum to kraftaudit.gui;
     exports kraftaudit.audit.quorum.rows to kraftaudit.gui;
     exports kraftaudit.audit.quote to kraftaudit.gui;
-    exports kraftaudit.audit.reconfiguration to kraftaudit.gui;
     exports kraftaudit.audit.watermarks to kraftaudit.gui;
 
     // JSON is written from records, options are read into fields.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.reconfiguration.Reconfigurations;
+import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.nodes.Absence;
 

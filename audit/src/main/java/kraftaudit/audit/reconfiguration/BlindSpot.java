@@ -30,7 +30,7 @@ public record BlindSpot(int node, Reason reason, Interval time) {
      *
      * @param lines by node id
      */
-    static List<BlindSpot> all(LogState state, Map<Integer, List<RaftLine>> lines) {
+    public static List<BlindSpot> all(LogState state, Map<Integer, List<RaftLine>> lines) {
         List<BlindSpot> all = new ArrayList<>();
         terms(state).forEach((node, term) -> {
             List<RaftLine> own = lines.getOrDefault(node, List.of());

@@ -22,7 +22,7 @@ import kraftaudit.replay.traces.RaftMessage;
  * Checks the time zone of a node's lines against the metadata log. A start shows the offset from UTC only for that moment, and a
  * process can run through the beginning of summer time.
  */
-final class CheckedZones {
+public final class CheckedZones {
     private static final long ZONE_STEP_MS = Duration.ofMinutes(15).toMillis();
     private static final long FARTHEST_ZONE_MS = Duration.ofHours(14).toMillis();
     private static final long SUMMER_TIME_SECONDS = Duration.ofHours(1).toSeconds();
@@ -38,7 +38,7 @@ final class CheckedZones {
     }
 
     /** The lines of a node. Between two lines that are known to have different offsets from UTC, the zone is unknown. */
-    static List<RaftLine> of(NodeLog log, Branch main, LogClock clock) {
+    public static List<RaftLine> of(NodeLog log, Branch main, LogClock clock) {
         if (log.zoneSource() == NodeLog.ZoneSource.LINES || log.zoneSource() == NodeLog.ZoneSource.OPTION) {
             return log.raftLines();
         }

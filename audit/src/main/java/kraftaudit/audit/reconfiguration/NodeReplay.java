@@ -16,7 +16,7 @@ import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.RaftMessage;
 
 /** Follows the voters of one node through its text log, as Kafka's VoterSetHistory did while the node ran. */
-final class NodeReplay {
+public final class NodeReplay {
     /** A node that has followed a leader for this long is taken to have caught up. */
     static final long CATCHING_UP_MS = 60_000;
     /** How long after the line about loading a checkpoint the line with its voters can come. */
@@ -41,10 +41,10 @@ final class NodeReplay {
     private long followsSince;
 
     /** @param voters those of the leader then, with their offset */
-    record Abort(RaftLine line, RaftMessage.Aborted addition, Optional<Map.Entry<Long, VoterSet>> voters, OptionalInt epoch) {
+    public record Abort(RaftLine line, RaftMessage.Aborted addition, Optional<Map.Entry<Long, VoterSet>> voters, OptionalInt epoch) {
     }
 
-    NodeReplay(List<RaftLine> lines) {
+    public NodeReplay(List<RaftLine> lines) {
         versionLines = lines.stream().filter(line -> line.message() instanceof RaftMessage.Dynamic)
             .collect(Collectors.groupingBy(RaftLine::message));
         lines.forEach(this::accept);
@@ -52,16 +52,16 @@ final class NodeReplay {
         sightings.removeIf(one -> perhapsFromCheckpoint.contains(one.line()) && one.truncated().isEmpty());
     }
 
-    List<Sighting> sightings() {
+    public List<Sighting> sightings() {
         return sightings;
     }
 
-    List<Abort> aborts() {
+    public List<Abort> aborts() {
         return aborts;
     }
 
     /** The voters records that came together with kraft.version 1. */
-    Set<RaftMessage.Voters> upgrades() {
+    public Set<RaftMessage.Voters> upgrades() {
         return upgrades;
     }
 

@@ -15,11 +15,11 @@ import kraftaudit.replay.traces.RaftMessage;
  * @param truncated the line with which it dropped the record
  * @param overtaken whether it then saw other records committed
  */
-record Sighting(RaftLine line, RaftMessage.Voters record, Optional<VoterSet> before, int epoch, int latestEpoch, Arrival arrival,
-    Optional<RaftLine> committed, Optional<RaftLine> truncated, boolean overtaken) {
+public record Sighting(RaftLine line, RaftMessage.Voters record, Optional<VoterSet> before, int epoch, int latestEpoch,
+    Arrival arrival, Optional<RaftLine> committed, Optional<RaftLine> truncated, boolean overtaken) {
 
     /** How the node came by the record; the best witness first. */
-    enum Arrival {
+    public enum Arrival {
         WRITTEN,
         /** It was keeping up with its leader, so the line has about the time of the record. */
         AT_ONCE,

@@ -16,7 +16,7 @@ import kraftaudit.replay.traces.RaftMessage;
  * The offsets that one node saw committed without reading a voters record in them. A change that another node logged at such an
  * offset was lost. This shows the loss even if its leader came back through a snapshot, and so never logged a truncation.
  */
-final class UnchangedOffsets {
+public final class UnchangedOffsets {
     /** By the offset of the voters record before them. */
     private final NavigableMap<Long, Range> committed = new TreeMap<>();
     /** The offsets of the voters records that the node has read since the last interruption, from the last committed one on. */
@@ -26,12 +26,12 @@ final class UnchangedOffsets {
     private record Range(long endOffset, LogLine commit) {
     }
 
-    UnchangedOffsets(List<RaftLine> lines) {
+    public UnchangedOffsets(List<RaftLine> lines) {
         lines.forEach(this::accept);
     }
 
     /** The line that shows an offset committed without a voters record. */
-    Optional<LogLine> shownBy(long offset) {
+    public Optional<LogLine> shownBy(long offset) {
         return Optional.ofNullable(committed.lowerEntry(offset)).map(Map.Entry::getValue)
             .filter(range -> offset < range.endOffset()).map(Range::commit);
     }

@@ -11,13 +11,13 @@ import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.controllers.LostRecords;
 import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.Shortfall;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.quorum.UndoneChanges;
-import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.replay.members.Ids;
 
 /** V10 for the lost changes that no copy holds any more. */

@@ -1,4 +1,4 @@
-package kraftaudit.audit.reconfiguration;
+package kraftaudit.audit.answers;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import kraftaudit.audit.answers.Attempt.Fate;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
-import kraftaudit.audit.reconfiguration.Attempt.Fate;
 import kraftaudit.audit.reconfiguration.NodeReplay.Abort;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.VersionRange;

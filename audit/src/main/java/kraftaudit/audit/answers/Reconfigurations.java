@@ -1,4 +1,4 @@
-package kraftaudit.audit.reconfiguration;
+package kraftaudit.audit.answers;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.reconfiguration.BlindSpot;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -29,15 +29,24 @@ import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Lineage;
 
 /**
- * Every change of a cluster's voters.
+ * The one list of a cluster's voter changes, from the metadata log and the text logs.
  *
- * @param all        the oldest first
- * @param blindSpots where a change that failed may be missing from the list
+ * <p>The first voters are not a change, and neither is a record that repeats the set. Without text logs, all changes in a gap
+ * form one row, taken from the next checkpoint. A dropped record is undecided instead of lost if a voter was formatted after it
+ * was written, and then voted for a leader without it.
+ *
+ * <p>A change that only text logs show is committed if a node that held it logged a later high watermark or checkpoint, or if a
+ * later record of its epoch is committed. It is lost if the proven log has something else at its offset, if a node truncated it
+ * and then saw other records committed, or if another node saw its offset committed without a voters record. It is undecided if
+ * the sources disagree or a client could have forged the line. The attempts of one aborted request form one row.
  */
-public record Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindSpots) {
-    public Reconfigurations {
-        all = List.copyOf(all);
-        blindSpots = List.copyOf(blindSpots);
+public final class Reconfigurations {
+    private final List<Reconfiguration> all;
+    private final List<BlindSpot> blindSpots;
+
+    private Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindSpots) {
+        this.all = List.copyOf(all);
+        this.blindSpots = List.copyOf(blindSpots);
     }
 
     /** Worked out once for each analysis. */
@@ -63,6 +72,17 @@ public record Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindS
         List<Attempt> attempts = new ArrayList<>(written.values());
         attempts.addAll(AbortedAdditions.of(cluster, logged.aborts()));
         return new Reconfigurations(listed(inOrder(attempts, main), main), logged.blindSpots());
+    }
+
+    /** The oldest first. */
+    public List<Reconfiguration> all() {
+        return all;
+    }
+
+    /** Where a change that failed may be missing from the list. */
+    @SuppressWarnings("exports")
+    public List<BlindSpot> blindSpots() {
+        return blindSpots;
     }
 
     /** The first later change that achieved what a lost one was meant to, or else the first that may have. */

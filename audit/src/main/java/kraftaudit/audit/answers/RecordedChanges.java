@@ -1,4 +1,4 @@
-package kraftaudit.audit.reconfiguration;
+package kraftaudit.audit.answers;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,12 +10,9 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Locator;
-import kraftaudit.audit.answers.Leader;
+import kraftaudit.audit.answers.Attempt.Fate;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Source;
-import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.answers.Transitions;
-import kraftaudit.audit.reconfiguration.Attempt.Fate;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;

@@ -1,4 +1,4 @@
-package kraftaudit.audit.reconfiguration;
+package kraftaudit.audit.answers;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
-import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.VoterSet;

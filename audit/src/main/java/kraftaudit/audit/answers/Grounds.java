@@ -1,4 +1,4 @@
-package kraftaudit.audit.reconfiguration;
+package kraftaudit.audit.answers;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.audit.English;
+import kraftaudit.audit.answers.Attempt.Fate;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
-import kraftaudit.audit.reconfiguration.Attempt.Fate;
 import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Assumption;

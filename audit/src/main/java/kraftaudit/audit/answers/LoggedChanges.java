@@ -1,4 +1,4 @@
-package kraftaudit.audit.reconfiguration;
+package kraftaudit.audit.answers;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,9 +19,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.answers.Attempt.Fate;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
-import kraftaudit.audit.reconfiguration.Attempt.Fate;
+import kraftaudit.audit.reconfiguration.BlindSpot;
+import kraftaudit.audit.reconfiguration.CheckedZones;
+import kraftaudit.audit.reconfiguration.NodeReplay;
+import kraftaudit.audit.reconfiguration.Sighting;
+import kraftaudit.audit.reconfiguration.UnchangedOffsets;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
