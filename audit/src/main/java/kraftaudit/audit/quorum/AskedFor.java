@@ -60,10 +60,11 @@ public record AskedFor(OptionalLong highWatermark, List<AnswerThen> then, Option
             return table.rows().stream().filter(this::includes).toList();
         }
         return List.of(switch (outside.orElseThrow()) {
-            case BEFORE -> QuorumRow.outsideLog(QuorumRow.Place.BEFORE_LOG, -1,
+            case BEFORE -> QuorumRow.outsideLog(QuorumRow.Place.BEFORE_LOG).endingAt(
                 table.rows().stream().mapToLong(QuorumRow::from).filter(time -> time >= 0).findFirst().orElse(-1));
-            case GAP -> QuorumRow.outsideLog(QuorumRow.Place.GAP, -1, -1);
-            case AFTER -> QuorumRow.outsideLog(QuorumRow.Place.AFTER_LOG, table.rows().get(table.rows().size() - 1).until(), -1);
+            case GAP -> QuorumRow.outsideLog(QuorumRow.Place.GAP);
+            case AFTER -> QuorumRow.outsideLog(QuorumRow.Place.AFTER_LOG)
+                .beginningAt(table.rows().get(table.rows().size() - 1).until());
         });
     }
 

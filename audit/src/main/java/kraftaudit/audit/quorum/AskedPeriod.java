@@ -66,6 +66,11 @@ public record AskedPeriod(Optional<Bound> since, Optional<Bound> until) {
         return until.map(Bound::time).orElse(OptionalLong.empty());
     }
 
+    /** The first moment after the period, since a row ends where the next one would begin. */
+    OptionalLong endTime() {
+        return lastTime().stream().map(last -> last + 1).findFirst();
+    }
+
     /** A side without a bound is open. */
     public Extent extent() {
         return new Extent(since.map(Bound::highWatermark).orElse(Long.MIN_VALUE),

@@ -22,23 +22,18 @@ final class PeriodRows {
     private final AskedPeriod period;
     private final Extents log;
     private final Extent extent;
-    /** The times for the outer rows, which use -1 for an unknown time and end where the next row would begin. */
-    private final long from;
-    private final long until;
     /** The high watermarks up to this one are before the period, as the log that was restored from them shows. */
-    private final long commonPast;
+    private final Optional<Long> commonPast;
 
     PeriodRows(List<QuorumRow> rows, AskedPeriod period, Extents log, Optional<Break.Fork> restoredTo) {
-        commonPast = restoredTo.filter(fork -> fork.offset() > 0 && fork.keptTime() < period.firstTime().orElse(-1))
-            .map(Break.Fork::offset).orElse(-1L);
         this.rows = rows;
         this.period = period;
         this.log = log;
         Extent asked = period.extent();
         long first = belongsToDeletedRecord(asked.first()) ? asked.first() + 1 : asked.first();
         extent = new Extent(first, Math.max(first, asked.last()), asked.time());
-        from = period.firstTime().orElse(-1);
-        until = period.lastTime().isPresent() ? period.lastTime().getAsLong() + 1 : -1;
+        commonPast = restoredTo.filter(fork -> fork.offset() > 0 && fork.keptTime() < asked.time().first())
+            .map(Break.Fork::offset);
     }
 
     /** A period that begins with the first copied record does not ask about the record before it. */
@@ -51,12 +46,12 @@ final class PeriodRows {
         QuorumRow oldest = rows.get(0);
         QuorumRow newest = rows.get(rows.size() - 1);
         if (oldest.place() == Place.NO_LOG) {
-            return List.of(QuorumRow.outsideLog(Place.NO_LOG, from, until));
+            return List.of(wholePeriod(Place.NO_LOG));
         }
         List<QuorumRow> chosen = new ArrayList<>();
         boolean beginsEarlier = period.firstTime().orElse(extent.time().last()) < Extents.startOfSecond(oldest.from());
         if (oldest.place() == Place.IN_LOG && beginsEarlier) {
-            chosen.add(QuorumRow.outsideLog(Place.BEFORE_CLUSTER, from, endingInPeriod(oldest.from())));
+            chosen.add(wholePeriod(Place.BEFORE_CLUSTER).endingAt(endingInPeriod(oldest.from())));
         }
         for (QuorumRow row : rows) {
             if (Extent.of(row).overlaps(extent) && (log.holds(row.last().orElseThrow() - 1) || isInTime(row))) {
@@ -64,9 +59,16 @@ final class PeriodRows {
             }
         }
         if (chosen.isEmpty() || period.until().or(period::since).filter(bound -> isAfter(bound, newest)).isPresent()) {
-            chosen.add(QuorumRow.outsideLog(Place.AFTER_LOG, Math.max(from, newest.until()), until));
+            chosen.add(wholePeriod(Place.AFTER_LOG).beginningAt(beginningInPeriod(newest.until())));
         }
         return chosen;
+    }
+
+    /** A side of the period that has no time leaves that side of the row without one. */
+    private QuorumRow wholePeriod(Place place) {
+        QuorumRow undated = QuorumRow.outsideLog(place);
+        QuorumRow begun = period.firstTime().isPresent() ? undated.beginningAt(period.firstTime().getAsLong()) : undated;
+        return period.endTime().isPresent() ? begun.endingAt(period.endTime().getAsLong()) : begun;
     }
 
     private static boolean isAfter(AskedPeriod.Bound bound, QuorumRow newest) {
@@ -79,17 +81,22 @@ final class PeriodRows {
             && (row.until() < 0 || row.until() >= extent.time().first());
     }
 
-    private long endingInPeriod(long time) {
-        return until < 0 ? time : Math.min(until, time);
+    private long beginningInPeriod(long time) {
+        return Math.max(period.firstTime().orElse(time), time);
     }
 
+    private long endingInPeriod(long time) {
+        return Math.min(period.endTime().orElse(time), time);
+    }
+
+    /** A bound that was given as a high watermark has the time of the record below it. */
     private QuorumRow cut(QuorumRow row) throws IOException {
         long first = Math.max(row.first().orElseThrow(), extent.first());
         long last = Math.min(row.last().orElseThrow(), extent.last());
-        if (row.place() == Place.BEFORE_LOG && first <= commonPast && commonPast < last) {
-            first = commonPast + 1;
+        if (row.place() == Place.BEFORE_LOG && commonPast.orElse(last) < last) {
+            first = Math.max(first, commonPast.orElseThrow() + 1);
         }
-        long begins = Math.max(from, row.from());
+        long begins = beginningInPeriod(row.from());
         long ends = endingInPeriod(row.until());
         if (period.firstTime().isEmpty() && first > row.first().orElseThrow() && row.place() == Place.IN_LOG) {
             begins = Math.max(begins, log.timeOf(first - 1));
@@ -97,7 +104,7 @@ final class PeriodRows {
         if (period.lastTime().isEmpty() && last < row.last().orElseThrow() && row.place() == Place.IN_LOG) {
             ends = Math.max(begins, log.timeOf(last - 1));
         }
-        return new QuorumRow(begins, ends < 0 ? ends : Math.max(begins, ends), OptionalLong.of(first), OptionalLong.of(last),
-            row.place(), row.facts(), row.brokenRules());
+        return new QuorumRow(begins, ends, OptionalLong.of(first), OptionalLong.of(last), row.place(), row.facts(),
+            row.brokenRules());
     }
 }

@@ -27,7 +27,7 @@ public interface CheckedLog {
 
     /** Without a log, one row says so. */
     static List<QuorumRow> atLeastOne(List<QuorumRow> rows) {
-        return rows.isEmpty() ? List.of(QuorumRow.outsideLog(QuorumRow.Place.NO_LOG, -1, -1)) : List.copyOf(rows);
+        return rows.isEmpty() ? List.of(QuorumRow.outsideLog(QuorumRow.Place.NO_LOG)) : List.copyOf(rows);
     }
 
     /** Whether the cluster id check fails at a high watermark, by one of its rules, or between the nodes. */

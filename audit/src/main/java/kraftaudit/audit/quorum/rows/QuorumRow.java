@@ -136,7 +136,16 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         return first.isPresent() && first.getAsLong() <= highWatermark && highWatermark <= last.orElseThrow();
     }
 
-    public static QuorumRow outsideLog(Place place, long from, long until) {
-        return new QuorumRow(from, until, OptionalLong.empty(), OptionalLong.empty(), place, Optional.empty(), List.of());
+    /** A row without any time, which {@link #beginningAt} and {@link #endingAt} can add. */
+    public static QuorumRow outsideLog(Place place) {
+        return new QuorumRow(-1, -1, OptionalLong.empty(), OptionalLong.empty(), place, Optional.empty(), List.of());
+    }
+
+    public QuorumRow beginningAt(long time) {
+        return new QuorumRow(time, until, first, last, place, facts, brokenRules);
+    }
+
+    public QuorumRow endingAt(long time) {
+        return new QuorumRow(from, time, first, last, place, facts, brokenRules);
     }
 }
