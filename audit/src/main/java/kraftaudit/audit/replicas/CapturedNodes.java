@@ -30,7 +30,6 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.lineage.Lineage;
-import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.order.EmptiedDisks;
 
 /** The nodes of a capture, by cluster. The directories of one node can have different cluster ids. Thread-safe. */
@@ -253,14 +252,12 @@ public final class CapturedNodes {
             : Stream.of(Collections.max(same.getValue(), age))).toList();
     }
 
-    /** An unformatted directory has no date. It shows the present if the disks that were copied with it do. */
     private boolean replacesCollected(NodeCopy node) {
         if (node.disks().stream().anyMatch(disk -> disk.meta().isPresent())) {
             return false;
         }
         CaptureHistory cluster = clusterOf(node);
-        return cluster.series().of(node.id()).stream()
-            .allMatch(copy -> !CopyDates.isDisk(copy) && EmptiedDisks.endsWithDisks(copy, cluster.copies()));
+        return EmptiedDisks.unformattedReplaces(cluster.series().of(node.id()), cluster.copies());
     }
 
     /** The same, and the brokers whose metadata log belongs to another history of that cluster. A recovery takes them along. */

@@ -36,6 +36,7 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.clusterid.UnnamedVoters;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.order.CopyDates;
 
 /** I: identity files and the other small files beside the log. */
 final class IdentityRules {
@@ -126,7 +127,7 @@ final class IdentityRules {
             boolean entries = copy.scan().leaderEpochs().filter(r -> r.value().isEmpty() || !r.value().get().starts().isEmpty())
                 .isPresent();
             if (!entries && copy.scan().isFolder() && !copy.held().isEmpty()
-                && !failed(copy.scan(), "leader-epoch-checkpoint") && CollectedNotes.followedSince(copy.scan()).isEmpty()) {
+                && !failed(copy.scan(), "leader-epoch-checkpoint") && CopyDates.isDisk(copy)) {
                 verdict.examined();
                 verdict.broken(NOTE, copy.scan().leaderEpochs().map(r -> Where.file(copy.id().name(), r.file()))
                     .orElse(Where.copy(copy.id().name())),

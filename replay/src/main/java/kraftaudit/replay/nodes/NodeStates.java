@@ -11,6 +11,7 @@ import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.nodes.NodeSigns.Sign;
+import kraftaudit.replay.order.CopyOrder;
 
 /**
  * Decides which nodes are down at the end. When all nodes die at once nobody is fenced, so the metadata still shows them running,
@@ -21,8 +22,6 @@ public final class NodeStates {
     static final long SAME_MOMENT_MS = 2_500;
     /** With a margin, because a broker that outlasts this without being fenced counts as running. */
     private static final long SESSION_MS = Absences.FENCED_WITHIN_MS + 5_000;
-    /** Only voters sync the metadata log. Linux writes a broker's back after 30 seconds, every 5 seconds. */
-    private static final long UNSYNCED_MS = 35_000;
 
     private final List<NodeSigns> nodes;
     private final List<Integer> voters;
@@ -172,7 +171,7 @@ public final class NodeStates {
     }
 
     private long unsynced(NodeSigns node) {
-        return votes(node) ? 0 : UNSYNCED_MS;
+        return votes(node) ? 0 : CopyOrder.UNSYNCED_ON_BROKER.toMillis();
     }
 
     private boolean endsWithLog(NodeSigns node) {

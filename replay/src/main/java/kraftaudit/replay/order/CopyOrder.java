@@ -25,13 +25,14 @@ import kraftaudit.replay.copy.CopyId;
  * the dates of the folders, and then how far the log has come.
  */
 public final class CopyOrder {
+    /** Only voters sync the metadata log. Linux writes a broker's back after 30 seconds, every 5 seconds. */
+    public static final Duration UNSYNCED_ON_BROKER = Duration.ofSeconds(35);
     /** Notes of {@code collect} that are closer in time than this can be of one round over all nodes. */
     private static final Duration ONE_ROUND = Duration.ofMinutes(30);
     /** A collector may run only once a day. */
     private static final Duration ABANDONED = Duration.ofHours(26);
     /** A collector reads records before they are synced, so a power loss can take this much from the disk alone. */
     private static final Duration UNSYNCED_ON_CONTROLLER = Duration.ofSeconds(2);
-    private static final Duration UNSYNCED_ON_BROKER = Duration.ofSeconds(35);
 
     private final Map<CopyHistory, CopyDates> dates = new IdentityHashMap<>();
     private final Map<Integer, List<CopyHistory>> byNode = new TreeMap<>();

@@ -17,8 +17,7 @@ import kraftaudit.replay.traces.EmptiedVoters;
 /** Finds the nodes whose metadata log is only left in a collected folder, because their own disk was copied without it. */
 public final class EmptiedDisks {
 
-    /** A disk can lose this much of what a collector has read. */
-    private static final long UNSYNCED_MS = 35_000;
+    private static final long UNSYNCED_MS = CopyOrder.UNSYNCED_ON_BROKER.toMillis();
 
     private EmptiedDisks() {
     }
@@ -49,8 +48,16 @@ public final class EmptiedDisks {
         return isSame && isRecent || EmptiedVoters.formatted(disk) > collected.lastSign();
     }
 
+    /**
+     * Whether an unformatted directory takes the place of a node's collected folders. It has no date, so it shows the present if
+     * the disks that were copied with it do.
+     */
+    public static boolean unformattedReplaces(List<CopyHistory> ofNode, List<CopyHistory> copies) {
+        return ofNode.stream().allMatch(copy -> !CopyDates.isDisk(copy) && endsWithDisks(copy, copies));
+    }
+
     /** Whether a collector saw nothing after the copies of the disks, which then show the present. */
-    public static boolean endsWithDisks(CopyHistory collected, List<CopyHistory> copies) {
+    private static boolean endsWithDisks(CopyHistory collected, List<CopyHistory> copies) {
         return copies.stream().filter(CopyDates::isDisk).flatMapToLong(copy -> CopyDates.lastWritten(copy).stream())
             .anyMatch(last -> last + UNSYNCED_MS >= CopyDates.lastWritten(collected).orElse(0));
     }
