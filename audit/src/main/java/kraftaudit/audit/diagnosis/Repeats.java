@@ -36,8 +36,8 @@ final class Repeats {
                 unsaid.removeAll(check.nodes());
             }
             if (action.nodes().isEmpty() || !unsaid.isEmpty()) {
-                steps.merge(Sentence.of(fullest(action, plan)), action.on(unsaid).saying(fullest(action, plan).text()),
-                    Action::and);
+                Action fullest = fullest(action, plan);
+                steps.merge(Sentence.of(fullest), action.on(unsaid).saying(fullest.text()), Action::and);
             }
         }
         return List.copyOf(steps.values());
