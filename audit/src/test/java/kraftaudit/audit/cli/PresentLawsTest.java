@@ -90,7 +90,8 @@ class PresentLawsTest {
         Map<SimulatedPast.Event, Integer> histories = new EnumMap<>(SimulatedPast.Event.class);
         int undecided = 0;
         long first = Long.getLong("seed", 1);
-        for (long seed = first; seed < first + Long.getLong("histories", Sweep.of(120)); seed++) {
+        long count = Long.getLong("histories", Sweep.of(120));
+        for (long seed = first; seed < first + count; seed++) {
             Optional<SimulatedPast.Outcome> past = SimulatedPast.of(seed, folder.resolve("seed" + seed));
             if (past.isPresent()) {
                 histories.merge(past.get().event(), 1, Integer::sum);
@@ -99,7 +100,9 @@ class PresentLawsTest {
         }
         System.out.println("Histories: " + histories + "; with undecided voters: " + undecided);
         assertLawsHold();
-        assertTrue(histories.size() >= (Sweep.takesAll() ? SimulatedPast.Event.values().length : 3), histories::toString);
+        int kinds = Sweep.takesAll() ? SimulatedPast.Event.values().length : 3;
+        // Someone who repeats a single seed gets a single history.
+        assertTrue(histories.size() >= Math.min(kinds, count), histories::toString);
     }
 
     private Views judge(SimulatedPast.Outcome past) throws Exception {
