@@ -26,7 +26,7 @@ import javafx.scene.layout.VBox;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Severity;
-import kraftaudit.audit.answers.LastChange;
+import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
@@ -199,7 +199,7 @@ final class CaptureTab extends Tab {
         }
         String copies = cluster.cluster().copies().stream().map(copy -> copy.id().name()).collect(Collectors.joining(", "));
         List<String> found = new ArrayList<>();
-        if (LastChange.of(cluster.cluster()).change().filter(change -> change.status() == Status.LOST).isPresent()) {
+        if (Reconfigurations.of(cluster.analysis()).lastRecord().filter(change -> change.status() == Status.LOST).isPresent()) {
             found.add("lost voter change");
         }
         if (cluster.leaders().isMissing()) {

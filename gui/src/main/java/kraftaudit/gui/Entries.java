@@ -13,6 +13,7 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.audit.timeline.Kind;
@@ -93,8 +94,9 @@ record Entries(AuditReport report, Answers answers, Exploration exploration) {
         List<Diagnosis> diagnoses = exploration.explorer().diagnoses();
         List<Transition> told = diagnoses.stream().flatMap(one -> exploration.landmarks().changeOf(one).stream()).toList();
         Map<Entry, Double> times = new LinkedHashMap<>();
-        exploration.landmarks().transitions().stream()
-            .filter(change -> isChange(change) && !told.contains(change) && filter().statuses().contains(change.status())
+        Reconfigurations changes = Reconfigurations.of(exploration.explorer().analysis());
+        changes.records().stream()
+            .filter(change -> isChange(change, changes) && !told.contains(change) && filter().statuses().contains(change.status())
                 && !isAbout(change, filter().without()))
             .forEach(change -> times.put(new Entry.Changed(change), time(change.appended().timestamp(), change.offset())));
         for (Takeover leader : Takeover.of(exploration.model().whole(), exploration.explorer().analysis())) {
@@ -113,12 +115,11 @@ record Entries(AuditReport report, Answers answers, Exploration exploration) {
     }
 
     /** How the cluster was formatted is no change, and neither is what the oldest checkpoint shows. */
-    private static boolean isChange(Transition change) {
+    private static boolean isChange(Transition change, Reconfigurations changes) {
         boolean proven = change.status() == Status.PROVEN;
         boolean fromCheckpoint = change.appended().kind() == Cause.Kind.CHECKPOINT;
-        if (change.change() instanceof Transition.Voters voters) {
-            boolean asFormatted = proven && voters.formatted() && voters.difference().map(VoterDifference::isEmpty).orElse(true);
-            return !asFormatted && (!fromCheckpoint || voters.difference().isPresent());
+        if (change.change() instanceof Transition.Voters) {
+            return changes.changeOf(change).isPresent() || !proven && !fromCheckpoint;
         }
         return !fromCheckpoint && !(proven && change.change() instanceof Transition.KRaftVersion level && level.formatted());
     }

@@ -16,8 +16,8 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.ClusterIdSpan;
+import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.LogEntry;
 import kraftaudit.audit.explore.Story;
@@ -55,7 +55,7 @@ final class Landmarks {
     Landmarks(Explorer explorer, ClusterViewModel model) {
         this.explorer = explorer;
         this.model = model;
-        transitions = Transitions.of(model.report().cluster());
+        transitions = Reconfigurations.of(model.report().analysis()).records();
         // The timeline gives a place to the findings that have only a time.
         Map<List<Object>, Item> drawn = new HashMap<>();
         model.whole().lanes().stream().filter(lane -> lane.subject().is(Subject.Type.FINDINGS))
@@ -90,10 +90,6 @@ final class Landmarks {
 
     private static boolean isAboutClusterId(Finding finding) {
         return finding.rule().needs().contains(Need.PROFILE) && finding.severity() != Severity.NOTE;
-    }
-
-    List<Transition> transitions() {
-        return transitions;
     }
 
     // ---- what belongs together ----

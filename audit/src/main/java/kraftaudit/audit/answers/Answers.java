@@ -85,8 +85,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
                 FindingLine.of(alone ? report.findings() : cluster.findings()));
             clusters.add(answers);
             recoveries.add(recovery);
-            doubts.put(cluster, Doubts.of(cluster, doubts.isEmpty() ? report.findings() : List.of(), recovery,
-                answers.lastChange()));
+            doubts.put(cluster, Doubts.of(cluster, doubts.isEmpty() ? report.findings() : List.of(), recovery));
         }
         Triage triage = Diagnoser.of(report, doubts::get, nameIsTaken);
         List<Reformatted> reformatted = Reformatted.among(report.clusters().stream().map(ClusterReport::cluster).toList());

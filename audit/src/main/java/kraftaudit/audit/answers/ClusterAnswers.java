@@ -64,8 +64,8 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
     static ClusterAnswers of(ClusterReport report, AuditReport whole, Recovery recovery, List<String> undecidedRules,
         List<FindingLine> found) {
         CaptureHistory history = report.cluster();
-        LastChange last = LastChange.of(history);
-        CommittedVoters voters = CommittedVoters.of(history, recovery).afterBreaks(report.analysis());
+        LastChange last = LastChange.of(report.analysis());
+        CommittedVoters voters = CommittedVoters.of(report.analysis(), recovery, false);
         Nodes nodes = Nodes.of(report.analysis());
         Members members = Members.of(report.analysis());
         RecoverFrom from = members.isForeign() ? RecoverFrom.insteadOfMistaken(members.keptHistory())

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
@@ -40,25 +41,28 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
 
     /** The answer for a cluster. */
     public static CommittedVoters of(CaptureHistory history) {
-        return of(history, Recovering.recovery(history));
+        return of(history, Recovering.recovery(history), false, record -> false);
     }
 
-    static CommittedVoters of(CaptureHistory history, Recovery recovery) {
-        return of(history, recovery, false);
+    /** With what the text logs and the other generations add. */
+    static CommittedVoters of(Analysis analysis, Recovery recovery, boolean brief) {
+        Predicate<Cause> isLost = written -> Reconfigurations.of(analysis).records().stream()
+            .anyMatch(record -> record.appended().equals(written) && record.status() == Status.LOST);
+        return of(analysis.cluster(), recovery, brief, isLost).afterBreaks(analysis);
     }
 
     /** The answer for the first line of a screen: one word for its certainty, and a time instead of an offset. */
     public static CommittedVoters brief(CaptureHistory history) {
-        return brief(history, Recovering.recovery(history));
+        return of(history, Recovering.recovery(history), true, record -> false);
     }
 
     /** Like {@link #brief}, and takes restores and wipes into account. */
     public static CommittedVoters ofPresent(Analysis analysis) {
-        return brief(analysis.cluster()).afterBreaks(analysis);
+        return of(analysis, Recovering.recovery(analysis.cluster()), true);
     }
 
     /** If it is open which log is in use, the voters are only known where all of those logs have the same. */
-    CommittedVoters afterBreaks(Analysis analysis) {
+    private CommittedVoters afterBreaks(Analysis analysis) {
         Lineage lineage = analysis.lineage();
         if (lineage.present().history() != analysis.cluster() || ids.isEmpty()) {
             return this;
@@ -86,11 +90,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
                 .flatMap(state -> state.currentVoters().stream()).sorted().toList());
     }
 
-    static CommittedVoters brief(CaptureHistory history, Recovery recovery) {
-        return of(history, recovery, true);
-    }
-
-    private static CommittedVoters of(CaptureHistory history, Recovery recovery, boolean brief) {
+    private static CommittedVoters of(CaptureHistory history, Recovery recovery, boolean brief, Predicate<Cause> isLost) {
         if (history.main().isEmpty()) {
             return new CommittedVoters(List.of(), "the files contain no metadata log or checkpoint");
         }
@@ -115,7 +115,8 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         String pending = last.filter(l -> l.status().equals(Optional.of(Status.UNPROVEN)) && !l.voters().equals(voters))
             .flatMap(VoterSpan::voters)
             .filter(set -> !set.ids().equals(voters.get().ids()))
-            .map(set -> "; a change to " + English.list(List.copyOf(set.ids())) + " is undecided").orElse("");
+            .map(set -> "; a change to " + English.list(List.copyOf(set.ids()))
+                + (last.flatMap(VoterSpan::record).filter(isLost).isPresent() ? " was lost" : " is undecided")).orElse("");
         return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, firstOfSame(main, span.get()), brief)
             + sideOfSplit(history, firstOfSame(main, span.get())) + pending + settings
             + (BeyondCopies.of(history, recovery).isPresent() ? ", but the end of the log is missing and may contain a change"

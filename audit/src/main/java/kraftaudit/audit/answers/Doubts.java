@@ -26,7 +26,6 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Ending;
@@ -45,20 +44,12 @@ final class Doubts {
     }
 
     /** @param findings for naming the files that could not be read, which is done only once */
-    static List<Assessment> of(ClusterReport report, List<Finding> findings, Recovery recovery, LastChange last) {
+    static List<Assessment> of(ClusterReport report, List<Finding> findings, Recovery recovery) {
         CaptureHistory history = report.cluster();
         List<Assessment> doubts = new ArrayList<>();
         Unread.sentence(findings).ifPresent(unread -> doubts.add(
             Assessment.of(Urgency.AT_RISK, RuleId.F01.rootCause(), unread).as(Assessment.Role.CAUSE)));
-        Optional<SortedSet<Integer>> proven = recovery.lastProven().flatMap(VoterSpan::voters).map(VoterSet::ids);
-        boolean sameNodes = proven.isPresent() && proven.equals(history.main().flatMap(Branch::lastVoters).map(VoterSet::ids));
-        Optional<Transition> open = last.change().filter(change -> change.status() == Status.UNPROVEN)
-            .filter(change -> change.changesMembers() || !sameNodes)
-            .filter(change -> Watermarks.supersededAt(history, change.offset()).isEmpty());
-        open.ifPresent(change -> doubts.add(
-            Assessment.of(Urgency.UNCERTAIN, Transition.class, "The last voter change may not have been committed.")
-                .because(VoterChangeWords.written(change))
-                .at(change.appended().timestamp())));
+        openChange(report.analysis(), recovery).ifPresent(doubts::add);
         BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, BeyondCopies.class,
             IncidentWords.sentence(Nodes.of(report.analysis()).name(List.of(leader.id())) + " led epoch " + leader.epoch()
                 + ", but the files contain no record of that epoch"))
@@ -88,6 +79,22 @@ final class Doubts {
         }
         outsideLog(report.analysis()).ifPresent(doubts::add);
         return doubts;
+    }
+
+    /** The last recorded change, if it is undecided and leaves open which nodes vote. */
+    private static Optional<Assessment> openChange(Analysis analysis, Recovery recovery) {
+        CaptureHistory history = analysis.cluster();
+        Optional<SortedSet<Integer>> proven = recovery.lastProven().flatMap(VoterSpan::voters).map(VoterSet::ids);
+        boolean sameNodes = proven.isPresent() && proven.equals(history.main().flatMap(Branch::lastVoters).map(VoterSet::ids));
+        Reconfigurations changes = Reconfigurations.of(analysis);
+        return changes.lastRecord().flatMap(changes::changeOf)
+            .filter(change -> change.outcome() == Reconfiguration.Outcome.UNDECIDED)
+            .filter(change -> !change.before().equals(change.after()) || !sameNodes)
+            .filter(change -> Watermarks.supersededAt(history, change.offset().orElseThrow()).isEmpty())
+            .map(change -> Assessment.of(Urgency.UNCERTAIN, Reconfiguration.class,
+                    "The last voter change may not have been committed.")
+                .because(VoterChangeWords.written(change, changes.recordOf(change).orElseThrow()))
+                .at(change.timestamp().orElse(-1)));
     }
 
     /** With --stopped, all nodes are expected to be down. But one that logged no shutdown may have crashed, or still run. */

@@ -1,16 +1,16 @@
 package kraftaudit.audit.answers;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.VoterSource;
-import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.Cause;
 
 /**
@@ -21,30 +21,32 @@ import kraftaudit.replay.copy.Cause;
  */
 public record LastChange(String answer, Optional<Transition> change, String reason) implements Answer {
     public static LastChange of(CaptureHistory history) {
-        Optional<Transition> last = Transitions.of(history).stream().filter(LastChange::changesVoters)
-            .max(Comparator.comparingInt((Transition t) -> t.appended().epoch()).thenComparingLong(Transition::offset));
-        return last.map(change -> new LastChange(what(change), last, reason(change)))
-            .orElseGet(() -> ofSettings(history));
+        return of(Reconfigurations.of(history, TextLogs.NONE), change -> false);
     }
 
-    private static boolean changesVoters(Transition transition) {
-        return transition.change() instanceof Transition.Voters voters
-            && (!voters.fixed().isEmpty() || voters.difference().filter(difference -> !difference.isEmpty()).isPresent());
+    static LastChange of(Analysis analysis) {
+        return of(Reconfigurations.of(analysis), change -> Reconfigurations.undoing(change, analysis).isPresent());
     }
 
-    /** The voters of a static quorum change without a record of their own. */
-    private static LastChange ofSettings(CaptureHistory history) {
-        List<VoterSpan> spans = history.main().stream().flatMap(main -> main.spans().stream())
-            .filter(span -> span.source() == VoterSource.STATIC && span.voters().isPresent()).toList();
-        for (int i = spans.size() - 1; i > 0; i--) {
-            VoterDifference difference = VoterDifference.between(spans.get(i - 1).voters().orElseThrow(),
-                spans.get(i).voters().orElseThrow());
-            if (!difference.isEmpty()) {
-                return new LastChange(difference.text(), Optional.empty(),
-                    "controller.quorum.voters was changed before offset " + (spans.get(i).from() - 1));
-            }
+    /** The metadata log comes first. A later change that only text logs show is added to the reason. */
+    private static LastChange of(Reconfigurations changes, Predicate<Reconfiguration> isUndone) {
+        List<Reconfiguration> written = changes.all().stream().filter(change -> change.offset().isPresent()).toList();
+        Optional<Transition> record = changes.lastRecord();
+        Optional<Reconfiguration> copied = record.flatMap(changes::changeOf).or(() -> written.stream()
+            .filter(change -> change.kind() == Reconfiguration.Kind.STATIC_LIST).reduce((earlier, later) -> later));
+        Optional<Reconfiguration> logged = written.stream().reduce((earlier, later) -> later)
+            .filter(last -> last.source() == Reconfiguration.Source.TEXT_LOG && changes.recordOf(last).isEmpty());
+        Optional<String> outcome = logged.map(last -> VoterChangeWords.outcome(last, isUndone.test(last)));
+        if (copied.isEmpty()) {
+            return new LastChange(logged.map(VoterChangeWords::what).orElse("none"), Optional.empty(),
+                outcome.map(words -> words + "; only the text logs show it").orElse("these copies show no voter change"));
         }
-        return new LastChange("none", Optional.empty(), "these copies show no voter change");
+        String answer = record.map(LastChange::what).filter(words -> !words.isEmpty())
+            .orElseGet(() -> VoterChangeWords.what(copied.get()));
+        String reason = record.map(LastChange::reason)
+            .orElse("controller.quorum.voters was changed before offset " + copied.get().offset().orElseThrow());
+        return new LastChange(answer, record, reason + logged.map(last -> "; the text logs show a later change: " + last.summary()
+            + ", " + outcome.orElseThrow()).orElse(""));
     }
 
     private static String reason(Transition change) {

@@ -232,6 +232,7 @@ final class LoggedChanges {
             seen += "; " + without.get() + " shows this offset committed without a voters record";
         }
         Optional<Event.LeaderChange> next = elections.headMap(offset, true).descendingMap().values().stream().limit(1)
+            .filter(election -> !recordedIn(best.record()).contains(election.at().epoch()) || replaced)
             .filter(election -> main.held().epochAt(offset).equals(OptionalInt.of(election.at().epoch()))).findFirst();
         List<Integer> emptied = emptied(same, next);
         return !emptied.isEmpty() ? Grounds.forgotten(seen, emptied) : Grounds.lost(seen,

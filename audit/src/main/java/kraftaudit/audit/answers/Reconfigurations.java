@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +44,15 @@ import kraftaudit.replay.lineage.Lineage;
 public final class Reconfigurations {
     private final List<Reconfiguration> all;
     private final List<BlindSpot> blindSpots;
+    private final List<Branch> branches;
+    private final ChangeRecords records;
 
-    private Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindSpots) {
+    private Reconfigurations(List<Reconfiguration> all, List<BlindSpot> blindSpots, List<Branch> branches,
+        Map<Branch, List<Transition>> records) {
         this.all = List.copyOf(all);
         this.blindSpots = List.copyOf(blindSpots);
+        this.branches = branches;
+        this.records = new ChangeRecords(branches, records, all);
     }
 
     /** Worked out once for each analysis. */
@@ -61,17 +67,19 @@ public final class Reconfigurations {
 
     private static Reconfigurations of(CaptureHistory cluster, TextLogs logs, List<Break> breaks) {
         if (cluster.main().isEmpty()) {
-            return new Reconfigurations(List.of(), List.of());
+            return new Reconfigurations(List.of(), List.of(), List.of(), Map.of());
         }
         Branch main = cluster.main().get();
         LoggedChanges logged = new LoggedChanges(cluster, logs, breaks);
+        Map<Branch, List<Transition>> records = new IdentityHashMap<>();
+        cluster.branches().forEach(branch -> records.put(branch, Transitions.all(cluster, branch)));
         Map<Attempt.Identity, Attempt> written = new LinkedHashMap<>();
         Stream<Attempt> recorded = cluster.branches().stream()
-            .flatMap(branch -> new RecordedChanges(cluster, branch, logged).all().stream());
+            .flatMap(branch -> new RecordedChanges(cluster, branch, logged).among(records.get(branch)).stream());
         Stream.concat(recorded, logged.all().stream()).forEach(one -> written.merge(one.identity(), one, Attempt::orBetter));
         List<Attempt> attempts = new ArrayList<>(written.values());
         attempts.addAll(AbortedAdditions.of(cluster, logged.aborts()));
-        return new Reconfigurations(listed(inOrder(attempts, main), main), logged.blindSpots());
+        return new Reconfigurations(listed(inOrder(attempts, main), main), logged.blindSpots(), cluster.branches(), records);
     }
 
     /** The oldest first. */
@@ -83,6 +91,46 @@ public final class Reconfigurations {
     @SuppressWarnings("exports")
     public List<BlindSpot> blindSpots() {
         return blindSpots;
+    }
+
+    /** Every copied record or checkpoint that sets the voters or the kraft.version, with the outcome that this list gives it. */
+    public List<Transition> records() {
+        return branches.stream().flatMap(branch -> records(branch).stream()).toList();
+    }
+
+    /** Those of one of the cluster's branches, from its fork on. */
+    public List<Transition> records(Branch branch) {
+        return records.of(branch);
+    }
+
+    /** Empty for a kraft.version, for the first voters, and for a record that repeats the set. */
+    public Optional<Reconfiguration> changeOf(Transition record) {
+        return records.changeOf(record);
+    }
+
+    /** Empty for a static list, and for a change that only text logs show. */
+    public Optional<Transition> recordOf(Reconfiguration change) {
+        return records.recordOf(change);
+    }
+
+    /** The record of the last change that the copies hold. A leader that was cut off can write after its successor. */
+    public Optional<Transition> lastRecord() {
+        return all.stream().flatMap(change -> recordOf(change).stream())
+            .max(Comparator.comparingInt((Transition record) -> record.appended().epoch()).thenComparingLong(Transition::offset));
+    }
+
+    /** A logged change without a time is of the lost log if the later one has committed another record in its place. */
+    @SuppressWarnings("exports")
+    public static Optional<Break> undoing(Reconfiguration change, Analysis generation) {
+        long offset = change.offset().orElse(-1);
+        boolean isLogged = change.source() == Reconfiguration.Source.TEXT_LOG;
+        long begun = Generations.beginningOf(generation).map(Break::time).orElse(-1L);
+        boolean isReplaced = isLogged && offset < generation.cluster().provenEnd();
+        if (change.timestamp().isEmpty() && !isReplaced) {
+            return Generations.of(generation).endedBy().filter(end -> end.undid(offset, begun));
+        }
+        return Generations.undoing(generation, offset, change.timestamp().orElse(begun))
+            .filter(event -> isLogged || event.basis() != Break.Basis.TEXT_LOG);
     }
 
     /** The first later change that achieved what a lost one was meant to, or else the first that may have. */

@@ -45,9 +45,9 @@ final class RecordedChanges {
         this.logged = logged;
     }
 
-    List<Attempt> all() {
+    List<Attempt> among(List<Transition> records) {
         List<Attempt> attempts = new ArrayList<>(staticLists());
-        for (Transition transition : Transitions.all(cluster, branch)) {
+        for (Transition transition : records) {
             // Below its fork, a branch can still have records that retention has deleted from the main one.
             boolean own = transition.appended().kind() == Cause.Kind.RECORD
                 || transition.offset() >= branch.forkOffset().orElse(-1);

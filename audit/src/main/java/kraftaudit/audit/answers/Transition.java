@@ -80,11 +80,6 @@ public record Transition(Change change, Cause appended, OptionalInt leader, Stat
         return ids(VoterDifference::added).isEmpty() ? ids(VoterDifference::removed) : List.of();
     }
 
-    /** Whether it adds or removes a voter, unlike a new address or the move from a static to a dynamic quorum. */
-    boolean changesMembers() {
-        return !ids(VoterDifference::added).isEmpty() || !ids(VoterDifference::removed).isEmpty();
-    }
-
     private List<Integer> ids(Function<VoterDifference, List<Voter>> which) {
         Optional<VoterDifference> difference = change instanceof Voters voters ? voters.difference() : Optional.empty();
         return difference.map(which).orElse(List.of()).stream().map(Voter::id).toList();

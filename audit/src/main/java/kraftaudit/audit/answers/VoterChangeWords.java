@@ -1,8 +1,12 @@
 package kraftaudit.audit.answers;
 
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import kraftaudit.audit.English;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.members.Ids;
 
 /** Who wrote a change of the voters, and what became of it. */
 final class VoterChangeWords {
@@ -10,18 +14,42 @@ final class VoterChangeWords {
     }
 
     /** Sentences on what the change does, who wrote it, and when. */
-    static String written(Transition change) {
-        return "The change " + effect(change) + ". "
-            + (change.leader().isPresent() ? "Controller " + change.leader().getAsInt() : "A leader") + " wrote it"
-            + When.text(" at ", change.appended().timestamp()) + " (metadata offset " + change.offset() + ").";
+    static String written(Reconfiguration change, Transition record) {
+        return "The change " + effect(change, record) + ". "
+            + (record.leader().isPresent() ? "Controller " + record.leader().getAsInt() : "A leader") + " wrote it"
+            + When.text(" at ", record.appended().timestamp()) + " (metadata offset " + record.offset() + ").";
     }
 
-    private static String effect(Transition change) {
-        if (change.change() instanceof Transition.Voters voters && !voters.fixed().isEmpty()) {
+    private static String effect(Reconfiguration change, Transition record) {
+        if (change.kind() == Reconfiguration.Kind.TO_DYNAMIC) {
             return "turns the static quorum into a dynamic one";
         }
-        return LastChange.what(change, "updates the details (address or kraft.version range) of ",
+        String recorded = LastChange.what(record, "updates the details (address or kraft.version range) of ",
             ids -> Names.nodes("controller", ids));
+        return recorded.isEmpty() ? what(change) : recorded;
+    }
+
+    /** Such as {@code adds 4, removes 3}, where the copies do not hold both the old and the new record. */
+    static String what(Reconfiguration change) {
+        if (change.kind() == Reconfiguration.Kind.TO_DYNAMIC) {
+            return "static to dynamic";
+        }
+        if (change.before().isEmpty() || change.before().equals(change.after())) {
+            return change.voterId().isPresent() ? "updates " + change.voterId().getAsInt()
+                : "sets the voters to " + English.list(change.after());
+        }
+        List<Integer> added = Ids.minus(change.after(), change.before());
+        List<Integer> removed = Ids.minus(change.before(), change.after());
+        if (added.isEmpty()) {
+            return "removes " + English.and(removed);
+        }
+        return "adds " + English.and(added) + (removed.isEmpty() ? "" : ", removes " + English.and(removed));
+    }
+
+    /** Such as {@code lost at offset 41}, for a change that was written. */
+    static String outcome(Reconfiguration change, boolean isUndone) {
+        return change.outcome().name().toLowerCase(Locale.ROOT) + " at offset " + change.offset().orElseThrow()
+            + (isUndone ? ", then undone" : "");
     }
 
     static String lost(CaptureHistory history, Transition change) {

@@ -23,7 +23,6 @@ import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
-import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -103,7 +102,7 @@ final class OpenChanges {
     }
 
     private static Optional<Break> undoing(Reconfiguration change, Analysis analysis) {
-        return UndoneChanges.undoing(change, analysis).filter(event -> event.basis() == Break.Basis.TEXT_LOG);
+        return Reconfigurations.undoing(change, analysis).filter(event -> event.basis() == Break.Basis.TEXT_LOG);
     }
 
     static Judgement undecided(Reconfiguration change, Analysis analysis) {

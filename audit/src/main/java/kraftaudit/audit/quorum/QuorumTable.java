@@ -20,7 +20,6 @@ import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.controllers.Controllers;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.rows.CheckedLog;
@@ -41,7 +40,7 @@ import kraftaudit.replay.lineage.Break;
  *
  * @param rows   along the main branch, without overlap or hole; at least one
  * @param others the rows of the other branches from their forks on, as far as they are examined and not lost
- * @param lost   the changes of the voters that were written and never committed, as far as copies hold them
+ * @param lost   the changes of the voters that were written and never committed, as far as the copies show both
  * @param changes every change of the voters, from all sources
  * @param earlier the tables of the earlier generations in the same period, the oldest first
  * @param breaks  those of the period
@@ -70,10 +69,10 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             (branch.isMain() ? rows : others).addAll(new QuorumRows(cluster, branch).all());
         }
         others.removeIf(row -> row.facts().isEmpty());
-        List<Transition> lost = history.branches().stream().flatMap(branch -> Transitions.of(history, branch).stream())
-            .filter(change -> change.status() == Status.LOST).toList();
-        return new QuorumTable(cluster, rows, others, lost, Reconfigurations.of(cluster.analysis()).all(), AskedPeriod.UNBOUNDED,
-            List.of(), List.of());
+        Reconfigurations changes = Reconfigurations.of(cluster.analysis());
+        List<Transition> lost = changes.records().stream().filter(record -> record.status() == Status.LOST)
+            .filter(record -> changes.changeOf(record).flatMap(Reconfiguration::line).isEmpty()).toList();
+        return new QuorumTable(cluster, rows, others, lost, changes.all(), AskedPeriod.UNBOUNDED, List.of(), List.of());
     }
 
     /** The tables of successive generations as one history. What is about a single log is then about the last of them. */
@@ -106,7 +105,8 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             return Optional.empty();
         }
         return parts().stream().filter(part -> part.changes.contains(change)).findFirst()
-            .flatMap(part -> UndoneChanges.undoing(change, part.cluster.analysis())).filter(event -> event.fork().isPresent());
+            .flatMap(part -> Reconfigurations.undoing(change, part.cluster.analysis()))
+            .filter(event -> event.fork().isPresent());
     }
 
     /** The cluster id check of nodes that were only formatted. No row has it, because there is no record yet. */

@@ -39,7 +39,7 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
             || Generations.of(one).breaks().contains(event)).findFirst().orElseThrow();
         List<Reconfiguration> voters = Reconfigurations.of(lost).all().stream()
             .filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED)
-            .filter(change -> undoing(change, lost).equals(Optional.of(event))).toList();
+            .filter(change -> Reconfigurations.undoing(change, lost).equals(Optional.of(event))).toList();
         boolean hasLostRecords = event.basis() == Break.Basis.EARLIER_COPIES || event.doubt() == Break.Doubt.NOT_STARTED;
         if (!hasLostRecords || event.fork().isEmpty()) {
             return new UndoneChanges(voters, Optional.empty());
@@ -50,19 +50,6 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
             // Every new log begins with its feature levels and default settings.
             .filter(change -> from > 0 || change.entity().kind() != Kind.FEATURE && change.entity().kind() != Kind.CONFIG)
             .filter(change -> change.at().offset() >= from && change.at().offset() < event.reached()).toList()));
-    }
-
-    /** A logged change without a time is of the lost log if the later one has committed another record in its place. */
-    public static Optional<Break> undoing(Reconfiguration change, Analysis generation) {
-        long offset = change.offset().orElse(-1);
-        boolean isLogged = change.source() == Reconfiguration.Source.TEXT_LOG;
-        long begun = Generations.beginningOf(generation).map(Break::time).orElse(-1L);
-        boolean isReplaced = isLogged && offset < generation.cluster().provenEnd();
-        if (change.timestamp().isEmpty() && !isReplaced) {
-            return Generations.of(generation).endedBy().filter(end -> end.undid(offset, begun));
-        }
-        return Generations.undoing(generation, offset, change.timestamp().orElse(begun))
-            .filter(event -> isLogged || event.basis() != Break.Basis.TEXT_LOG);
     }
 
     public boolean isEmpty() {

@@ -41,7 +41,8 @@ public final class NodeReplay {
     private long followsSince;
 
     /** @param voters those of the leader then, with their offset */
-    public record Abort(RaftLine line, RaftMessage.Aborted addition, Optional<Map.Entry<Long, VoterSet>> voters, OptionalInt epoch) {
+    public record Abort(RaftLine line, RaftMessage.Aborted addition, Optional<Map.Entry<Long, VoterSet>> voters,
+        OptionalInt epoch) {
     }
 
     public NodeReplay(List<RaftLine> lines) {

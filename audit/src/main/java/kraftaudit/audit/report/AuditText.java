@@ -52,7 +52,7 @@ public final class AuditText {
                 : cluster.findings(), paths);
             undecided(page, cluster, StoppedAnswer.of(cluster.cluster()));
             List<Strain> strains = Strain.of(cluster.cluster(), cluster.findings());
-            VoterChangesText.render(page, cluster.cluster(), strains);
+            VoterChangesText.render(page, cluster.analysis(), strains);
             VotersText.render(page, cluster.cluster(), branch -> OptionalLong.empty(), strains);
             page.heading(heading);
             ClusterText.render(page, report, cluster);

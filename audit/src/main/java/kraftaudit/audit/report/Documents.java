@@ -16,9 +16,9 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
-import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.diagnosis.DiagnosisEntry;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.rules.ClusterIdRecords;
@@ -287,7 +287,7 @@ public final class Documents {
             cluster.copies().stream().map(Documents::copy).toList(),
             cluster.others().stream().map(other -> directory(other.id())).toList(),
             cluster.branches().stream().map(branch -> branch(cluster, branch, OptionalLong.empty())).toList(),
-            Transitions.of(cluster).stream().map(ChangeDocuments::change).toList(),
+            Reconfigurations.of(report.analysis()).records().stream().map(ChangeDocuments::change).toList(),
             Strain.of(cluster, report.findings()).stream().map(ChangeDocuments::strain).toList(),
             StoppedAnswer.of(cluster).map(DescribeDocuments::stopped),
             cluster.main().map(branch -> clusterIds(ClusterIdRecords.of(branch.state()))).orElse(List.of()),

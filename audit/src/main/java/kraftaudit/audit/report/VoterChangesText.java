@@ -7,15 +7,19 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.BranchName;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.answers.Transitions;
+import kraftaudit.audit.answers.When;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
@@ -26,14 +30,15 @@ public final class VoterChangesText {
     }
 
     /** The section about a cluster; nothing if nothing changed. */
-    static void render(Page page, CaptureHistory cluster, List<Strain> strains) {
-        List<Transition> all = Transitions.of(cluster);
-        if (all.isEmpty()) {
+    static void render(Page page, Analysis analysis, List<Strain> strains) {
+        Reconfigurations changes = Reconfigurations.of(analysis);
+        List<Transition> all = changes.records();
+        if (all.isEmpty() && changes.all().isEmpty()) {
             return;
         }
         page.heading("Changes of the voters and of kraft.version");
-        for (Branch branch : cluster.branches()) {
-            List<Transition> own = Transitions.of(cluster, branch);
+        for (Branch branch : analysis.cluster().branches()) {
+            List<Transition> own = changes.records(branch);
             if (!own.isEmpty() && !branch.isMain()) {
                 page.line(2, 4, "on the " + named(BranchName.of(branch)) + ":");
             }
@@ -44,6 +49,19 @@ public final class VoterChangesText {
             "LOST assumes that " + Stream.concat(Stream.of(Assumption.FSYNC, Assumption.NO_WIPED_VOTER),
                 lost.proofs().stream().limit(1).flatMap(proof -> proof.assumptions().stream())).distinct().sorted()
                 .map(ProofNames::of).collect(Collectors.joining("; ")) + "."));
+        List<Reconfiguration> others = changes.all().stream().filter(change -> change.source() == Reconfiguration.Source.TEXT_LOG
+            || change.kind() == Reconfiguration.Kind.STATIC_LIST).toList();
+        if (!others.isEmpty()) {
+            page.line(2, 4, "shown by elections or text logs:");
+        }
+        others.forEach(change -> withoutRecord(page, change, analysis));
+    }
+
+    private static void withoutRecord(Page page, Reconfiguration change, Analysis analysis) {
+        String undone = Reconfigurations.undoing(change, analysis).map(event -> ", before " + BreakWords.name(event)).orElse("");
+        page.line(4, 6, change.summary() + When.text(" at ", change.timestamp().orElse(-1)) + " (" + QuorumWords.outcome(change)
+            + undone + ")");
+        page.line(6, 8, "Evidence: " + change.evidence() + ".");
     }
 
     /** Such as {@code branch of node1, node4, which parts at offset 52}. */

@@ -45,7 +45,7 @@ public final class VotersText {
                     .toList()) + Words.earlierCopies(cluster).map(earlier -> ", and " + earlier).orElse(""));
             List<Strain> strains = Strain.of(cluster, report.findings());
             render(page, cluster, at, strains);
-            VoterChangesText.render(page, cluster, strains);
+            VoterChangesText.render(page, report.analysis(), strains);
             if (report != reports.get(reports.size() - 1)) {
                 page.blank();
             }

@@ -15,6 +15,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.LastChange;
+import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.controllers.LostRecords;
@@ -154,8 +155,8 @@ final class LostBranches {
     /** It is over once the voters have changed again. */
     static Assessment voterChange(Analysis analysis, Branch branch, Transition change) {
         CaptureHistory history = analysis.cluster();
-        LastChange last = LastChange.of(history);
-        boolean open = last.change().filter(latest -> latest.appended().equals(change.appended())).isPresent();
+        boolean open = Reconfigurations.of(analysis).lastRecord().map(Transition::appended)
+            .equals(Optional.of(change.appended()));
         RootCause cause = incident(analysis, branch, Incident.Type.LOST_CHANGES).map(RootCause::of)
             .orElse(RootCause.own(LostBranches.class, change));
         Optional<Shortfall> shortfall = LostRecords.of(analysis).shortfalls().stream()

@@ -17,10 +17,9 @@ import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.Shortfall;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.MemberAdvice;
-import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.replay.members.Ids;
 
-/** V10 for the lost changes that no copy holds any more. */
+/** V10 for the lost changes whose loss only the text logs show. */
 final class TruncatedChanges {
     private TruncatedChanges() {
     }
@@ -45,7 +44,7 @@ final class TruncatedChanges {
                     "was lost: " + change.summary() + "; " + change.evidence(),
                     List.of(assess(analysis, change, written.subList(i + 1, written.size()))));
             } else if (change.outcome() == Reconfiguration.Outcome.UNDECIDED
-                    && UndoneChanges.undoing(change, analysis).isEmpty()) {
+                    && Reconfigurations.undoing(change, analysis).isEmpty()) {
                 verdict.undecided("what became of " + subject + ", which only a text log shows");
             }
         }
@@ -63,8 +62,11 @@ final class TruncatedChanges {
         Assessment assessment = Assessment.of(open ? Urgency.LOST : Urgency.OVER, RootCause.own(TruncatedChanges.class, change),
                 "A voter change (" + change.summary() + ") was lost: " + reason + "."
                     + (repeated ? " It was later repeated with success." : ""));
-        assessment = LostBranches.explained(assessment, analysis, shortfall).because("No copied metadata log has the change any "
-            + "more, but the text logs do; `kraft-audit voters --changes` names the lines.");
+        String source = Reconfigurations.of(analysis).recordOf(change).isPresent()
+            ? "A copied metadata log still has the change, but the text logs show its loss"
+            : "No copied metadata log has the change any more, but the text logs do";
+        assessment = LostBranches.explained(assessment, analysis, shortfall)
+            .because(source + "; `kraft-audit voters --changes` names the lines.");
         if (change.timestamp().isPresent()) {
             assessment = assessment.at(change.timestamp().getAsLong());
         }
