@@ -61,6 +61,9 @@ class ProofCasesTest {
         D; noop 8                         | 1 8-12 cp=8:1               | 8
         D; noop 8                         | 1 0-6 10-12 cp=8:1          | 8
         D; noop 3; lead 2; noop 4         | 1 0-6 10-12 cp=9:2          | 9
+        D; lead 2                         | 1 0-4 cp=5:2                | none
+        D / noop / lead 2; noop 3         | 1 a; 2 b 0-7 cp=8:2         | 8 epoch=2
+        D                                 | 1 part=0:0                  | none
         """)
     void aCheckpoint(String logs, String copies, String expected) {
         assertProof(ProofKind.CHECKPOINT, ReplayOptions.NONE, logs, copies, expected);
@@ -174,6 +177,7 @@ class ProofCasesTest {
         D; lead 2; noop; broker 5 epoch 6; unfence 5 epoch 6 / noop / lead 3 | 1 a; 4 b | 7 ONE_BROKER_EPOCH
         S; mv 14; controller 1                                       | 1             | none
         D; lead 2; noop / broker 5 epoch 6; unfence 5 epoch 6 / lead 3; noop 3 | 1 a; 2 b | none agreed
+        S; hex 010c00ff; noop; controller 1                          | 1 cp=4:1      | none
         """)
     void anEventOfABroker(String logs, String copies, String expected) {
         assertProof(ProofKind.BROKER_EVENT, ReplayOptions.NONE, logs, copies, expected);
@@ -201,6 +205,7 @@ class ProofCasesTest {
         D; voters 1 4 5; noop      | 145 cp=5:1                     | 6
         S; noop; kraft 1; noop 2   | 12                             | 3
         D; noop 4; voters 1 4 5    | 12 0-6 in=2023-11-14; 12 in=2023-11-15 | 6
+        D; lead 2; noop; voters 1 4 5; broker 6 epoch 7; unfence 6 epoch 7 | 145 | none
         """)
     void aMajority(String logs, String copies, String expected) {
         assertProof(ProofKind.MAJORITY, ReplayOptions.NONE, logs, copies, expected);
@@ -222,6 +227,8 @@ class ProofCasesTest {
         D; voters 1 2              | 12 cp=5:1                      | 5
         D; noop 4                  | 123 0-6 in=2023-11-14 notes=free:6; 123 in=2023-11-15 notes=free:9 | 8
         D; noop 4                  | 123 0-6 in=2023-11-14; 123 in=2023-11-15 notes=held:9              | 6
+        S; controller 3; noop 2    | 12; 3 0-3                      | 5 !NO_QUEUED_CHANGE
+        D; noop 4                  | 13; 2 0-6 cp=8:1               | 8 !STATIC_VOTERS
         """)
     void theWholeQuorum(String logs, String copies, String expected) {
         assertProof(ProofKind.WHOLE_QUORUM, Replayed.STOPPED, logs, copies, expected);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.clusterid.ClusterIdSpans;
@@ -50,6 +51,9 @@ class SpanCasesTest {
         D / voters 1 2 / lead 2; noop     | 1 a; 23 b cp=4:1      | 5  | LOST [EPOCH_DATA, MAJORITY]
         D / noop 4; voters 1 2 / lead 2; noop | 1 a; 2 b          | 9  | LOST [EPOCH_DATA]
         D / noop 4 / lead 2; noop         | 1 a; 2 b              | 6  | 5-8 VOTERS_RECORD PROVEN [EPOCH_DATA] level 1 [node1]
+        D; noop 6                         | 1 7-10 cp=8:2         | 8  | CHECKPOINT UNPROVEN []
+        D; lead 2                         | 1 0-4 cp=5:2          | 5  | CHECKPOINT PROVEN [CHECKPOINT]
+        D                                 | 12 cp=0:0             | 0  | 0-2 CHECKPOINT UNPROVEN [] level 1 [node1]
         """)
     void theVoters(String logs, String copies, long highWatermark, String expected) {
         CaptureHistory history = replay(logs, copies);
@@ -79,6 +83,11 @@ class SpanCasesTest {
         ClusterIdSpans.InForce then = spans(logs, copies, 34).at(highWatermark);
         assertEquals(check, then.check());
         assertEquals(Optional.ofNullable(exemption), then.exemption());
+    }
+
+    @Test
+    void aSpanBeginsJustAboveEachLevelAndEachId() {
+        assertEquals(Set.of(0L, 4L, 8L, 9L), spans("D; noop 3; mv 34; ID", "1", 34).borders());
     }
 
     @Test

@@ -26,7 +26,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
  * <pre>
  * a               it has that continuation
  * 0-4 8-12        it has only these segments; the ends are exclusive
- * cp=8:1          a checkpoint with that end offset and epoch; "empty" makes one without bytes
+ * cp=8:1          a checkpoint with that end offset and epoch; "empty" makes one without bytes, and "part" an unfinished one
  * state=2:5       the leader and epoch of quorum-state; by default the last ones of its log
  * epochs=1:8      leader-epoch-checkpoint has only this epoch and start offset
  * index=4         an index file; "timeindex" is the other kind
@@ -93,6 +93,7 @@ public final class WrittenCopies {
             case "cp" -> node.checkpoint(number.applyAsInt(1), number.applyAsInt(2),
                 checkpoint(log.upTo(number.applyAsInt(1)), number.applyAsInt(2), isStatic));
             case "empty" -> node.checkpoint(number.applyAsInt(1), number.applyAsInt(2), new byte[0]);
+            case "part" -> node.inLog(Checkpoints.partName(number.applyAsInt(1), number.applyAsInt(2), 1), new byte[0]);
             case "state" -> isStatic ? node.staticQuorumState(number.applyAsInt(1), number.applyAsInt(2),
                 log.voters().stream().map(WrittenVoter::id).toList())
                 : node.quorumState(number.applyAsInt(1), number.applyAsInt(2));
