@@ -3,6 +3,7 @@ package kraftaudit.replay.lineage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -72,6 +73,55 @@ class LoggedBreaksTest {
         WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "D; wait 100; lead 2; noop 50", "123", lines));
     }
 
+    /**
+     * The same log includes its first and last moment. A leader may log its election up to 5 seconds from its record, and nodes
+     * that go back less than 10 minutes apart show one restore.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1: 0 commit 15 1                                      | RESTORE
+        2: 0 commit 15 2, 108 start, 110 leads 2              | RESTORE
+        3: 0 commit 15 2, 108 start, 111 commit 11 2          | RESTORE
+        2: 0 voters 12, 21 voters 14, 108 start, 110 leads 2  | RESTORE
+        1: 110 commit 15 1                                    | breaks=0
+        3: 110 commit 15 2, 111 start, 112 commit 11 2        | breaks=0
+        2: 20 commit 15 2, 108 start, 115 leads 2             | RESTORE
+        2: 20 commit 15 2, 108 start, 116 leads 2             | SPLIT
+        2: 20 voters 12, 21 voters 14, 108 start, 115 leads 2 | RESTORE
+        2: 20 voters 12, 21 voters 14, 108 start, 116 leads 2 | breaks=0
+        3: 120 commit 20 2, 159 start, 160 leads 1            | SPLIT
+        3: 120 commit 20 2, 159 start, 161 leads 1            | RESTORE_OR_WIPE
+        3: 120 commit 20 2, 130 start, 131 leads 1, 140 start, 140 follows 2 | SPLIT 131..140
+        3: 120 commit 20 2, 130 start, 131 leads 1, 160 commit 61 2          | SPLIT 131..160
+        3: 120 commit 20 2, 200 start, 201 leads 1; 1: 120 commit 20 2, 799 start, 800 leads 1 | breaks=1
+        3: 120 commit 20 2, 200 start, 201 leads 1; 1: 120 commit 20 2, 799 start, 801 leads 1 | breaks=2
+        """)
+    void atTheLimitsOfTime(String lines, String expected) throws Exception {
+        besideOneCapture(lines, expected);
+    }
+
+    /** The copied log ends with the election at second 110, so it cannot place the line of node 3. */
+    @ParameterizedTest
+    @CsvSource({"112 follows 2", "112 leads 3"})
+    void aNodeThatStartsJustAfterTheCopyShowsTheSameRestore(String line) throws Exception {
+        WrittenLineage.assertFacts("breaks=1 NONE", WrittenLineage.of(folder, "D; wait 100; lead 2", "12",
+            "1: 20 commit 15 1; 3: 30 commit 18 3, 111 start, " + line));
+    }
+
+    @Test
+    void forgottenChangesAreNotReportedAgainAfterTheNextRestart() throws Exception {
+        WrittenLineage.assertFacts("RESTORE fork=10", WrittenLineage.of(folder, "D; wait 99; lead 2; noop; lead 2; noop", "123",
+            "2: 20 voters 14, 21 voters 16, 108 start, 109 leads 2, 110 start, 111 leads 3"));
+    }
+
+    @Test
+    void aSegmentThatCanNoLongerBeReadCountsAsTheEndOfTheLog() throws Exception {
+        LogPlaces places = new LogPlaces(WrittenLineage.of(folder, "D", "1", "").present().history());
+        Files.delete(folder.resolve("node1/__cluster_metadata-0/00000000000000000000.log"));
+        assertEquals(10, places.offsetAt(WrittenLineage.time(5)));
+        assertEquals(-1, places.timeOf(5));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         D; wait 99; lead 2; noop; lead 3; noop       | 123 | 1: 20 commit 15 1, 110 commit 20 2 | breaks=2 fork=10 fork=12
@@ -84,6 +134,10 @@ class LoggedBreaksTest {
         S; static 3; lead 3; noop 50                 | 3   | 3: 20 list 7 3                     | breaks=0
         D; noop 50                   | 123 0-10 30-60 cp=30:1 | 3: 5 commit 5 1, 19 start, 20 leads 1 | RESTORE_OR_WIPE settled
         / D / wait 99; lead 1 + kraft 1 + voters 1; noop | 23 a; 1 b | 1: 5 commit 5 1, 98 start, 99 leads 1 | SPLIT
+        D; wait 99; lead 2; lead 3; noop             | 123 | 1: 103 commit 15 2                 | RESTORE fork=10
+        D; wait 99; lead 2; lead 3; noop             | 123 | 1: 104 commit 15 2                 | RESTORE fork=11
+        S; static 3 4 5; lead 3 epoch 5; noop 5      | 345 | 1: 9 list 7 123                    | breaks=0
+        S; static 3 4 5; lead 3 epoch 5; noop 5      | 345 | 1: 10 list 7 123                   | SPLIT
         """)
     void besideOtherLogs(String logs, String copies, String lines, String expected) throws Exception {
         WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, logs, copies, lines));
@@ -111,6 +165,9 @@ class LoggedBreaksTest {
         3: 50 list 3 3; 1: 20 commit 15 1            | RESTORE
         3: 5 list 3 3; 1: 20 commit 15 1             | breaks=2
         3: 120 list 6 3; 1: 20 commit 15 1           | breaks=2
+        3: 9 list 3 3; 1: 20 commit 15 1             | breaks=2
+        3: 110 list 6 3; 1: 20 commit 15 1           | breaks=2
+        3: 160 list 6 3                              | SPLIT
         """)
     void aStaticLeaderWithItsOwnList(String lines, String expected) throws Exception {
         WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "S; wait 100; lead 2 epoch 5; noop 50", "123", lines));
