@@ -1,0 +1,48 @@
+package kraftaudit.replay.lineage;
+
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Restored disks on which Kafka has not started yet. The log is written until second 19 and committed below offset 15, and the
+ * backup ends at offset 10. See {@link WrittenLineage} for the notation.
+ */
+class RestoredDisksTest {
+
+    @TempDir
+    Path folder;
+
+    private void assertFacts(String expected, String copies) throws Exception {
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "D / noop 10", copies, ""));
+    }
+
+    @Test
+    void aMajorityGoesBackToTheLongestOfItsLogs() throws Exception {
+        assertFacts("RESTORE NOT_STARTED nodes=12 fork=12 kept=11",
+            "123 a cp=15:1 notes=held:20 in=day1; 1 notes=free:30 in=day2; 2 a 0-12 notes=free:30 in=day2");
+    }
+
+    /** The second copy of node 2 is of another disk, or has the index of a segment that was not copied. */
+    @ParameterizedTest
+    @CsvSource({"disk=2:2", "index=10"})
+    void aCopyThatIsShortForAnotherReasonDoesNotCount(String reason) throws Exception {
+        assertFacts("breaks=0",
+            "123 a cp=15:1 notes=held:20 in=day1; 1 notes=free:30 in=day2; 2 notes=free:30 in=day2 " + reason);
+    }
+
+    @Test
+    void twoCopiesWithTheSameTimeDoNotShowThatTheShorterOneIsLater() throws Exception {
+        assertFacts("breaks=0", "123 notes=held:30 in=day1; 123 a cp=15:1 notes=held:30 in=day2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"18, breaks=0", "19, breaks=0", "20, RESTORE NOT_STARTED"})
+    void theDisksMustHaveBeenSeenAfterTheLastRecordWasWritten(int second, String expected) throws Exception {
+        assertFacts(expected, "123 a 0-16 cp=15:1 notes=held:16 in=day1; 3 a notes=held:20 in=day2; 12 in=day2 notes=free:"
+            + second);
+    }
+}
