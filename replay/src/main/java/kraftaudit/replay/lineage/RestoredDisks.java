@@ -29,7 +29,9 @@ final class RestoredDisks {
             return Optional.empty();
         }
         Branch main = history.main().orElseThrow();
-        List<CopyHistory> restored = voters.get().voters().stream().flatMap(voter -> shortened(voter, history).stream()).toList();
+        long lastWritten = new LogPlaces(history).end();
+        List<CopyHistory> restored = voters.get().voters().stream().flatMap(voter -> shortened(voter, history).stream())
+            .filter(copy -> noted(copy) > lastWritten).toList();
         if (restored.size() < voters.get().majority()) {
             return Optional.empty();
         }
@@ -51,8 +53,7 @@ final class RestoredDisks {
             seen.stream().mapToLong(copy -> copy.held().endOffset()).max().orElse(0));
         return seen.stream()
             .max(Comparator.comparingLong(RestoredDisks::noted).thenComparingLong(copy -> copy.held().endOffset()))
-            .filter(last -> !last.held().isEmpty() && last.held().endOffset() < committed)
-            .filter(last -> noted(last) > new LogPlaces(history).end() && last.scan().readWholeLog())
+            .filter(last -> !last.held().isEmpty() && last.held().endOffset() < committed && last.scan().readWholeLog())
             .filter(last -> MissingRecords.torn(last).isEmpty() && !MissingRecords.of(last, List.of(last)).atEnd());
     }
 
