@@ -13,10 +13,12 @@ import java.util.OptionalInt;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.Reader;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.Replayed;
 import kraftaudit.replay.WrittenCopies;
@@ -40,15 +42,34 @@ final class WrittenLineage {
 
     /** @param lines for each node its id and its lines, as in {@code 1: 5 commit 10 1, 100 start; 2: 101 leads 1} */
     static Lineage of(Path folder, String logs, String copies, String lines) throws NothingFound {
-        WrittenCopies.write(folder, logs.replace("D", "lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6")
-            .replace("S", "static 1 2 3; lead 1; mv 21; noop 8"), copies);
-        SortedCopies sorted = new SortedCopies(
-            Reader.read(CaptureFinder.find(List.of(folder)), Schemas.builtIn(), Replayed.profile(), 1), Replayed.profile(),
-            ReplayOptions.NONE);
-        TextLogs text = new TextLogs(Stream.of(lines.split(";")).filter(node -> !node.isBlank()).map(WrittenLineage::log)
-            .toList(), List.of());
+        SortedCopies sorted = sort(write(folder, logs, copies));
         return sorted.lineageOf(Collections.max(sorted.present(), Comparator.comparingInt(one -> one.series().current().size())),
-            text);
+            textLogs(lines));
+    }
+
+    static Path write(Path folder, String logs, String copies) {
+        return WrittenCopies.write(folder, logs.replace("D", "lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6")
+            .replace("S", "static 1 2 3; lead 1; mv 21; noop 8"), copies);
+    }
+
+    static SortedCopies sort(Path folder) throws NothingFound {
+        return new SortedCopies(read(folder), Replayed.profile(), ReplayOptions.NONE);
+    }
+
+    /** The copies before they are sorted into sides, by node id. */
+    static List<CommittedLog> committed(Path folder, String logs, String copies) throws NothingFound {
+        return Replay.replay(read(write(folder, logs, copies)), Replayed.profile(), ReplayOptions.NONE).stream()
+            .flatMap(history -> CommittedLog.allOf(history).stream())
+            .sorted(Comparator.comparingInt(log -> log.copy().id().nodeId().orElseThrow())).toList();
+    }
+
+    private static List<DirectoryScan> read(Path folder) throws NothingFound {
+        return Reader.read(CaptureFinder.find(List.of(folder)), Schemas.builtIn(), Replayed.profile(), 1);
+    }
+
+    static TextLogs textLogs(String lines) {
+        return new TextLogs(Stream.of(lines.split(";")).filter(node -> !node.isBlank()).map(WrittenLineage::log).toList(),
+            List.of());
     }
 
     private static NodeLog log(String node) {
@@ -111,7 +132,7 @@ final class WrittenLineage {
         }
     }
 
-    private static String digits(List<Integer> ids) {
+    static String digits(List<Integer> ids) {
         return ids.stream().map(String::valueOf).collect(Collectors.joining());
     }
 }
