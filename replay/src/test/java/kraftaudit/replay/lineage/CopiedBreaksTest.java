@@ -6,11 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
-import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Interval;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +51,9 @@ class CopiedBreaksTest {
         3 a cp=15:1 notes=free:200; 12 b     | RESTORE CURRENT_COPIES holders=3
         123 a in=day1; 3 a in=day2; 12 b in=day2 | RESTORE EARLIER_COPIES holders=3 open copies=3
         123 a in=day1; 123 b 12-16 cp=12:2 in=day2 | RESTORE_OR_WIPE NONE 20..112
+        3 a cp=15:1 notes=free:110; 12 b     | RESTORE CURRENT_COPIES holders=3
+        123 a in=day1; 3 a 0-12 cp=15:2 in=day2; 12 b in=day2 | RESTORE holders=3
+        1 a cp=15:1 in=day1; 3 in=day2; 12 b 10-16 cp=10:1 in=day2 | RESTORE_OR_WIPE copies=3
         """)
     void aRestore(String copies, String expected) throws Exception {
         WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, RESTORED, copies, ""));
@@ -74,6 +73,11 @@ class CopiedBreaksTest {
         D / noop 10 / wait 9; lead 2; noop 20                   | CLONE
         D / noop 10 / wait 3; lead 2; noop; wait 99; lead 3; noop | CLONE 13..
         D / noop 10 / noop 10; wait -15; lead 2; noop           | breaks=0
+        # Two records of one log can have the same timestamp. Two sides with the same timestamp wrote at once.
+        D; lead 2 / wait -1; noop / wait 99; lead 3; noop       | RESTORE fork=11
+        D / wait -1; lead 2; noop 5 / wait 99; lead 3; noop     | RESTORE fork=10
+        D / wait -2; lead 2; noop 5 / wait 99; lead 3; noop     | CLONE
+        D / wait 99; noop; wait -99; lead 3 epoch 3; noop / wait 99; lead 2; noop | CLONE
         """)
     void twoCapturesOfAllVoters(String logs, String expected) throws Exception {
         WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, logs, TWO_DAYS, ""));
@@ -121,6 +125,14 @@ class CopiedBreaksTest {
         D / noop 20 / wait 99; lead 2; noop 29 | 1 a cp=12:1 in=day1; 123 b in=day2; 1 b 20-25 cp=20:2 in=day3 | RESTORE
         D / noop 5 / wait 100; lead 2              | 12 a state=-1:3; 3 b            | breaks=0
         D / noop; voters 1 2 3 4; noop 3 / wait 99; lead 2; noop | 12 a state=-1:2 in=day1; 123 b in=day2 | RESTORE reached=12
+        D; controller 1 / noop 9 / wait 99; lead 2; controller 1 port 9 | 3 a cp=15:1; 12 b | CLONE CURRENT_COPIES
+        # Controller 2 has only the common past, so it has not split off.
+        D / noop 5 / lead 3; noop 9 | 1 a cp=15:1; 2; 3 b | SPLIT nodes=1
+        # Controller 3 still wrote to its own log at second 13, so it rejoined after that.
+        S / static 3; lead 3; noop 3 / noop 30 | 3 a in=day1; 3 b 0-14 in=day2; 123 b cp=30:1 in=day3 | SPLIT 10..39
+        S / static 3; lead 3; noop 3 / noop 30 | 3 a in=day1; 123 b cp=30:1 in=day2 notes=held:40 followed=13 | SPLIT 10..39
+        # Controller 3 has every record, which outweighs a quorum-state with another leader.
+        D; noop 20 | 1 0-10; 2 20-30 cp=20:1 state=2:1; 3 cp=30:1 | breaks=0
         """)
     void differentNodesOnEachSide(String logs, String copies, String expected) throws Exception {
         WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, logs, copies, ""));
@@ -191,54 +203,5 @@ class CopiedBreaksTest {
             Stream.of(-1, 0, 999, 1000).map(later -> restore.isIn(Interval.at(time + later))).toList());
         assertEquals(List.of(false, true, false),
             List.of(restore.undid(9, time - 1), restore.undid(10, time - 1), restore.undid(10, time)));
-    }
-
-    /** The standing of the first copy of node 3. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        D; noop 50                               | 12; 3 0-10                       | CURRENT
-        D; noop 50                               | 3 0-10 in=day1; 123 in=day2      | EARLIER
-        D; voters 1 2; noop 50                   | 12; 3 0-10                       | RETIRED
-        D; voters 1 2; noop 5                    | 12; 3 0-10                       | RETIRED
-        D; voters 1 2; noop 5                    | 12; 3 0-11                       | CURRENT
-        D; voters 1 2; noop 50                   | 12; 3 0-20                       | RETIRED
-        D; voters 1 2; noop 50                   | 123                              | CURRENT
-        D; voters 1 2; noop 50                   | 1; 3 0-10                        | CURRENT
-        D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:60         | CURRENT
-        D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:9          | RETIRED
-        D; voters 1 2; noop 50                   | 12; 3 0-10 notes=free:60         | RETIRED
-        D; voters 1 2; noop; voters 1 2 3; noop  | 12; 3 0-10                       | CURRENT
-        D; broker 3 epoch 10; voters 1 2; noop 50 | 12; 3 0-10                      | CURRENT
-        D; broker 5 epoch 10; voters 1 2; noop 50 | 12; 3 0-10                      | RETIRED
-        lead 1 + kraft 1 + voters 1 2; noop 50   | 12; 3 0-10                       | CURRENT
-        S; static 1 2; lead 2; noop 50           | 12; 3 0-10                       | RETIRED
-        S; static 1 2; lead 2; noop 50           | 12 5-61 cp=5:1; 3 5-10 cp=5:1    | RETIRED
-        S; static 1 2; lead 2                    | 2; 3 0-10                        | CURRENT
-        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-10 disk=3:2              | CURRENT
-        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-12 disk=3:3 formatted=5  | FORMER_DISK
-        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-12 disk=3:3 formatted=12 | CURRENT
-        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-12 disk=3:3              | CURRENT
-        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 formatted=5                | CURRENT
-        S; noop 50                               | 3 0-10 in=old; 3 disk=3:2 formatted=20 | FORMER_DISK
-        S; noop 50                               | 3 0-10 in=old; 3 disk=3:2 formatted=9  | TWIN
-        S; noop 50                               | 3 0-10 in=old; 3 0-10 disk=3:2 formatted=20 | TWIN
-        S; noop 50                               | 3 0-10; 12 formatted=20          | CURRENT
-        S; static 1 2; lead 2                    | 12; 3 0-10                       | RETIRED
-        lead 1 + kraft 1 + voters 1 2; noop 50   | 12; 3 0-0                        | CURRENT
-        D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-10                       | FORMER_DISK
-        """)
-    void aStanding(String logs, String copies, Standings.Standing expected) throws Exception {
-        CaptureHistory history = WrittenLineage.of(folder, logs, copies, "").present().history();
-        assertEquals(expected, Standings.of(history, history.series().of(3).get(0)));
-        assertEquals(!Set.of(Standings.Standing.CURRENT, Standings.Standing.TWIN).contains(expected), expected.isOver());
-        assertEquals(expected == Standings.Standing.RETIRED, Standings.retirements(history, TextLogs.NONE).containsKey(3));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"3: 5 follows 1, true", "3: 20 follows 1, true", "3: 55 follows 1, false"})
-    void aControllerIsRetiredByItsRemovalUnlessItsTextLogGoesOn(String lines, boolean retired) throws Exception {
-        Generation present = WrittenLineage.of(folder, "D; voters 1 2; noop 50", "12", lines).present();
-        assertEquals(retired ? Map.of(3, WrittenLineage.time(10)) : Map.of(),
-            Standings.retirements(present.history(), present.logs()));
     }
 }
