@@ -85,7 +85,7 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
             .or(history.main().orElseThrow()::lastVoters).orElse(new VoterSet(List.of()));
         long reached = majorityEnd(voters, holders, epoch.getAsInt());
         for (Step<VoterSet> change : tail.state().voters().steps()) {
-            if (change.offset() > fork && change.offset() < reached) {
+            if (change.offset() >= fork && change.offset() < reached) {
                 reached = Math.max(change.offset() + 1,
                     change.value().map(next -> majorityEnd(next, holders, epoch.getAsInt())).orElse(0L));
             }

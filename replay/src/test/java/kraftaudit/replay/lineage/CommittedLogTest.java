@@ -40,6 +40,7 @@ class CommittedLogTest {
     @CsvSource(delimiter = '|', textBlock = """
         D / noop 5 / lead 3; noop                                | 12 a; 3 b          | 15
         # After a voter change, the majority is that of the new voters.
+        D / voters 1 2 3 4; noop 3 / lead 3; noop                | 12 a; 3 b          | 11
         D / noop; voters 1 2 3 4; noop 3 / lead 3; noop          | 12 a; 3 b          | 12
         D / noop; voters 1 2 3 4; noop 3 / lead 3; noop          | 1 a; 2 a 0-11; 3 b | 11
         # Records that another leader wrote with the same epoch number do not count.
