@@ -23,7 +23,7 @@ import kraftaudit.replay.copy.HeldOffsets;
 /** Copies whose committed records fit into one log. */
 final class Side {
     private final List<CommittedLog> logs = new ArrayList<>();
-    /** The copy that has committed the most. Whatever contradicts this side contradicts that copy. */
+    /** The copy that has committed the most. Other copies are compared with it, and with the records that lead up to it. */
     private CommittedLog furthest;
     /** Where it leaves the newest log, if a copy shows that. The tails of two restores can fit together, but differ in this. */
     private OptionalLong fork;
@@ -42,7 +42,7 @@ final class Side {
         for (CommittedLog log : byTime) {
             OptionalLong fork = log.forkFrom(newest.orElseThrow());
             sides.stream().filter(side -> side.furthest.against(log) == CommittedLog.Contradiction.NONE)
-                .filter(side -> !log.descendsFromRivalOf(side.furthest))
+                .filter(side -> !log.descendsFromRivalOf(side.furthest) && !side.furthest.descendsFromRivalOf(log))
                 .filter(side -> fork.isEmpty() || side.fork.isEmpty() || side.fork.equals(fork))
                 .max(Comparator.<Side, Boolean>comparing(side -> side.furthest.history() == log.history()
                     && side.furthest.overlaps(log)).thenComparing(side -> side.sharesDiskWith(log))

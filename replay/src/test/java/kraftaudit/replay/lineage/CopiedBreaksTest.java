@@ -51,6 +51,8 @@ class CopiedBreaksTest {
         3 a cp=15:1 notes=free:200; 12 b     | RESTORE CURRENT_COPIES holders=3
         123 a in=day1; 3 a in=day2; 12 b in=day2 | RESTORE EARLIER_COPIES holders=3 open copies=3
         123 a in=day1; 123 b 12-16 cp=12:2 in=day2 | RESTORE_OR_WIPE NONE 20..112
+        1 a 15-20 cp=15:1; 2 a; 3 b          | RESTORE fork=10 reached=20
+        1 a; 2 a 15-20 cp=15:1; 3 b          | RESTORE fork=10 reached=20
         3 a cp=15:1 notes=free:110; 12 b     | RESTORE CURRENT_COPIES holders=3
         123 a in=day1; 3 a 0-12 cp=15:2 in=day2; 12 b in=day2 | RESTORE holders=3
         1 a cp=15:1 in=day1; 3 in=day2; 12 b 10-16 cp=10:1 in=day2 | RESTORE_OR_WIPE copies=3
