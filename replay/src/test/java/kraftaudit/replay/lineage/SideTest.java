@@ -64,9 +64,8 @@ class SideTest {
     }
 
     @Test
-    void aCopyWithoutCommittedRecordsDoesNotHideAContradiction() throws Exception {
-        assertEquals(List.of("12", "3"),
-            nodes(sort("D / noop 5; lead 2 / wait 99; lead 3 epoch 3; noop", "1 a 0-15 cp=15:1; 2 a 15-16 cp=15:1; 3 b")));
+    void aCopyWithoutCommittedRecordsDoesNotProlongASide() throws Exception {
+        assertEquals(WrittenLineage.time(9), sort("D; lead 2", "1 0-10 cp=10:1; 2 10-11 cp=10:1").get(0).lastTime());
     }
 
     private List<Side> sort(String logs, String copies) throws Exception {

@@ -48,7 +48,7 @@ class SortedCopiesTest {
 
     @Test
     void aFailedFirstSetupDoesNotReplaceTheLogThatARestoreUndid() throws Exception {
-        WrittenLineage.write(folder, "wait -50; lead 1 + kraft 1 + voters 1' 2' 3'", "1 disk=1:2 in=day0");
+        WrittenLineage.write(folder, "wait -50; lead 1 + kraft 1 + voters 1' 2' 3'; lead 1", "1 disk=1:2 in=day0");
         Lineage lineage = WrittenLineage.of(folder, CopiedBreaksTest.RESTORED, CopiedBreaksTest.TWO_DAYS, "");
         assertEquals(20, lineage.earlier().get(0).history().main().orElseThrow().provenEnd());
     }

@@ -60,7 +60,7 @@ class StandingsTest {
         D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:30         | RETIRED
         D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:31         | CURRENT
         # Only its own settings list controller 3, and no election has left it out since.
-        static 1 2; lead 1; noop 50 / static 1 2 3 | 12; 3 a 0-10                   | CURRENT
+        static 1 2; lead 1; noop 50 / static 1 2 3 | 12; 3 a 0-10 state=1:1         | CURRENT
         """)
     void aStanding(String logs, String copies, Standings.Standing expected) throws Exception {
         CaptureHistory history = WrittenLineage.of(folder, logs, copies, "").present().history();
