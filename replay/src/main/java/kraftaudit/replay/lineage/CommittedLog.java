@@ -196,7 +196,7 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
     private boolean isConnectedTo(CommittedLog higher) {
         return history == higher.history && Stream.of(branch, higher.branch).anyMatch(log -> isOn(log) && higher.isOn(log)
             && log.gaps().stream()
-                .noneMatch(gap -> gap.baseOffset() >= held().startOffset() && gap.endOffset() <= higher.held().startOffset()));
+                .noneMatch(gap -> gap.baseOffset() >= end && gap.endOffset() <= higher.held().startOffset()));
     }
 
     private boolean isOn(HeldOffsets log) {

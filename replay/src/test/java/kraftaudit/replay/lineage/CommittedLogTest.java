@@ -84,6 +84,8 @@ class CommittedLogTest {
     @CsvSource(delimiter = '|', textBlock = """
         1 a 0-10; 2 a 20-30 cp=20:2 cp=30:2; 3 a 0-25            | NONE
         1 a 5-10 cp=5:1; 2 a 20-30 cp=20:2 cp=30:2; 3 a 0-4 5-25 | NONE
+        1 a 0-4 5-10; 2 a 20-30 cp=20:2 cp=30:2; 3 a 5-25        | NONE
+        1 a 0-12; 2 a 20-30 cp=20:2 cp=30:2                      | TIMES
         1 a 0-10; 2 a 20-30 cp=20:2 cp=30:2; 3 a 0-19            | TIMES
         1 a 0-10 cp=10:1; 2 a 20-30 cp=20:2 cp=30:2              | TIMES
         1 b cp=12:1; 2 a 20-30 cp=20:2 cp=30:2; 3 a 0-25         | TIMES
