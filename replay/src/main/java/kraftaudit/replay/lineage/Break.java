@@ -103,7 +103,7 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
     /** The same break, with what a certain one from a text log adds to the copies. */
     Break confirmedBy(Break logged) {
         Interval dated = fork.isEmpty() || !kind.isSuccession() ? logged.during : during;
-        Interval both = new Interval(dated.first(), Math.max(dated.first(), Math.min(during.last(), dated.last())));
+        Interval both = new Interval(Math.min(during.last(), dated.first()), Math.min(during.last(), dated.last()));
         return new Break(kind, Doubt.NONE, basis, both, fork, Math.max(reached, logged.reached), nodes, holders, sources);
     }
 }

@@ -31,7 +31,7 @@ class LineageBuilderTest {
     @CsvSource(delimiter = '|', textBlock = """
         2: 5 commit 5 1, 13 start, 14 leads 1      | 20..112
         2: 5 commit 5 1, 13 start, 15 leads 1      | 15..15
-        2: 113 commit 13 2, 116 start, 117 leads 1 | breaks=1
+        2: 113 commit 13 2, 116 start, 117 leads 1 | 112..112
         2: 113 commit 13 2, 116 start, 118 leads 1 | breaks=2 20..112 118..118
         """)
     void aLoggedBreakWithinFiveSecondsOfACopiedOneIsTheSame(String lines, String expected) throws Exception {
