@@ -79,7 +79,7 @@ public record Lineage(List<Generation> generations) {
         long from = Long.MIN_VALUE;
         for (int i = 0; i < chain.size(); i++) {
             Generation generation = chain.get(i);
-            Optional<Break.Fork> fork = generation.endedBy().flatMap(Break::fork).filter(restored -> restored.offset() > 0);
+            Optional<Break.Fork> fork = generation.endedBy().flatMap(Break::fork);
             if (fork.isPresent() && fork.get().keptTime() >= from) {
                 Generation best = withMostBelow(fork.get().offset(), chain.subList(i, chain.size()));
                 if (best != generation) {
