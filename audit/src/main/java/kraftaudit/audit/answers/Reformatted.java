@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.words.Names;
-import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.UnrelatedLogs;
 
 /**
  * Controllers were formatted again and began another history with the old cluster id, and only observers kept the old one.
@@ -30,22 +29,13 @@ public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHist
 
     /** Empty unless the second history replaced the first. */
     public static Optional<Reformatted> of(CaptureHistory old, CaptureHistory anew) {
-        if (old == anew || Collections.disjoint(old.clusterIds(), anew.clusterIds())) {
+        List<CopyHistory> controllers = UnrelatedLogs.of(old, anew).map(UnrelatedLogs::reformattedVoters).orElse(List.of());
+        if (controllers.isEmpty()) {
             return Optional.empty();
         }
-        Optional<VoterSet> voters = old.main().flatMap(Branch::lastVoters);
-        if (voters.isEmpty() || !copiesOf(voters.get(), old).isEmpty()) {
-            return Optional.empty();
-        }
-        List<CopyHistory> controllers = copiesOf(voters.get(), anew);
         CopyHistory holder = Collections.max(old.copies(), Comparator.comparing(Copies::tip));
-        boolean replaced = controllers.stream().map(copy -> copy.id().nodeId()).distinct().count() >= voters.get().majority()
-            && anew.copies().stream().allMatch(copy -> Copies.tip(copy).compareTo(Copies.tip(holder)) < 0);
-        return replaced ? Optional.of(new Reformatted(old, anew, controllers, holder)) : Optional.empty();
-    }
-
-    private static List<CopyHistory> copiesOf(VoterSet voters, CaptureHistory history) {
-        return history.copies().stream().filter(copy -> copy.id().nodeId().stream().anyMatch(voters::hasId)).toList();
+        boolean isStillAhead = anew.copies().stream().allMatch(copy -> Copies.tip(copy).compareTo(Copies.tip(holder)) < 0);
+        return isStillAhead ? Optional.of(new Reformatted(old, anew, controllers, holder)) : Optional.empty();
     }
 
     /** What to do at once, as one sentence with a full stop. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.replay.WrittenCopies;
+import kraftaudit.written.Captures;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
@@ -161,5 +162,21 @@ class OnePresentCasesTest {
     void aVerdictMentionsAQuorumThatIsDown() {
         assertTrue(run("check", "dead-majority-passes", "").flat().contains("the quorum has no leader at the end"));
         assertTrue(run("incidents", "dead-majority-passes", "--since 19:48:20").out().contains("The quorum has no leader"));
+    }
+
+    /** In each capture, a node went on with another log in the middle of its own. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        packed/reformatted-2-epoch-overtaken | the log began again at offset 0 WIPED | Stop the new controllers now
+        packed/scale-1-to-3                  | controllers 2 and 3 led a second log  | Stop controllers 2 and 3 now
+        members/standalone-again             | 07:31:12Z controller 1 led a second   | Stop controller 1 now
+        verdicts/partial-wipe                | controllers 0 and 1 led a second log  | Do not start nodes 0 and 1
+        """)
+    void theTableAndTheAdviceNameTheSameNewLog(String name, String row, String advice) {
+        String capture = Captures.unpacked(Path.of("src/test", name + ".tar.xz")).toString();
+        String voters = Ran.run("voters", capture).flat();
+        String audit = Ran.run("audit", capture).flat();
+        assertTrue(voters.contains(row), voters);
+        assertTrue(audit.startsWith("ACT NOW " + advice), audit);
     }
 }

@@ -46,7 +46,23 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
     /** How two logs exclude each other, the weakest first. */
     enum Contradiction { NONE, TIMES, RECORDS }
 
-    static List<CommittedLog> allOf(CaptureHistory history) {
+    /** The copies of the histories with one cluster id. One that went on with another log counts only up to that record. */
+    static List<CommittedLog> allOf(List<CaptureHistory> family) {
+        List<CommittedLog> all = new ArrayList<>();
+        for (CaptureHistory history : family) {
+            Map<CopyHistory, Splice> splices = new IdentityHashMap<>();
+            family.stream().flatMap(other -> UnrelatedLogs.of(history, other).stream()).flatMap(two -> two.splices().stream())
+                .sorted(Comparator.comparingLong(Splice::offset)).forEach(splice -> splices.putIfAbsent(splice.copy(), splice));
+            allOf(history).forEach(log -> all.add(splices.containsKey(log.copy) ? log.before(splices.get(log.copy)) : log));
+        }
+        return all;
+    }
+
+    private CommittedLog before(Splice splice) {
+        return new CommittedLog(copy, history, branch, Math.min(end, splice.offset()), splice.ownPartOf(spans), undone);
+    }
+
+    private static List<CommittedLog> allOf(CaptureHistory history) {
         Map<String, Branch> branches = new HashMap<>();
         history.branches().forEach(branch -> branch.copies().forEach(name -> branches.putIfAbsent(name, branch)));
         Map<Branch, Optional<Proof>> undone = new IdentityHashMap<>();

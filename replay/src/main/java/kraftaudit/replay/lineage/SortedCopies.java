@@ -76,7 +76,7 @@ public final class SortedCopies {
     }
 
     private void sort(List<CaptureHistory> family) {
-        List<Side> sides = Side.sort(family.stream().flatMap(history -> CommittedLog.allOf(history).stream()).toList());
+        List<Side> sides = Side.sort(CommittedLog.allOf(family));
         if (sides.size() < 2) {
             return;
         }

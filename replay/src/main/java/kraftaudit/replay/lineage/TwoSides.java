@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.copy.CopyHistory;
@@ -40,10 +39,24 @@ final class TwoSides {
         abandoned = earlier.logs().stream().filter(log -> later.against(log) != CommittedLog.Contradiction.NONE).toList();
         divergence = abandoned.stream().flatMap(log -> later.logs().stream().filter(log::overlaps).map(log::divergence))
             .flatMapToLong(OptionalLong::stream).min();
-        resumed = later.spans().filter(span -> span.firstTimestamp() > earlier.lastTime())
+        boolean isReformatted = isReformatted();
+        resumed = later.spans().filter(span -> isReformatted || span.firstTimestamp() > earlier.lastTime())
             .min(Comparator.comparingLong(EpochSpan::startOffset));
         kept = later.spans().filter(span -> span.startOffset() < resumedAt()).max(Comparator.comparingLong(EpochSpan::endOffset));
-        kind = new Signs(wroteAtOnce(), haveSameControllers(), haveOtherAddresses(), commonPast()).kind();
+        kind = new Signs(!isReformatted && wroteAtOnce(), isReformatted || haveSameControllers(),
+            !isReformatted && haveOtherAddresses(), commonPast()).kind();
+    }
+
+    /** If only observers have kept the earlier log, it has ended, even if its last leader wrote on or the hosts are new. */
+    private boolean isReformatted() {
+        return beginsAfter(later, earlier) && UnrelatedLogs.of(earlier.furthest().history(), later.furthest().history())
+            .filter(logs -> !logs.reformattedVoters().isEmpty()).isPresent();
+    }
+
+    /** Whether one side began a log of its own, at offset 0, when the other one already existed. */
+    private static boolean beginsAfter(Side side, Side other) {
+        return side.spans().filter(span -> span.startOffset() == 0).findFirst()
+            .filter(first -> other.spans().anyMatch(span -> span.firstTimestamp() < first.firstTimestamp())).isPresent();
     }
 
     boolean contradict() {
@@ -167,10 +180,15 @@ final class TwoSides {
 
     /** A log that began anew beside one that is still in use is the second one. Otherwise it is the one that ended first. */
     private List<Integer> splitOff() {
-        if (resumedAt() == 0 && abandoned.stream().anyMatch(this::isCurrent)) {
-            return List.copyOf(new TreeSet<>(later.furthest().voters()));
+        boolean beganAnew = divergence.orElse(0) == 0 && beginsAfter(later, earlier) || resumedAt() == 0;
+        if (beganAnew && abandoned.stream().anyMatch(this::isCurrent)) {
+            return controllersFrom(0, later);
         }
-        return earlier.nodesFrom(divergence.orElse(0)).stream().filter(earlier.furthest().voters()::contains).toList();
+        return controllersFrom(divergence.orElse(0), earlier);
+    }
+
+    private static List<Integer> controllersFrom(long offset, Side side) {
+        return side.nodesFrom(offset).stream().filter(side.furthest().voters()::contains).toList();
     }
 
     /** By when all controllers of a side that split off are shown on the other one. */
@@ -185,8 +203,7 @@ final class TwoSides {
     Break toBreak() {
         Break.Basis basis = basis();
         boolean byRecords = abandoned.stream().anyMatch(log -> later.against(log) == CommittedLog.Contradiction.RECORDS);
-        List<Integer> nodes = kind.isSuccession()
-            ? later.nodesFrom(resumedAt()).stream().filter(later.furthest().voters()::contains).toList() : splitOff();
+        List<Integer> nodes = kind.isSuccession() ? controllersFrom(resumedAt(), later) : splitOff();
         List<Integer> holders = abandoned.stream().filter(this::isCurrent)
             .flatMap(log -> log.copy().id().nodeId().stream().boxed()).distinct().sorted().toList();
         return new Break(kind, byRecords ? Break.Doubt.NONE : Break.Doubt.WRONG_CLOCK, basis, during(basis), fork(),

@@ -18,6 +18,7 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.Reader;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.Replayed;
@@ -58,9 +59,12 @@ final class WrittenLineage {
 
     /** The copies before they are sorted into sides, by node id. */
     static List<CommittedLog> committed(Path folder, String logs, String copies) throws NothingFound {
-        return Replay.replay(read(write(folder, logs, copies)), Replayed.profile(), ReplayOptions.NONE).stream()
-            .flatMap(history -> CommittedLog.allOf(history).stream())
+        return CommittedLog.allOf(histories(folder, logs, copies)).stream()
             .sorted(Comparator.comparingInt(log -> log.copy().id().nodeId().orElseThrow())).toList();
+    }
+
+    static List<CaptureHistory> histories(Path folder, String logs, String copies) throws NothingFound {
+        return Replay.replay(read(write(folder, logs, copies)), Replayed.profile(), ReplayOptions.NONE);
     }
 
     private static List<DirectoryScan> read(Path folder) throws NothingFound {

@@ -1,0 +1,54 @@
+package kraftaudit.replay.lineage;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.VoterSet;
+
+/** Two logs with one cluster id that began separately. The break between them and the advice about them both rest on this. */
+@SuppressWarnings("exports")
+public record UnrelatedLogs(CaptureHistory one, CaptureHistory other) {
+
+    /** Empty if they are the same history, or have different cluster ids. */
+    public static Optional<UnrelatedLogs> of(CaptureHistory one, CaptureHistory other) {
+        boolean haveOneId = one != other && !Collections.disjoint(one.clusterIds(), other.clusterIds());
+        return haveOneId ? Optional.of(new UnrelatedLogs(one, other)) : Optional.empty();
+    }
+
+    /** Whether the first copied record of the other log is later than that of this one. */
+    public boolean isOtherNewer() {
+        return haveRecords() && new LogPlaces(one).start() < new LogPlaces(other).start();
+    }
+
+    /** The copies of this log that went on with the other. */
+    public List<Splice> splices() {
+        return haveRecords() ? Splice.all(one, other) : List.of();
+    }
+
+    /**
+     * The copies of this log's voters, if a majority of them now has the other log and only observers have kept this one. It is
+     * empty if the other log had ended before this one began, because those copies are then the earlier ones.
+     */
+    public List<CopyHistory> reformattedVoters() {
+        Optional<VoterSet> voters = one.main().flatMap(Branch::lastVoters);
+        if (voters.isEmpty() || !copiesOf(voters.get(), one).isEmpty()) {
+            return List.of();
+        }
+        List<CopyHistory> moved = copiesOf(voters.get(), other);
+        boolean isMajority = moved.stream().map(copy -> copy.id().nodeId()).distinct().count() >= voters.get().majority();
+        boolean endedBefore = haveRecords() && new LogPlaces(other).end() < new LogPlaces(one).start();
+        return isMajority && !endedBefore ? moved : List.of();
+    }
+
+    private boolean haveRecords() {
+        return Stream.of(one, other).allMatch(log -> log.main().filter(main -> !main.held().isEmpty()).isPresent());
+    }
+
+    private static List<CopyHistory> copiesOf(VoterSet voters, CaptureHistory history) {
+        return history.copies().stream().filter(copy -> copy.id().nodeId().stream().anyMatch(voters::hasId)).toList();
+    }
+}
