@@ -158,11 +158,14 @@ public final class DescribeText {
         field(page, "LeaderEpoch", answer.leaderEpoch().isPresent() ? Integer.toString(answer.leaderEpoch().getAsInt())
             : UNKNOWN);
         boolean inferred = answer.asked().isEmpty() && answer.answered().isPresent();
-        boolean open = answer.asked().isPresent() && answer.highWatermark() > 0 && !answer.exposed();
+        boolean unshown = answer.asked().isPresent() && answer.highWatermark() > 0 && !answer.exposed();
+        boolean isFinal = unshown && !described.ofTime() && new Watermarks(cluster, branch(cluster, answer))
+            .at(answer.highWatermark()).filter(at -> at.isOnlyDurable() && !at.disputed()).isPresent();
+        boolean open = unshown && !isFinal;
         String condition = described.ofTime() ? " (at most)" : " (if it was reached)";
         String bound = answer.exposed() ? " (at least; Kafka does not store the exact value)"
             : " (these records are final; a leader is shown to have reached " + answer.bounds().exposedEnd() + ")";
-        field(page, "HighWatermark", text(answer.answered()) + (open ? condition : "") + (inferred ? bound : ""));
+        field(page, "HighWatermark", text(answer.answered()) + (open ? condition : "") + (inferred || isFinal ? bound : ""));
         if (inferred && part == Part.BOTH && answer.bounds().durableEnd() > answer.highWatermark()) {
             page.line(NAME, NAME, "(it may have reached " + answer.bounds().durableEnd()
                 + ": the earlier records can no longer be lost)");
