@@ -97,6 +97,10 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
         String source = line.cause().map(Reconfiguration::evidence)
             .orElseGet(() -> QuorumWords.source(row, new Watermarks(history.cluster().cluster(), answer.branch())));
         boolean plain = row.result() == QuorumRow.Result.PASS && answer.isProven() && !answer.assumed();
-        return plain ? source : QuorumWords.note(row) + "; the voters are from " + source;
+        if (!plain) {
+            return QuorumWords.note(row) + "; the voters are from " + source;
+        }
+        boolean setsVoters = line.cause().isPresent() || row.first().orElseThrow() <= answer.span().from();
+        return setsVoters ? source : "the voters are from " + source;
     }
 }
