@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,6 +20,7 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.clusterid.ClusterIdRequirement;
+import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.LogState;
@@ -32,8 +32,6 @@ import kraftaudit.replay.copy.Steps;
  * numbers replace the guess. Numbers that the user gave are never replaced.
  */
 final class FoundProfile {
-    /** What {@code kafka-storage random-uuid} prints. */
-    private static final Pattern GENERATED_ID = Pattern.compile("[A-Za-z0-9_-]{22}");
 
     /** For files in which the assumed key belongs to another record that only has the same shape. No Kafka uses it. */
     private static final int NO_KEY = Short.MAX_VALUE;
@@ -81,7 +79,7 @@ final class FoundProfile {
             .filter(key -> key.getValue().stream().anyMatch(formatted::contains));
         Stream<Map.Entry<Integer, Set<String>>> plausible = inPlace.entrySet().stream()
             .filter(key -> (underAssumedKey.isEmpty() || key.getKey() == assumed.apiKey())
-                && key.getValue().stream().allMatch(GENERATED_ID.asMatchPredicate()));
+                && key.getValue().stream().allMatch(ClusterIdSpans.GENERATED_ID.asMatchPredicate()));
         boolean foreign = assumed.tentative() && !underAssumedKey.isEmpty();
         return Stream.concat(matching, plausible).map(Map.Entry::getKey).filter(key -> !otherwiseUsed.contains(key)).findFirst()
             .orElse(foreign ? NO_KEY : assumed.apiKey());

@@ -100,7 +100,7 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
     // ---- the capture and a scope ----
 
     private void overview(Paragraphs out) {
-        out.text("Cluster " + (cluster.clusterId().isEmpty() ? "of unknown id" : cluster.clusterId()), "title");
+        out.text("Cluster " + Names.clusterId(cluster.clusterId()), "title");
         Overview.period(cluster.overview().coverage()).ifPresent(period -> out.fact("Period", period));
         Sources.rows(answers.triage().examined().stream().filter(one -> one.clusterId().equals(cluster.clusterId())).toList())
             .forEach(row -> out.fact(row.get(0), row.get(1)));

@@ -86,7 +86,8 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
     Answer brief(ClusterReport report) {
         return new NodeAnswer(CHECK, asCheck().answer(), switch (state) {
             case NOT_NEEDED -> whyNotNeeded(CheckedLog.undated(report)) + "; " + ClusterIdWords.agreement(report.analysis());
-            case RECORDED -> report.cluster().clusterIds().isEmpty() ? reason : "the cluster id is recorded as KIP-1262 requires";
+            case RECORDED -> report.cluster().clusterIds().isEmpty() ? reason
+                : "the cluster id is recorded as KIP-1262 requires" + ClusterIdWords.ifCommitted(CheckedLog.undated(report));
             case BROKEN -> ClusterIdWords.whereItFails(CheckedLog.undated(report)).orElse(reason);
             case UNKNOWN -> reason;
         });

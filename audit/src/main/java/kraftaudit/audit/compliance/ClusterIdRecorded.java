@@ -33,15 +33,15 @@ final class ClusterIdRecorded implements PeriodControl {
     /** A failure also counts on another branch, and before the default period. */
     @Override
     public List<Ruling> objections() {
-        return whole.allRows().stream().filter(row -> row.clusterIdResult() == ClusterIdCheck.Result.FAIL)
+        return whole.allRows().stream().filter(QuorumRow::failsByProfile)
             .map(row -> failure(row).during(Extent.of(row))).toList();
     }
 
     private Judgement failure(QuorumRow row) {
+        Optional<RuleId> rule = row.brokenRules(Family.M).stream().map(RuleId::of).filter(id -> id != RuleId.M16).findFirst();
         return row.facts().flatMap(QuorumRow.Facts::problem).filter(problem -> row.facts().get().check().fails())
-            .or(() -> ClusterIdSentences.ofRule(RuleId.of(row.brokenRules(Family.M).get(0)), whole))
-            .map(ClusterIdRecorded::judgement).orElseGet(() -> Judgement.fail(
-                ClusterIdWords.sentence(RuleId.of(row.brokenRules(Family.M).get(0))), RuleControls.AUDIT));
+            .or(() -> ClusterIdSentences.ofRule(rule.orElseThrow(), whole)).map(ClusterIdRecorded::judgement)
+            .orElseGet(() -> Judgement.fail(ClusterIdWords.sentence(rule.orElseThrow()), RuleControls.AUDIT));
     }
 
     static Judgement judgement(ClusterIdProblem problem) {
@@ -49,7 +49,7 @@ final class ClusterIdRecorded implements PeriodControl {
         String step = ClusterIdSentences.step(problem);
         return switch (problem.kind()) {
             case UNSETTLED -> Judgement.incomplete(sentence, NextStep.of(step, "--profile", "none"));
-            case NOT_COMPARED -> Judgement.incomplete(sentence, NextStep.of(step));
+            case NOT_COMPARED, UNCONFIRMED -> Judgement.incomplete(sentence, NextStep.of(step));
             default -> Judgement.fail(sentence, NextStep.of(step));
         };
     }
@@ -66,7 +66,9 @@ final class ClusterIdRecorded implements PeriodControl {
                 .orElseGet(() -> MissingEvidence.records(stretch, period));
         }
         QuorumRow.Facts facts = stretch.facts().get();
-        Judgement judgement = switch (stretch.clusterIdResult()) {
+        // Ids that only differ between the nodes have a control of their own.
+        ClusterIdCheck.Result result = stretch.failsByProfile() ? ClusterIdCheck.Result.FAIL : facts.check().result();
+        Judgement judgement = switch (result) {
             case PASS -> Judgement.supportedBy("the recorded id " + facts.clusterId().orElseThrow() + " and meta.properties");
             case NOT_APPLICABLE -> Judgement.notApplicable("No record is needed " + ClusterIdWords.whereNotNeeded(facts) + ".");
             case FAIL -> failure(stretch);

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.English;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.ClusterIdSentences;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.identity.FileReading;
@@ -63,8 +65,8 @@ final class ClusterIdSame implements PeriodControl {
         if (byId.size() > 1) {
             NextStep step = hasSeveralClusters ? NextStep.of("If these are separate clusters, put each into a folder of its own "
                 + "and check them with --each. Otherwise, run `kraft-audit audit` on these copies.") : RuleControls.AUDIT;
-            return Judgement.fail("The copies have " + byId.size() + " different cluster ids.", step).shownBy(evidence)
-                .during(Extent.ALWAYS);
+            String ids = ClusterIdSentences.differentIds(byId.values().stream().flatMap(List::stream));
+            return Judgement.fail(English.sentences(List.of(ids)) + ".", step).shownBy(evidence).during(Extent.ALWAYS);
         }
         if (byId.isEmpty()) {
             return (unreadable.isEmpty() ? withoutId("any copy") : unreadable.get(0).judgement()).during(Extent.ALWAYS);

@@ -138,6 +138,6 @@ final class MissingEvidence {
     }
 
     static NextStep addClusterId(String copies) {
-        return NextStep.of("Add the meta.properties of " + copies + ", once Kafka has stored the cluster.id in it.");
+        return NextStep.of("Add the meta.properties of " + copies + " to the copies, once it has a cluster.id.");
     }
 }

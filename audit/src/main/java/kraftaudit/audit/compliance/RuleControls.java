@@ -59,6 +59,8 @@ final class RuleControls {
             .filter(finding -> fails(finding) || ifIrregular(finding.rule()) == IfIrregular.INCOMPLETE)
             .filter(finding -> !OpenChanges.isAboutLists(finding, report.cluster()))
             .filter(finding -> !FilesIntact.isAboutEnd(finding, report.cluster()))
+            // ClusterIdSame compares the same files.
+            .filter(finding -> !RuleId.M16.is(finding.ruleId()))
             // BreakRulings knows when each break happened.
             .filter(finding -> !BreakFindings.isAboutBreak(finding))
             .map(finding -> ClusterIdSentences.problemOf(finding, report).map(ClusterIdRecorded::judgement)
@@ -111,7 +113,7 @@ final class RuleControls {
         if (RuleId.C12.is(finding.ruleId())) {
             return "The disk" + copy + " was formatted with other initial voters or directory ids than the rest of the quorum.";
         }
-        if (subject == Subject.CLUSTER_ID && fails(finding) && !RuleId.M16.is(finding.ruleId())) {
+        if (subject == Subject.CLUSTER_ID && fails(finding)) {
             return ClusterIdWords.sentence(RuleId.of(finding.ruleId()));
         }
         String written = When.text(" from ", finding.where().timestamp().orElse(-1));

@@ -154,7 +154,7 @@ public final class Diagnoser {
     }
 
     private void plan(ClusterReport cluster, boolean several, List<Action> actions) {
-        String name = cluster.clusterId().isEmpty() ? "of unknown id" : cluster.clusterId();
+        String name = Names.clusterId(cluster.clusterId());
         Analysis analysis = cluster.analysis().whole();
         List<Action> all = cluster.analysis().precedesTrouble() ? List.of(AUDIT_PRESENT)
             : Repairs.of(analysis, actions).actions();

@@ -15,6 +15,7 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Undecided;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
@@ -291,7 +292,11 @@ public final class QuorumWords {
                     : "FAILS: missing";
                 case DIFFERS -> "FAILS: differs";
                 case PREMATURE -> "FAILS: too early";
-                default -> "FAILS " + English.list(row.brokenRules(Family.M));
+                default -> switch (RuleId.of(row.brokenRules(Family.M).get(0))) {
+                    case M16 -> "FAILS: nodes differ";
+                    case M17 -> "FAILS: checkpoint";
+                    default -> "FAILS " + English.list(row.brokenRules(Family.M));
+                };
             };
         };
     }

@@ -21,6 +21,7 @@ import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.diagnosis.Sources;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Incident;
@@ -121,7 +122,7 @@ public final class AnswersText {
     private static String heading(Answers answers, int index) {
         String id = answers.clusters().get(index).clusterId();
         return "Cluster " + (answers.clusters().size() > 1 ? (index + 1) + " of " + answers.clusters().size() + ": " : "")
-            + (id.isEmpty() ? "of unknown id" : id);
+            + Names.clusterId(id);
     }
 
     /** A row for each question. */

@@ -20,6 +20,7 @@ import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Undecided;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -46,7 +47,7 @@ public final class AuditText {
         int number = 0;
         for (ClusterReport cluster : report.clusters()) {
             number++;
-            String name = cluster.clusterId().isEmpty() ? "of unknown id" : cluster.clusterId();
+            String name = Names.clusterId(cluster.clusterId());
             String heading = alone ? "Cluster " + name : "Cluster " + number + " of " + report.clusters().size() + ": " + name;
             findings(page, alone ? "Findings in full" : heading + ": findings in full", alone ? report.findings()
                 : cluster.findings(), paths);

@@ -56,7 +56,7 @@ final class PageOneHtml {
     }
 
     static String name(ClusterReport cluster) {
-        return cluster.clusterId().isEmpty() ? "cluster of unknown id" : cluster.clusterId();
+        return (cluster.clusterId().isEmpty() ? "cluster " : "") + Names.clusterId(cluster.clusterId());
     }
 
     /** A different shape for each severity, for readers who see no colours. */

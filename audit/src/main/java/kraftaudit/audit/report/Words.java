@@ -19,6 +19,7 @@ import kraftaudit.audit.Triage;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -126,7 +127,7 @@ public final class Words {
 
     /** @param id empty if it is not known */
     public static String cluster(String id) {
-        return "Cluster " + (id.isEmpty() ? "of unknown id" : id);
+        return "Cluster " + Names.clusterId(id);
     }
 
     /** The cluster id from meta.properties; several are separated by {@code ;}, and it is empty if none is known. */

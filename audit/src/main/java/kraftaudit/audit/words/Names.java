@@ -90,4 +90,9 @@ public final class Names {
     public static String range(long first, long last) {
         return number(first) + (first == last ? "" : " to " + number(last));
     }
+
+    /** What follows the word "cluster". The id is that of meta.properties, and is empty if none could be read. */
+    public static String clusterId(String id) {
+        return id.isEmpty() ? "without a readable cluster.id" : id;
+    }
 }

@@ -4,13 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The levels, offsets and ids are those with which the samples are written. */
 class ClusterIdSentencesTest {
+    private static final String OTHER = "AAAAAAAAAAAAAAAAAAAAAQ";
+
+    @TempDir
+    private Path folder;
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         never                    | 9 to 12  | 34 (4.5-IV0) requires a cluster id record, and there is none     | Keep cluster.id
@@ -28,5 +37,70 @@ class ClusterIdSentencesTest {
             assertEquals(sample.equals("never") && command.equals("voters"), said.contains("FAILS: missing"), said);
             assertEquals(!command.equals("voters"), said.contains(step), said);
         }
+    }
+
+    /** A copy of a sample in which one node has another line in place of its cluster.id. */
+    private String edited(String sample, String node, String line) throws IOException {
+        Samples.copy(Samples.folder("made/" + sample), folder);
+        Path file = folder.resolve(node).resolve("meta.properties");
+        Files.writeString(file, Files.readString(file).replaceAll("cluster.id=.*", line));
+        return folder.toString();
+    }
+
+    private static void assertSays(String expected, String... command) {
+        String said = Ran.run(command).flat();
+        assertTrue(said.contains(expected), said);
+    }
+
+    @Test
+    void eachOfTwoReasonsHasItsOwnHighWatermarks() throws IOException {
+        String copies = edited("later-batch", "node1", "cluster.id=" + OTHER);
+        String profile = "--profile=kip-1262";
+        assertSays("because at high watermarks 9 to 11, metadata.version 34", "voters", profile, copies);
+        assertSays("was recorded late; at high watermarks 12 to 15, the log records the id", "voters", profile, copies);
+        assertSays("If it belongs to cluster kRaftAuditSampleClust0", "audit", profile, copies);
+    }
+
+    /** Without a profile, it can as well be the record of another feature. */
+    @Test
+    void aLateRecordThatNoNodeConfirmsIsUndecidedButNotMissing() throws IOException {
+        String copies = edited("later-batch", "node1", "");
+        for (String command : List.of("audit", "voters", "check")) {
+            assertSays("a record with the id kRaftAuditSampleClust0 may be the cluster id record", command, copies);
+        }
+        assertSays("Cluster without a readable cluster.id", "audit", copies);
+    }
+
+    @Test
+    void differentIdsFailOneControlWhereNoRecordIsNeeded() throws Exception {
+        String copies = edited("dropped", "node3", "cluster.id=" + OTHER);
+        for (String command : List.of("audit", "voters", "check")) {
+            assertSays(OTHER + " on node3, and kRaftAuditSampleClust0 on node1 and node2", command, copies);
+        }
+        assertEquals(List.of("cluster-id-same"), Ran.run("check", "--format", "csv", copies).csv().stream()
+            .filter(row -> row.get("result").equals("FAIL")).map(row -> row.get("control")).toList());
+        assertFalse(Ran.run("check", copies).flat().contains("more reason"));
+    }
+
+    /** The other two nodes show that this record was dropped. */
+    @Test
+    void aPassSaysWhenItsRecordIsNotProven() {
+        for (String command : List.of("audit", "voters")) {
+            assertSays("if the record was committed", command, Samples.folder("made/dropped").resolve("node1").toString());
+        }
+    }
+
+    @Test
+    void theHistoryDoesNotCiteTheVotersRecordAsThatOfTheId() throws IOException {
+        Ran.run("check", "--output", folder.resolve("report").toString(), Samples.folder("made/later-batch").toString());
+        String history = Files.readString(folder.resolve("report/quorum-history.csv"));
+        assertTrue(history.contains("PASS,\"the voters are from the record at node1:offset=2"), history);
+    }
+
+    @Test
+    void provenVotersHaveNoCondition() {
+        String said = Ran.run("describe", "--at", "10", Samples.folder("made/later-batch").toString()).flat();
+        assertTrue(said.contains("(proven)") && said.contains("10 (these records are final"), said);
+        assertFalse(said.contains("was reached"), said);
     }
 }

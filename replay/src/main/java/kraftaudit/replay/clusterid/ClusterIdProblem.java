@@ -37,7 +37,9 @@ public record ClusterIdProblem(Kind kind, long first, long last, Optional<Intege
         /** A node that may be a voter has no readable cluster.id. */
         NOT_COMPARED,
         /** There is no record, and only a guess says that the level requires one. */
-        UNSETTLED
+        UNSETTLED,
+        /** The same, but a record looks like one. Neither its place in the log nor a meta.properties confirms that. */
+        UNCONFIRMED
     }
 
     /** Empty if the check passes or does not apply, or if the copies lack the records. */
@@ -54,6 +56,10 @@ public record ClusterIdProblem(Kind kind, long first, long last, Optional<Intege
         Optional<String> id = then.id().or(() -> next.flatMap(border -> spans.at(border).id()));
         List<String> earlier = spans.idsUpTo(first).stream().filter(one -> !id.equals(Optional.of(one))).distinct().toList();
         return kind(then, id.isPresent(), !earlier.isEmpty()).map(kind -> {
+            if (kind == Kind.UNSETTLED && spans.unconfirmedId().isPresent()) {
+                return new ClusterIdProblem(Kind.UNCONFIRMED, first, last, spans.at(first).level(), spans.unconfirmedId(),
+                    List.of(), List.of());
+            }
             List<CopyId> copies = copies(kind, id, cluster);
             List<String> others = kind == Kind.SECOND_ID ? earlier
                 : copies.stream().flatMap(copy -> copy.clusterId().stream()).distinct().toList();

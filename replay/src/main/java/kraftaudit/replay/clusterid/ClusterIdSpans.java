@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
@@ -27,6 +28,8 @@ import kraftaudit.replay.copy.Steps;
 public final class ClusterIdSpans {
     /** Confluent Server numbers its levels under this name, and they cannot be compared with Apache Kafka's. */
     public static final String CONFLUENT_LEVEL = "confluent.metadata.version";
+    /** What {@code kafka-storage random-uuid} prints. */
+    public static final Pattern GENERATED_ID = Pattern.compile("[A-Za-z0-9_-]{22}");
 
     private final CaptureHistory cluster;
     private final Branch branch;
@@ -125,6 +128,12 @@ public final class ClusterIdSpans {
     /** Every id that was recorded below a high watermark. */
     List<String> idsUpTo(long highWatermark) {
         return ids.within(-1, highWatermark).stream().flatMap(step -> step.value().stream()).toList();
+    }
+
+    /** The id in a record that has the shape of a ClusterIdRecord, but was not taken for one. */
+    Optional<String> unconfirmedId() {
+        return branch.state().events().only(Event.Lookalike.class).flatMap(record -> record.clusterId().stream())
+            .filter(GENERATED_ID.asMatchPredicate()).findFirst();
     }
 
     private Optional<Exemption> exemption(long offset) {

@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
@@ -11,9 +14,11 @@ import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.clusterid.ClusterIdProblem;
+import kraftaudit.replay.copy.CopyId;
 
 /** The one sentence and the one next step for each problem of the cluster id check. */
 public final class ClusterIdSentences {
+    static final String DIFFERENT_IDS = "the nodes have different cluster ids in meta.properties";
     private static final Map<RuleId, Set<ClusterIdProblem.Kind>> KINDS = Map.of(
         RuleId.M10, Set.of(ClusterIdProblem.Kind.MISSING, ClusterIdProblem.Kind.LATE),
         RuleId.M12, Set.of(ClusterIdProblem.Kind.SECOND_ID),
@@ -59,7 +64,7 @@ public final class ClusterIdSentences {
 
     public static String sentence(ClusterIdProblem problem) {
         boolean isUndecided = problem.kind() == ClusterIdProblem.Kind.NOT_COMPARED
-            || problem.kind() == ClusterIdProblem.Kind.UNSETTLED;
+            || problem.kind() == ClusterIdProblem.Kind.UNSETTLED || problem.kind() == ClusterIdProblem.Kind.UNCONFIRMED;
         return "The cluster id check " + (isUndecided ? "is undecided " : "fails ") + where(problem) + ": " + why(problem) + ".";
     }
 
@@ -86,8 +91,19 @@ public final class ClusterIdSentences {
             case OTHER_ON_NODE -> records + ", but the meta.properties of " + copies + " has " + English.and(problem.otherIds());
             case NOT_COMPARED -> records + (problem.copies().isEmpty() ? ", but there is no meta.properties to compare it with"
                 : ", but " + copies + Names.verb(problem.copies().size(), "has", "have") + " no readable cluster.id");
+            case UNCONFIRMED -> "a record with the id " + id + " may be the cluster id record, but it was not written together "
+                + "with " + level;
             case UNSETTLED -> "there is no cluster id record, and KIP-1262 has not settled whether " + level + " requires one";
         };
+    }
+
+    /** Such as {@code the nodes have different cluster ids in meta.properties: A on node1, and B on node2 and node3}. */
+    public static String differentIds(Stream<CopyId> directories) {
+        Map<String, List<String>> byId = directories.filter(copy -> copy.clusterId().isPresent()).collect(Collectors.groupingBy(
+            copy -> copy.clusterId().orElseThrow(), TreeMap::new, Collectors.mapping(CopyId::name, Collectors.toList())));
+        return DIFFERENT_IDS + ": " + byId.entrySet().stream()
+            .map(same -> same.getKey() + " on " + Names.some(same.getValue().stream().distinct()))
+            .collect(Collectors.joining(", and "));
     }
 
     public static String step(ClusterIdProblem problem) {
@@ -98,15 +114,19 @@ public final class ClusterIdSentences {
                 + "under another key, see `kraft-audit explain profile`.";
             case IN_CHECKPOINT -> "Keep cluster.id in the meta.properties of every node, because a node that loads this "
                 + "checkpoint cannot rely on it for the id. Report the checkpoint to the maintainers of your build of Kafka.";
-            case LATE, PREMATURE, NOT_REPEATED -> "No node needs a repair. Report to the maintainers of your build of Kafka "
-                + "that it did not write the record together with the metadata.version that supports it.";
+            case LATE, PREMATURE, NOT_REPEATED -> "No node needs a repair for the timing of the record. Report to the "
+                + "maintainers of your build of Kafka that it did not write the record together with the metadata.version that "
+                + "supports it.";
             case SECOND_ID -> "Compare both ids with cluster.id in the meta.properties of every node before you restart one, "
                 + "and report the second record to the maintainers of your build of Kafka.";
             case OTHER_ON_NODE -> "Do not start " + copies + " until you know which cluster the directory belongs to. If it "
-                + "belongs to this cluster, back up meta.properties and correct cluster.id there. Otherwise do not edit that "
-                + "file.";
+                + "belongs to cluster " + problem.id().orElseThrow() + ", back up meta.properties and set cluster.id to that id. "
+                + "Otherwise do not edit that file.";
             case NOT_COMPARED -> "Copy the meta.properties of " + copies + " again. If a voter's file has no cluster.id, back it "
                 + "up and add the line cluster.id=" + problem.id().orElseThrow() + ". Do not format the directory.";
+            case UNCONFIRMED -> "Compare that id with cluster.id in meta.properties. If this Kafka implements KIP-1262, give its "
+                + "record key with --profile; rule M18 in `kraft-audit audit --details` shows the key. Otherwise, add "
+                + "--profile none.";
             case UNSETTLED -> "If this Kafka does not implement KIP-1262, state that with --profile none. If it does, add "
                 + "--profile kip-1262.";
         };

@@ -1,7 +1,10 @@
 package kraftaudit.audit.quorum.rows;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Family;
@@ -12,6 +15,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.ClusterIdCheck.Result;
+import kraftaudit.replay.clusterid.ClusterIdProblem;
 import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.clusterid.Exemption;
 import kraftaudit.replay.clusterid.UnnamedVoters;
@@ -107,7 +111,7 @@ public final class ClusterIdWords {
         }
         String undecided = decided.size() == examined.size() ? "" : ", and undecided at " + where(table, Result.UNDECIDED);
         if (!spans(table, Result.PASS).isEmpty()) {
-            return "passes at " + where(table, Result.PASS) + undecided;
+            return "passes at " + where(table, Result.PASS) + ifCommitted(table) + undecided;
         }
         if (examined.stream().flatMap(row -> row.facts().stream()).anyMatch(ClusterIdWords::isOpen)) {
             return "undecided at " + where(table, Result.UNDECIDED);
@@ -146,12 +150,32 @@ public final class ClusterIdWords {
             return undecided ? Optional.of(whyUndecided(table)) : Optional.empty();
         }
         List<String> rules = table.brokenClusterIdRules();
-        String otherwise = rules.isEmpty() ? whyBroken(RuleId.M16) : whyBroken(RuleId.of(rules.get(0))) + " ("
-            + English.list(rules) + ")";
-        return table.rows().stream().filter(row -> row.facts().filter(facts -> facts.check().fails()).isPresent()).findFirst()
-            .flatMap(ClusterIdWords::why).or(() -> rules.stream().findFirst()
+        String otherwise = rules.isEmpty() ? ClusterIdSentences.differentIds(directories(table.cluster().cluster()))
+            : whyBroken(RuleId.of(rules.get(0))) + " (" + English.list(rules) + ")";
+        return failures(table).or(() -> rules.stream().findFirst()
                 .flatMap(rule -> ClusterIdSentences.ofRule(RuleId.of(rule), table)).map(ClusterIdSentences::why))
             .or(() -> Optional.of(otherwise));
+    }
+
+    /** The first problem of each kind. Unless one explains all failing high watermarks, each says where it applies. */
+    private static Optional<String> failures(CheckedLog table) {
+        Map<ClusterIdProblem.Kind, ClusterIdProblem> problems = new LinkedHashMap<>();
+        table.rows().stream().flatMap(row -> row.facts().stream()).filter(facts -> facts.check().fails())
+            .flatMap(facts -> facts.problem().stream()).forEach(problem -> problems.putIfAbsent(problem.kind(), problem));
+        boolean idsDiffer = table.cluster().cluster().clusterIds().size() > 1;
+        if (problems.isEmpty() || problems.size() == 1 && !idsDiffer) {
+            return problems.values().stream().findFirst().map(ClusterIdSentences::why);
+        }
+        return Optional.of((idsDiffer ? ClusterIdSentences.DIFFERENT_IDS + "; " : "") + problems.values().stream()
+            .map(problem -> ClusterIdSentences.where(problem) + ", " + ClusterIdSentences.why(problem))
+            .collect(Collectors.joining("; ")));
+    }
+
+    /** A clause to append to a pass whose record may still be dropped, together with its level. */
+    public static String ifCommitted(CheckedLog table) {
+        boolean isOpen = spans(table, Result.PASS).stream().limit(1)
+            .anyMatch(passing -> passing.first() > table.cluster().cluster().provenEnd());
+        return isOpen ? ", if the record was committed" : "";
     }
 
     /** Whether the check is undecided although the log is there. */
@@ -162,7 +186,9 @@ public final class ClusterIdWords {
     /** Why the check fails or is undecided in a row. */
     public static Optional<String> why(QuorumRow row) {
         QuorumRow.Facts facts = row.facts().orElseThrow();
-        if (facts.check() == ClusterIdCheck.UNKNOWN && facts.clusterId().isEmpty()) {
+        boolean hasId = facts.clusterId().or(() -> facts.problem().filter(one -> one.kind() == ClusterIdProblem.Kind.UNCONFIRMED)
+            .flatMap(ClusterIdProblem::id)).isPresent();
+        if (facts.check() == ClusterIdCheck.UNKNOWN && !hasId) {
             return Optional.of(facts.mayBeRequired() ? Profiles.whyUndecided(facts.profile(), facts.level().orElseThrow())
                 : NOT_SHOWN);
         }
@@ -182,7 +208,7 @@ public final class ClusterIdWords {
             case M12 -> "a second, different cluster id is recorded";
             case M13 -> "the cluster id was recorded before the metadata.version supported it";
             case M14 -> "a node and the metadata log have different cluster ids";
-            case M16 -> "the nodes have different cluster ids in meta.properties";
+            case M16 -> ClusterIdSentences.DIFFERENT_IDS;
             case M17 -> "a checkpoint does not have exactly one cluster id record";
             default -> "the cluster id records are not as KIP-1262 requires";
         };
