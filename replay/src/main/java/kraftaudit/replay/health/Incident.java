@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
@@ -99,7 +100,8 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
      * seconds to miss a node. It can also be later, because a voter outlives the last record that it fetched.
      */
     public long began() {
-        List<Absence> dated = absences.stream().filter(absence -> absence.cause().isShown() || absence.isStall()).toList();
+        List<Absence> dated = absences.stream().filter(absence -> absence.cause().isShown() || absence.isStall()
+            || absence.ending().filter(Ending::isFailure).isPresent()).toList();
         long recorded = episodes.stream().filter(episode -> episode.type() != Episode.Type.VOTER_DOWN
                 || dated.stream().noneMatch(absence -> absence.node() == episode.node()))
             .mapToLong(episode -> episode.from().timestamp()).findFirst().orElse(Long.MAX_VALUE);
