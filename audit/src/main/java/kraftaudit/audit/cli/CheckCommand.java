@@ -173,6 +173,7 @@ final class CheckCommand extends CaptureCommand {
 
     @Override
     int answer(CaptureInput capture) throws WrongUsage, IOException, OutputRefused {
+        tellOfMissing(period.repetitions(capture));
         return finish(checked(capture, ""));
     }
 

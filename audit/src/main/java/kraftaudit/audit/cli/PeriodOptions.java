@@ -47,6 +47,11 @@ final class PeriodOptions {
         }
     }
 
+    /** Says so if the offset of {@code --at} occurred twice. */
+    List<String> repetitions(CaptureInput capture) throws IOException {
+        return at.isPresent() && at.get() instanceof Moment.Offset ? ChosenGenerations.at(at.get(), capture).notes() : List.of();
+    }
+
     boolean isGiven() {
         return at.isPresent() || since.isPresent() || until.isPresent();
     }
