@@ -16,6 +16,7 @@ import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.lineage.UnrelatedLogs;
 import kraftaudit.replay.lives.NodeFolders;
 
 /** Decides which text logs of a capture belong to which of its clusters. */
@@ -91,12 +92,14 @@ final class ClusterLogs {
             .flatMap(NodeFolders.Node::clusterId).or(log::clusterId);
     }
 
-    /** Of several histories with one cluster id, the one with the node's copy. */
+    /** Of several histories with one cluster id, the one with the node's latest copy. */
     private static Optional<CaptureHistory> owner(NodeLog log, List<CaptureHistory> all, NodeFolders folders) {
         Optional<String> clusterId = clusterId(log, all, folders);
         List<CaptureHistory> possible = all.stream()
             .filter(cluster -> clusterId.map(id -> isKnownIn(cluster, id)).orElse(all.size() == 1)).toList();
         return possible.stream().filter(cluster -> cluster.copies().stream()
-            .anyMatch(copy -> copy.id().nodeId().equals(log.nodeId()))).findFirst().or(() -> possible.stream().findFirst());
+            .anyMatch(copy -> copy.id().nodeId().equals(log.nodeId())))
+            .filter(cluster -> !UnrelatedLogs.departedFrom(cluster, possible).contains(log.nodeId().orElse(-1)))
+            .findFirst().or(() -> possible.stream().findFirst());
     }
 }

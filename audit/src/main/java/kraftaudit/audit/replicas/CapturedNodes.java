@@ -30,6 +30,7 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.lineage.Lineage;
+import kraftaudit.replay.lineage.UnrelatedLogs;
 import kraftaudit.replay.order.EmptiedDisks;
 
 /** The nodes of a capture, by cluster. The directories of one node can have different cluster ids. Thread-safe. */
@@ -244,6 +245,9 @@ public final class CapturedNodes {
     private List<NodeCopy> findNewest(CaptureHistory cluster) {
         Map<Integer, List<NodeCopy>> byId = all(cluster).stream()
             .collect(Collectors.groupingBy(NodeCopy::id, TreeMap::new, Collectors.toList()));
+        if (earlier.stream().noneMatch(ended -> ended == cluster)) {
+            byId.keySet().removeAll(UnrelatedLogs.departedFrom(cluster, clusters));
+        }
         Comparator<NodeCopy> age = Comparator.comparing((NodeCopy node) -> BrokerCopy.history(node, cluster)
                 .filter(copy -> cluster.series().isCurrent(copy.id().name())).isPresent())
             .thenComparingLong(NodeCopy::lastTime).thenComparing(NodeCopy::hasFolders)

@@ -1,13 +1,17 @@
 package kraftaudit.replay.lineage;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.order.CopyOrder;
 
 /** Two logs with one cluster id that began separately. The break between them and the advice about them both rest on this. */
 @SuppressWarnings("exports")
@@ -34,7 +38,9 @@ public record UnrelatedLogs(CaptureHistory one, CaptureHistory other) {
      * empty if the other log had ended before this one began, because those copies are then the earlier ones.
      */
     public List<CopyHistory> reformattedVoters() {
-        Optional<VoterSet> voters = one.main().flatMap(Branch::lastVoters);
+        // A splice can leave a gap, after which the voters are unknown.
+        Optional<VoterSet> voters = one.main().flatMap(main -> main.lastVoters()
+            .or(() -> main.spans().stream().flatMap(span -> span.voters().stream()).reduce((earlier, later) -> later)));
         if (voters.isEmpty() || !copiesOf(voters.get(), one).isEmpty()) {
             return List.of();
         }
@@ -42,6 +48,36 @@ public record UnrelatedLogs(CaptureHistory one, CaptureHistory other) {
         boolean isMajority = moved.stream().map(copy -> copy.id().nodeId()).distinct().count() >= voters.get().majority();
         boolean endedBefore = haveRecords() && new LogPlaces(other).end() < new LogPlaces(one).start();
         return isMajority && !endedBefore ? moved : List.of();
+    }
+
+    /**
+     * The nodes that were formatted again and began another log, while a history went on without them. Their copies in that
+     * history are earlier ones.
+     */
+    public static Set<Integer> departedFrom(CaptureHistory history, List<CaptureHistory> all) {
+        return all.stream().flatMap(other -> of(history, other).stream()).flatMap(logs -> logs.departed().stream())
+            .collect(Collectors.toSet());
+    }
+
+    private List<Integer> departed() {
+        if (!haveRecords() || other.main().orElseThrow().held().startOffset() > 0) {
+            return List.of();
+        }
+        long began = new LogPlaces(other).start();
+        if (new LogPlaces(one).end() < began) {
+            return List.of();
+        }
+        CopyOrder order = new CopyOrder(Stream.concat(one.copies().stream(), other.copies().stream()).toList(), copy -> 0);
+        List<Integer> nodes = new ArrayList<>();
+        for (CopyHistory later : other.series().current()) {
+            List<CopyHistory> own = one.series().of(later.id().nodeId().orElse(-1));
+            boolean areEarlier = own.stream()
+                .allMatch(copy -> CopyDates.lastWritten(copy).orElse(began) < began && order.areOfTwoTimes(copy, later));
+            if (!own.isEmpty() && areEarlier) {
+                nodes.add(later.id().nodeId().orElseThrow());
+            }
+        }
+        return nodes;
     }
 
     private boolean haveRecords() {
