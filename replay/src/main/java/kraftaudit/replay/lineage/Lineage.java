@@ -60,11 +60,12 @@ public record Lineage(List<Generation> generations) {
 
     private boolean hidesPresent(Break event) {
         CaptureHistory now = present().history();
+        boolean hasEarlierLog = event.holders().stream().anyMatch(node -> !now.series().of(node).isEmpty());
         return switch (event.basis()) {
             case UNORDERED_COPIES -> true;
-            case CURRENT_COPIES -> event.kind() != Break.Kind.SPLIT || !event.isCertain();
-            case EARLIER_COPIES -> !event.isCertain()
-                || event.holders().stream().anyMatch(node -> !now.series().of(node).isEmpty());
+            case CURRENT_COPIES -> !event.isCertain() || event.kind() == Break.Kind.CLONE
+                || event.kind().isSuccession() && (hasEarlierLog || now.conflict());
+            case EARLIER_COPIES -> !event.isCertain() || hasEarlierLog;
             case TEXT_LOG -> event.kind().isSuccession() && event.time() > new LogPlaces(now).end();
         };
     }

@@ -98,7 +98,7 @@ public final class SortedCopies {
             Break event = pair.get().toBreak();
             Optional<CaptureHistory> ended = Optional.empty();
             if (event.basis() == Break.Basis.EARLIER_COPIES) {
-                ended = Optional.of(replay(side));
+                ended = Optional.of(replay(side, pair.get().ofEarlierLog()));
                 Set<CopyId> own = ended.get().copies().stream().map(CopyHistory::id).collect(Collectors.toSet());
                 copies.stream().filter(copy -> own.contains(copy.id())).forEach(setAside::add);
                 pair.get().shared().stream().filter(copy -> laterBreaks.stream().allMatch(two -> two.keeps(copy)))
@@ -112,13 +112,20 @@ public final class SortedCopies {
         }
         List<CaptureHistory> left = setAside.isEmpty() ? family
             : replace(family, copies.stream().filter(copy -> !setAside.contains(copy)).toList());
-        Comparator<CaptureHistory> byNodes = Comparator.comparingInt(history -> history.series().current().size());
-        breaks.put(Collections.max(left, byNodes).copies().get(0).id().name(), found);
+        breaks.put(inUse(left, found).copies().get(0).id().name(), found);
+    }
+
+    /** The history that lists the breaks: the one that has replaced the others, or else the one with the most nodes. */
+    private static CaptureHistory inUse(List<CaptureHistory> family, List<Found> found) {
+        Optional<String> successor = found.stream().map(Found::event).reduce((earlier, later) -> later)
+            .filter(last -> last.kind().isSuccession()).map(last -> last.sources().get(1));
+        return family.stream().filter(history -> successor.flatMap(history::copy).isPresent()).findFirst()
+            .orElseGet(() -> Collections.max(family, Comparator.comparingInt(history -> history.series().current().size())));
     }
 
     /** What the operator says about stopped nodes and the high watermark is about the present. */
-    private CaptureHistory replay(Side side) {
-        return Replay.regroup(side.logs().stream().map(CommittedLog::copy).toList(), List.of(), profile,
+    private CaptureHistory replay(Side side, List<CopyHistory> copies) {
+        return Replay.regroup(copies, List.of(), profile,
             new ReplayOptions(false, Optional.empty(), options.staticVoters()), side.furthest().undone().stream().toList())
             .stream()
             .filter(history -> history.copy(side.furthest().copy().id().name()).isPresent()).findFirst().orElseThrow();

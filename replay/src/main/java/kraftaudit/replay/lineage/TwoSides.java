@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.copy.CopyHistory;
@@ -123,6 +124,14 @@ final class TwoSides {
         }
         return kept.filter(span -> span.endOffset() == resumedAt()).isPresent() ? Signs.CommonPast.SHOWN
             : Signs.CommonPast.UNKNOWN;
+    }
+
+    /** The earlier side, without the copies that have only the common past and a failed election after the restore. */
+    List<CopyHistory> ofEarlierLog() {
+        Predicate<CommittedLog> wroteAfterRestore = log -> kind == Break.Kind.RESTORE && log.end() <= resumedAt()
+            && CopyDates.lastWritten(log.copy()).orElseThrow() > earlier.lastTime();
+        return earlier.logs().stream().filter(log -> log == earlier.furthest() || !wroteAfterRestore.test(log))
+            .map(CommittedLog::copy).toList();
     }
 
     /** The copies that belong to both generations: those of their common past, and the current ones of the cluster's nodes. */

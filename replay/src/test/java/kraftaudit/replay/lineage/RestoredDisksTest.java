@@ -1,7 +1,10 @@
 package kraftaudit.replay.lineage;
 
-
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.cluster.TextLogs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,5 +47,21 @@ class RestoredDisksTest {
     void theDisksMustHaveBeenSeenAfterTheLastRecordWasWritten(int second, String expected) throws Exception {
         assertFacts(expected, "123 a 0-16 cp=15:1 notes=held:16 in=day1; 3 a notes=held:20 in=day2; 12 in=day2 notes=free:"
             + second);
+    }
+
+    /** A collector has followed controllers 1 and 2 up to offset 20. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        true  | 12 in=disks; 3 a in=disks                | RESTORE NOT_STARTED 19..19 fork=10 nodes=12
+        true  | 12 in=disks; 3 a 0-15 in=disks           | RESTORE NOT_STARTED
+        true  | 12 in=disks; 3 a 0-14 in=disks           | breaks=0
+        false | 12 in=disks; 3 a in=disks                | breaks=0
+        true  | 12 notes=free:10 in=disks; 3 a in=disks  | breaks=0
+        true  | 12 in=day1; 123 a in=day2                | breaks=0
+        """)
+    void aCollectedFolderDoesNotHideWhatStoppedDisksLack(boolean stopped, String disks, String expected) throws Exception {
+        Path copies = WrittenLineage.write(folder, "D / noop 10", "12 a cp=15:1 notes=held:20 followed=1 in=evidence; " + disks);
+        SortedCopies sorted = WrittenLineage.sort(copies, new ReplayOptions(stopped, Optional.empty(), List.of()));
+        WrittenLineage.assertFacts(expected, sorted.lineageOf(sorted.present().get(0), TextLogs.NONE));
     }
 }

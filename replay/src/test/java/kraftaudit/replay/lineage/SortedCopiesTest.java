@@ -105,4 +105,12 @@ class SortedCopiesTest {
             "123 a in=day1 " + first + "; 123 b in=day2 " + second + "; 123 c in=day3", "");
         assertEquals(expected, lineage.generations().indexOf(lineage.at(WrittenLineage.time(time))));
     }
+
+    @Test
+    void aFailedElectionAfterARestoreIsNoPartOfTheEarlierLog() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, "D / noop 10 / wait 100; lead 2 epoch 3; noop 5 / wait 90; lead 1",
+            "12 a cp=15:1 in=day1; 3 in=day1; 1 c in=day2; 123 b in=day3", "");
+        assertEquals(List.of("node1@day1", "node2@day1", "node3@day1"),
+            lineage.earlier().get(0).history().copies().stream().map(copy -> copy.id().name()).sorted().toList());
+    }
 }

@@ -38,6 +38,7 @@ class UnrelatedLogsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         / D / wait 100; D | 5 a; 123 b  | 123
+        / D; voters 1 2 3 4; noop 5 / wait 100; D | 5 a 0-12 14-16; 1234 b | 1234
         / D / wait 100; D | 5 a; 126 b  | 12
         / D / wait 100; D | 5 a; 16 b   | ''
         / D / wait 100; D | 35 a; 12 b  | ''
@@ -59,15 +60,34 @@ class UnrelatedLogsTest {
     @CsvSource(delimiter = '|', textBlock = """
         / D; wait 100; lead 2; noop 5 / wait 100; D; lead 2; noop 5 | 3 a cp=14:2; 12 b | WIPE 100..100 reached=10 holders=3
         / D; wait 100; noop 9 / wait 100; D; noop 9                 | 3 a; 12 b  | WIPE 100..100 nodes=12 holders=3
-        / D; noop 95 / wait 100; D                                  | 5 a; 123 b | WIPE 100..100 holders=5
+        / D; noop 95 / wait 100; D                                  | 5 a; 123 b | WIPE 100..100 holders=5 settled
+        / D / wait 100; D                                           | 5678 a; 123 b | WIPE holders=5678 settled copies=3
         / D; noop 95 / wait 100; D                                  | 3 a; 12 b  | SPLIT
         / D; controller 1 / wait 100; D; controller 1 port 9        | 5 a; 123 b | WIPE holders=5
-        / D; noop 95 / wait 100; lead 1 + kraft 1 + voters 1; noop 9 | 23 a; 1 b | SPLIT nodes=1
+        / D; noop 95 / wait 100; lead 1 + kraft 1 + voters 1; noop 9 | 23 a; 1 b | SPLIT nodes=1 copies=2
         / D; noop 95 / wait 50; lead 1 + kraft 1 + voters 1; noop 9  | 23 a; 1 b | SPLIT nodes=1
         / static 1; lead 1; noop / wait 99; static 1 2 3; lead 2 epoch 1 by 2 3; noop | 1 a; 23 b | SPLIT nodes=23
         """)
     void theBreakBetweenThem(String logs, String copies, String expected) throws Exception {
         WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, logs, copies, ""));
+    }
+
+    /** Controller 3 begins a log of its own at second 50. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        123 a 0-20 in=day1; 12 a in=day2; 3 b in=day2              | 3
+        123 a 0-50 in=day1; 12 a 0-51 in=day2; 3 b in=day2         | 3
+        123 a 0-51 in=day1; 12 a in=day2; 3 b in=day2              | ''
+        123 a 0-20 in=day1; 12 a 0-50 in=day2; 3 b in=day2         | ''
+        123 a 0-20 in=day1; 12 a in=day2; 3 b 3-12 in=day2         | ''
+        12 a; 3 b                                                  | ''
+        12 a; 3 a 0-20; 4 b disk=3:2                               | ''
+        """)
+    void aNodeHasLeftTheLogThatItsEarlierCopyHas(String copies, String expected) throws Exception {
+        List<CaptureHistory> all = WrittenLineage.histories(folder,
+            "/ D; noop 90 / wait 50; lead 3 + kraft 1 + voters 3; mv 21; noop 8", copies);
+        assertEquals(expected, all.stream().flatMap(history -> UnrelatedLogs.departedFrom(history, all).stream())
+            .map(String::valueOf).collect(Collectors.joining()));
     }
 
     private Stream<UnrelatedLogs> pairs(String logs, String copies) throws Exception {

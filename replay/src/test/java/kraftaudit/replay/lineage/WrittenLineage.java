@@ -44,8 +44,10 @@ final class WrittenLineage {
     /** @param lines for each node its id and its lines, as in {@code 1: 5 commit 10 1, 100 start; 2: 101 leads 1} */
     static Lineage of(Path folder, String logs, String copies, String lines) throws NothingFound {
         SortedCopies sorted = sort(write(folder, logs, copies));
-        return sorted.lineageOf(Collections.max(sorted.present(), Comparator.comparingInt(one -> one.series().current().size())),
-            textLogs(lines));
+        Comparator<CaptureHistory> byBreaks = Comparator
+            .comparingInt(one -> sorted.lineageOf(one, TextLogs.NONE).breaks().size());
+        return sorted.lineageOf(
+            Collections.max(sorted.present(), byBreaks.thenComparingInt(one -> one.series().current().size())), textLogs(lines));
     }
 
     static Path write(Path folder, String logs, String copies) {
@@ -54,7 +56,11 @@ final class WrittenLineage {
     }
 
     static SortedCopies sort(Path folder) throws NothingFound {
-        return new SortedCopies(read(folder), Replayed.profile(), ReplayOptions.NONE);
+        return sort(folder, ReplayOptions.NONE);
+    }
+
+    static SortedCopies sort(Path folder, ReplayOptions options) throws NothingFound {
+        return new SortedCopies(read(folder), Replayed.profile(), options);
     }
 
     /** The copies before they are sorted into sides, by node id. */
