@@ -35,7 +35,8 @@ public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHist
         }
         CopyHistory holder = Collections.max(old.copies(), Comparator.comparing(Copies::tip));
         boolean isStillAhead = anew.copies().stream().allMatch(copy -> Copies.tip(copy).compareTo(Copies.tip(holder)) < 0);
-        return isStillAhead ? Optional.of(new Reformatted(old, anew, controllers, holder)) : Optional.empty();
+        boolean isOverwritten = !isStillAhead && !new UnrelatedLogs(old, anew).splices().isEmpty();
+        return isStillAhead || isOverwritten ? Optional.of(new Reformatted(old, anew, controllers, holder)) : Optional.empty();
     }
 
     /** What to do at once, as one sentence with a full stop. */

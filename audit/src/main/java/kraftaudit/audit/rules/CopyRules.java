@@ -173,7 +173,9 @@ final class CopyRules {
         for (CaptureHistory cluster : input.clusters()) {
             within(cluster, input, verdict);
             for (CaptureHistory other : input.clusters()) {
-                Reformatted.of(cluster, other).ifPresent(pair -> formattedAnew(pair, Nodes.of(input.analysis(other)), verdict));
+                // R03 reports a log that is already being overwritten.
+                Reformatted.of(cluster, other).filter(pair -> Joint.of(input.analysis(cluster)).isEmpty())
+                    .ifPresent(pair -> formattedAnew(pair, Nodes.of(input.analysis(other)), verdict));
             }
         }
         verdict.otherwise("no copies of observers and of voters are here");
