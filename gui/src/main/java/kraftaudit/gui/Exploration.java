@@ -75,7 +75,7 @@ final class Exploration {
     }
 
     private List<AnswerThen> answersAt(long time) {
-        if (Generations.isOfEarlierLog(explorer.analysis(), time)) {
+        if (Generations.isOfEarlierLog(explorer.analysis(), time) || Generations.isUndone(explorer.analysis(), time)) {
             return List.of();
         }
         try {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -66,6 +67,10 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         Lineage lineage = analysis.lineage();
         if (lineage.present().history() != analysis.cluster() || ids.isEmpty()) {
             return this;
+        }
+        Optional<Break> replacing = Generations.replacing(analysis);
+        if (replacing.isPresent()) {
+            return new CommittedVoters(ids, "only until " + BreakWords.name(replacing.get()));
         }
         if (lineage.doubt().isEmpty()) {
             return lineage.breaks().stream().filter(event -> event.kind().isSuccession() && event.isCertain())

@@ -9,6 +9,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.audit.watermarks.Standing;
@@ -24,6 +26,7 @@ import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.Break;
 
 /** What DescribeQuorum with committed voters (KIP-1204) would have answered. */
 public final class Describe {
@@ -55,10 +58,14 @@ public final class Describe {
         CaptureHistory history = analysis.cluster();
         List<Description> answers = now(history);
         CommittedVoters voters = CommittedVoters.ofPresent(analysis);
-        if (analysis.lineage().doubt().isEmpty() || answers.size() != 1) {
+        Optional<Break> replacing = Generations.replacing(analysis);
+        if (analysis.lineage().doubt().or(() -> replacing).isEmpty() || answers.size() != 1) {
             return answers;
         }
         Describe describe = new Describe(history, history.main().orElseThrow());
+        if (replacing.isPresent()) {
+            return List.of(describe.unknown("this log ended with " + BreakWords.name(replacing.get())));
+        }
         Description plain = answers.get(0);
         return List.of(voters.ids().isEmpty() ? describe.unknown(voters.reason()) : describe.description(plain.asked(),
             plain.highWatermark(), OptionalInt.empty(), plain.committed(), plain.current(), plain.logEndOffset()));
@@ -87,6 +94,10 @@ public final class Describe {
             describe.watermarks.outside(time).map(describe::notExamined).ifPresent(answers::add);
         }
         return answers;
+    }
+
+    static Description undone(CaptureHistory history) {
+        return new Describe(history, history.main().orElseThrow()).notExamined(Outside.UNDONE);
     }
 
     private Description notExamined(Outside outside) {

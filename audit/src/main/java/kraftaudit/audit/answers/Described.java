@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.replay.CaptureHistory;
 
 /**
@@ -47,5 +49,12 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
      */
     public Described atTime(long time, long highWatermark) throws IOException {
         return new Described(cluster, Describe.atTime(cluster, time), strains, stopped, true);
+    }
+
+    /** The same, without an answer for a time whose records a restore has undone. */
+    public Described atTime(long time, Analysis generation) throws IOException {
+        List<Description> then = Generations.isUndone(generation, time) ? List.of(Describe.undone(cluster))
+            : Describe.atTime(cluster, time);
+        return new Described(cluster, then, strains, stopped, true);
     }
 }

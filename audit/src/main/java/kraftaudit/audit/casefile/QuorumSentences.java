@@ -106,7 +106,7 @@ public final class QuorumSentences {
     public String voters() {
         List<String> failures = new ArrayList<>();
         if (!where(facts -> facts.voters().disputed()).isEmpty()) {
-            Split.all(table.cluster().cluster()).forEach(split -> failures.add(split.sentence()));
+            failures.addAll(Split.sentences(table.cluster().analysis()));
         }
         if (examined.stream().anyMatch(row -> row.brokenRules().contains(RuleId.E12.name()))) {
             failures.add("A leader was elected without a majority of the voters.");

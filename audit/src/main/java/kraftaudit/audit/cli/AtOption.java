@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
@@ -91,11 +92,11 @@ final class AtOption {
     }
 
     /** What was asked for, with the answer of each branch if it is a time. */
-    AskedFor asked(List<CaptureHistory> clusters, OptionalLong highWatermark) throws IOException {
-        for (CaptureHistory cluster : clusters) {
-            OptionalLong time = time(cluster);
+    AskedFor asked(List<Analysis> generations, OptionalLong highWatermark) throws IOException {
+        for (Analysis generation : generations) {
+            OptionalLong time = time(generation.cluster());
             if (time.isPresent()) {
-                return AskedFor.time(cluster, time.getAsLong(), highWatermark.orElseThrow());
+                return AskedFor.time(generation, time.getAsLong(), highWatermark.orElseThrow());
             }
         }
         return new AskedFor(highWatermark, List.of(), Optional.empty());

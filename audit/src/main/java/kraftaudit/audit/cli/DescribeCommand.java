@@ -10,6 +10,7 @@ import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.report.DescribeCsv;
 import kraftaudit.audit.report.DescribeDocuments;
 import kraftaudit.audit.report.DescribeText;
@@ -59,7 +60,7 @@ final class DescribeCommand extends CaptureCommand {
         List<Described> described = new ArrayList<>();
         for (Described cluster : Described.of(Rules.checkStrains(capture), high)) {
             OptionalLong time = at.time(cluster.cluster());
-            described.add(time.isPresent() ? cluster.atTime(time.getAsLong(), high.orElseThrow()) : cluster);
+            described.add(time.isPresent() ? cluster.atTime(time.getAsLong(), capture.analysis(cluster.cluster())) : cluster);
         }
         tellOfMissing(at.outside(capture.clusters()));
         print(switch (format.format()) {
@@ -86,7 +87,8 @@ final class DescribeCommand extends CaptureCommand {
             if (!generation.isEmpty() && (part == DescribeText.Part.BOTH || shown.size() > 1)) {
                 page.line(0, 2, Words.cluster(shown.get(i).cluster()) + generation).blank();
             }
-            DescribeText.render(page, shown.get(i), part, shown.size() > 1 && generation.isEmpty());
+            DescribeText.render(page, shown.get(i), part, shown.size() > 1 && generation.isEmpty(),
+                Split.sentences(capture.analysis(shown.get(i).cluster())));
         }
         return page.toString();
     }

@@ -99,7 +99,7 @@ final class VotersCommand extends CaptureCommand {
         tellOfMissing(at.beforeChange(capture.clusters()));
         AuditReport report = Rules.auditQuorum(chosen.capture());
         List<QuorumTable> tables = tables(report);
-        AskedFor asked = at.asked(capture.clusters(), high);
+        AskedFor asked = at.asked(capture.analyses(), high);
         List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(asked)),
             report.sharedFindings().stream()));
         if (format.format() != FormatOption.Format.TEXT) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.lineage.BreakWords;
@@ -60,6 +61,17 @@ final class BreakRulings {
     private static boolean isReportedAsSplit(Break event, Analysis generation) {
         return event.kind() == Break.Kind.SPLIT && event.basis() != Break.Basis.TEXT_LOG && !event.during().hasEnd()
             && (generation.cluster().conflict() || !generation.neighbours().isEmpty());
+    }
+
+    /** A second log that began beside the cluster's own does not affect the time before that. Empty for any other break. */
+    static Optional<Extent> ofSecondLog(Analysis analysis) {
+        List<Break> lasting = Generations.family(analysis).flatMap(one -> one.lineage().present().breaks().stream())
+            .filter(event -> event.basis() != Break.Basis.TEXT_LOG).toList();
+        if (lasting.size() != 1 || Generations.family(analysis).count() != 2) {
+            return Optional.empty();
+        }
+        return Optional.of(lasting.get(0)).filter(event -> event.kind() == Break.Kind.SPLIT && event.isCertain())
+            .map(split -> new Extent(Long.MIN_VALUE, Long.MAX_VALUE, Interval.since(split.time())));
     }
 
     private static Extent extent(Break event, Extents log) throws IOException {

@@ -64,13 +64,18 @@ final class RuleControls {
             // BreakRulings knows when each break happened.
             .filter(finding -> !BreakFindings.isAboutBreak(finding))
             .map(finding -> ClusterIdSentences.problemOf(finding, report).map(ClusterIdRecorded::judgement)
-                .orElseGet(() -> judgement(finding)).shownBy(evidence(finding)).during(extents.of(finding)));
+                .orElseGet(() -> judgement(finding)).shownBy(evidence(finding)).during(extent(finding, report, extents)));
         Stream<Ruling> defects = Stream.concat(report.outcomes().stream(), capture.shared().stream())
             .filter(one -> belongs.test(one.rule()) && one.outcome() instanceof Outcome.Undecided open && open.defect())
             .map(failed -> Judgement.incomplete("Rule " + failed.rule().id() + " could not be applied, because of a bug in "
                 + "kraft-audit.", NextStep.of("Report the bug with the output of `kraft-audit audit --details`."))
                 .during(Extent.ALWAYS));
         return Stream.concat(found, defects).toList();
+    }
+
+    private static Extent extent(Finding finding, ClusterReport report, FindingExtents extents) {
+        Optional<Extent> dated = RuleId.R03.is(finding.ruleId()) ? BreakRulings.ofSecondLog(report.analysis()) : Optional.empty();
+        return dated.orElseGet(() -> extents.of(finding));
     }
 
     private static boolean fails(Finding finding) {

@@ -97,8 +97,8 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         if (incident.type() != Incident.Type.SPLIT) {
             return breaks.keySet().stream().anyMatch(event -> BreakIncidents.isReturnFrom(event, incident));
         }
-        return breaks.keySet().stream()
-            .anyMatch(event -> event.kind().isSuccession() && event.basis() == Break.Basis.CURRENT_COPIES);
+        return breaks.keySet().stream().anyMatch(event -> event.kind().isSuccession()
+            && (event.basis() == Break.Basis.CURRENT_COPIES || !event.holders().isEmpty()));
     }
 
     private static long truncatedChanges(Analysis period) {

@@ -51,7 +51,8 @@ public final class IncidentsText {
                 fact(page, "Lost", String.join(" ", event.getValue()));
             }
             if (!event.getKey().holders().isEmpty()) {
-                fact(page, "Ongoing", "the earlier log is still on " + Names.nodes("node", event.getKey().holders()));
+                String log = event.getKey().kind().isSuccession() ? "the earlier log" : "one of the two logs";
+                fact(page, "Ongoing", log + " is still on " + Names.nodes("node", event.getKey().holders()));
             }
             fact(page, "Evidence", BreakWords.evidence(event.getKey()));
         }

@@ -106,7 +106,7 @@ public final class BreakWords {
                 : " shows it; the log had already been committed up to offset " + Names.number(event.reached()));
         }
         if (event.doubt() == Break.Doubt.NOT_STARTED) {
-            return event.sources().get(1) + " was collected after the last record of " + first + ", but ends before it";
+            return event.sources().get(1) + " shows the disk after the last record of " + first + ", but ends before it";
         }
         return "the committed records of " + event.sources().get(1) + " do not continue those of " + first
             + (event.isCertain() ? "" : " in time");
@@ -127,9 +127,7 @@ public final class BreakWords {
         Generation own = Generations.of(generation);
         Stream<String> ended = own.endedBy().stream().map(end -> "This is the log from before " + name(end) + end.fork()
             .map(fork -> ", which undid everything from offset " + Names.number(fork.offset()) + " on.").orElse("."));
-        Stream<String> uncopied = own.breaks().stream()
-            .filter(event -> event.basis() == Break.Basis.TEXT_LOG && event.kind().isSuccession())
-            .filter(event -> time.overlaps(new Interval(event.fork().map(Break.Fork::keptTime).orElse(-1L), event.time())))
+        Stream<String> uncopied = Generations.undoneWithoutCopy(generation, time).stream()
             .map(event -> "No copy has the records that were lost in " + name(event) + ", so this answer leaves them out.");
         Stream<String> doubt = generation.lineage().doubt().filter(event -> own.endedBy().isEmpty()).stream()
             .map(event -> "Because of " + name(event) + ", the files do not show for certain which log is in use now.");

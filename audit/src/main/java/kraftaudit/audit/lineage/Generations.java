@@ -13,6 +13,8 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
+import kraftaudit.replay.lineage.UnrelatedLogs;
+import kraftaudit.replay.nodes.Interval;
 
 /** A capture lists only the present of each cluster. The views that are about history get the earlier generations here. */
 @SuppressWarnings("exports")
@@ -106,5 +108,40 @@ public final class Generations {
     public static boolean isOfEarlierLog(Analysis analysis, long time) {
         return beginningOf(analysis).filter(start -> time < start.time())
             .filter(start -> start.fork().map(Break.Fork::keptTime).orElse(-1L) < time).isPresent();
+    }
+
+    /** The restores and wipes that undid a part of some time, and whose lost records no copy has. */
+    public static List<Break> undoneWithoutCopy(Analysis analysis, Interval time) {
+        return of(analysis).breaks().stream()
+            .filter(event -> event.basis() == Break.Basis.TEXT_LOG && event.kind().isSuccession())
+            .filter(event -> time.overlaps(new Interval(event.fork().map(Break.Fork::keptTime).orElse(-1L), event.time())))
+            .toList();
+    }
+
+    /** Whether a restore took away the records of a time. What the log has in their place says nothing about that time. */
+    public static boolean isUndone(Analysis analysis, long time) {
+        return undoneWithoutCopy(analysis, Interval.at(time)).stream().anyMatch(event -> event.kind() == Break.Kind.RESTORE);
+    }
+
+    /**
+     * The restore or wipe after which a node still has the earlier log, so that the copies look like two quorums. Only one of the
+     * histories with a cluster id lists the breaks between them.
+     */
+    public static Optional<Break> unfinished(Analysis analysis) {
+        return family(analysis).flatMap(one -> one.lineage().breaks().stream())
+            .filter(event -> event.kind().isSuccession() && event.isCertain() && !event.holders().isEmpty())
+            .filter(event -> event.basis() != Break.Basis.UNORDERED_COPIES).reduce((earlier, later) -> later);
+    }
+
+    /** The {@link #unfinished} break, if only the nodes that still have the earlier log belong to this history. */
+    public static Optional<Break> replacing(Analysis analysis) {
+        return unfinished(analysis).filter(event -> analysis.cluster().copy(event.sources().get(1)).isEmpty()
+            && event.holders().stream().anyMatch(node -> !analysis.cluster().series().of(node).isEmpty()));
+    }
+
+    /** A history, and the unrelated ones with its cluster id. */
+    public static Stream<Analysis> family(Analysis analysis) {
+        return Stream.concat(Stream.of(analysis), analysis.neighbours().stream()
+            .filter(other -> UnrelatedLogs.of(analysis.cluster(), other.cluster()).isPresent()));
     }
 }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.Outside;
@@ -24,7 +26,11 @@ public record AskedFor(OptionalLong highWatermark, List<AnswerThen> then, Option
     public static final AskedFor ALL = new AskedFor(OptionalLong.empty(), List.of(), Optional.empty());
 
     /** @param highWatermark where the main branch ended then, or one within the gap that has the time */
-    public static AskedFor time(CaptureHistory cluster, long time, long highWatermark) throws IOException {
+    public static AskedFor time(Analysis generation, long time, long highWatermark) throws IOException {
+        if (Generations.isUndone(generation, time)) {
+            return new AskedFor(OptionalLong.of(-1), List.of(), Optional.of(Outside.UNDONE));
+        }
+        CaptureHistory cluster = generation.cluster();
         Branch main = cluster.main().orElseThrow();
         Optional<Outside> outside = new Watermarks(cluster, main).outside(time);
         boolean hasRow = outside.isEmpty() || outside.get() == Outside.GAP && !main.held().gaps().isEmpty();
@@ -62,7 +68,7 @@ public record AskedFor(OptionalLong highWatermark, List<AnswerThen> then, Option
         return List.of(switch (outside.orElseThrow()) {
             case BEFORE -> QuorumRow.outsideLog(QuorumRow.Place.BEFORE_LOG).endingAt(
                 table.rows().stream().mapToLong(QuorumRow::from).filter(time -> time >= 0).findFirst().orElse(-1));
-            case GAP -> QuorumRow.outsideLog(QuorumRow.Place.GAP);
+            case GAP, UNDONE -> QuorumRow.outsideLog(QuorumRow.Place.GAP);
             case AFTER -> QuorumRow.outsideLog(QuorumRow.Place.AFTER_LOG)
                 .beginningAt(table.rows().get(table.rows().size() - 1).until());
         });

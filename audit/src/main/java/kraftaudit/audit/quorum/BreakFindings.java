@@ -52,9 +52,15 @@ public final class BreakFindings {
         return RuleId.R03.is(finding.ruleId()) && finding.subject().equals(SUBJECT);
     }
 
+    /** For a rule that sees the copies on both sides of a break. Its assessment joins the diagnosis of the break. */
+    @SuppressWarnings("exports")
+    public static Assessment about(Break event, Urgency urgency) {
+        return Assessment.of(urgency, RootCause.own(BreakFindings.class, event), BreakWords.sentence(event))
+            .as(Assessment.Role.CAUSE).at(event.time()).about(event.nodes());
+    }
+
     private static Assessment assess(Break event, Analysis analysis, boolean hidesPresent) {
-        Assessment assessment = Assessment.of(urgency(event, analysis, hidesPresent), RootCause.own(BreakFindings.class, event),
-            BreakWords.sentence(event)).as(Assessment.Role.CAUSE).at(event.time()).about(event.nodes()).blaming(blame(event))
+        Assessment assessment = about(event, urgency(event, analysis, hidesPresent)).blaming(blame(event))
             .shownBy(event.sources()).joining(analysis.unplanned().stream()
                 .filter(incident -> BreakIncidents.isReturnFrom(event, incident)).map(RootCause::of).toList());
         String evidence = "Evidence: " + BreakWords.evidence(event) + ".";
@@ -67,10 +73,16 @@ public final class BreakFindings {
         }
         List<String> why = new ArrayList<>(UndoneChanges.sentences(event, analysis));
         if (!event.holders().isEmpty()) {
-            why.add("The earlier log is still on " + Names.nodes("node", event.holders()) + ". Do not start such a "
-                + "node before you have copied it, because Kafka can discard those records.");
+            why.add(stillHeld(event));
         }
         assessment = assessment.because(why).because(evidence);
+        if (event.doubt() == Break.Doubt.NOT_STARTED) {
+            return assessment.as(Assessment.Role.CAUSE_OF_ALL)
+                .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that you copied."))
+                .needs(Action.of(Action.Type.CHECK, "Look for a disk or a backup whose metadata log goes further, and repeat the "
+                    + "audit with it. If you mean to go back and accept that loss, audit new copies of all nodes by "
+                    + "themselves."));
+        }
         if (!event.isCertain() || hidesPresent || !event.during().hasEnd()) {
             Action.Type type = assessment.urgency() == Urgency.UNCERTAIN ? Action.Type.FOLLOW_UP : Action.Type.CHECK;
             return assessment.needs(Action.of(type, "Copy all controllers again, with their server.log from that "
@@ -88,6 +100,12 @@ public final class BreakFindings {
         return assessment.needs(Action.of(Action.Type.CHECK, "Keep the earlier copies. List the changes of the lost log, and "
             + "repeat those that you still need.")
             .tool("changes", since + "--until " + Instant.ofEpochMilli(event.during().last() - 1)));
+    }
+
+    @SuppressWarnings("exports")
+    public static String stillHeld(Break event) {
+        return "The earlier log is still on " + Names.nodes("node", event.holders()) + ". Do not start such a node before you "
+            + "have copied it, because Kafka can discard those records.";
     }
 
     private static Urgency urgency(Break event, Analysis analysis, boolean hidesPresent) {

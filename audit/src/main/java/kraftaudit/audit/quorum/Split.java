@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
@@ -42,7 +43,14 @@ public record Split(long offset, Side main, Side other) {
     public static List<String> sentences(Analysis analysis) {
         List<String> splits = all(analysis.cluster()).stream().map(Split::sentence).toList();
         return analysis.lineage().doubt().filter(event -> event.kind() == Break.Kind.CLONE && !splits.isEmpty())
-            .map(clone -> List.of(BreakWords.sentence(clone))).orElse(splits);
+            .or(() -> succession(analysis)).map(event -> List.of(BreakWords.sentence(event))).orElse(splits);
+    }
+
+    /** The restore or wipe, if the only two sides are the logs before and after it. */
+    @SuppressWarnings("exports")
+    public static Optional<Break> succession(Analysis analysis) {
+        return Generations.unfinished(analysis)
+            .filter(event -> analysis.lineage().doubt().equals(Optional.of(event)) && all(analysis.cluster()).size() == 1);
     }
 
     /** Empty unless the branch is proven beyond the offset at which it leaves the main one. */

@@ -50,12 +50,17 @@ public final class DescribeText {
      * @param several whether several clusters are described, so that each answer has to name its cluster
      */
     public static void render(Page page, Described described, Part part, boolean several) {
+        render(page, described, part, several, Split.all(described.cluster()).stream().map(Split::sentence).toList());
+    }
+
+    /** @param conflicts the sentences that say why the copies have committed different records */
+    public static void render(Page page, Described described, Part part, boolean several, List<String> conflicts) {
         CaptureHistory cluster = described.cluster();
         if (described.answers().isEmpty()) {
             page.line(0, 2, Words.cluster(cluster) + ": no copy holds a log or a checkpoint, so nothing can be described");
         }
         if (part == Part.BOTH) {
-            Split.all(cluster).forEach(split -> page.line(0, 2, split.sentence()).blank());
+            conflicts.forEach(sentence -> page.line(0, 2, sentence).blank());
         }
         boolean first = true;
         for (Description answer : described.answers()) {

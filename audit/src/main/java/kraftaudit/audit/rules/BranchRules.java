@@ -6,6 +6,7 @@ import static kraftaudit.audit.rules.RuleRows.rule;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,12 +18,15 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.BreakFindings;
 import kraftaudit.audit.quorum.Split;
@@ -111,11 +115,21 @@ final class BranchRules {
             clusters.stream().filter(cluster -> joints.isEmpty() && cluster.clusterIds().get(0).equals(id))
                 .forEach(cluster -> BreakFindings.report(input.analysis(cluster), verdict));
             if (clusters.size() > 1 && joints.isEmpty()) {
-                verdict.broken(Where.nowhere(), "cluster id " + id, "one history",
+                verdict.broken(VIOLATION, Where.nowhere(), "cluster id " + id, "one history",
                     clusters.size() + " histories that share no record: "
-                    + String.join(" versus ", clusters.stream().map(BranchRules::labels).toList()));
+                        + String.join(" versus ", clusters.stream().map(BranchRules::labels).toList()),
+                    wiped(input.analysis(clusters.get(0))).stream().toList());
             }
         });
+    }
+
+    private static Optional<Assessment> wiped(Analysis analysis) {
+        return Generations.unfinished(analysis).map(wipe -> BreakFindings.about(wipe, Urgency.AT_RISK)
+            .because(BreakFindings.stillHeld(wipe))
+            .needs(Action.of(Action.Type.HOLD, "Do not start any node, and do not restart any broker: a new quorum overwrites "
+                + "the old metadata on the brokers."))
+            .needs(Action.of(Action.Type.CHECK, "Decide which log to keep. This command shows what each one has, and how to "
+                + "recover from it.").tool("compare", "")));
     }
 
     private static Assessment ownElection(CopyHistory copy, long sameFrom) {

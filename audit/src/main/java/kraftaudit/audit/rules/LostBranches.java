@@ -25,7 +25,9 @@ import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.quorum.BreakFindings;
 import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.words.Names;
@@ -107,6 +109,22 @@ final class LostBranches {
             .filter(leader -> leader.at().event().at().offset() >= split.offset()).findFirst();
     }
 
+    private static Assessment twoQuorums(Split split, Split.Side weaker, RootCause cause) {
+        Assessment assessment = Assessment.of(Urgency.ACT_NOW, cause, split.sentence()).as(Assessment.Role.CAUSE)
+            .at(minorityLeader(split, weaker).map(leader -> leader.at().event().at().timestamp()).orElse(-1L))
+            .because("Each side had a leader of its own, and they committed different records from offset " + split.offset()
+                + " on.")
+            .because(minorityLeader(split, weaker).map(LostBranches::howItWon).orElse("That takes two majorities: the "
+                + "controllers had different lists of voters, or one of them came back with an empty or older disk."));
+        for (Split.Side side : List.of(split.other(), split.main())) {
+            if (!side.brokers().isEmpty()) {
+                assessment = assessment.because("The side of " + side.name() + " was followed by "
+                    + Names.nodes("broker", side.brokers()) + ".");
+            }
+        }
+        return assessment;
+    }
+
     /** The side that never had a majority is the one to stop. Without such a side it is the one that is behind. */
     static Assessment split(Analysis analysis, Split split) {
         Branch branch = split.other().branch();
@@ -119,20 +137,11 @@ final class LostBranches {
         }
         Split.Side weaker = minorityLeader(split, split.main()).isPresent() ? split.main() : split.other();
         List<Integer> controllers = Stream.of(split.main(), split.other()).flatMap(side -> side.controllers().stream()).toList();
-        Optional<Incident> incident = incident(analysis, branch, Incident.Type.SPLIT);
-        Assessment assessment = Assessment.of(Urgency.ACT_NOW, incident.map(RootCause::of).orElse(Shared.SPLIT),
-                split.sentence()).as(Assessment.Role.CAUSE).about(controllers)
-            .at(minorityLeader(split, weaker).map(leader -> leader.at().event().at().timestamp()).orElse(-1L))
-            .because("Each side had a leader of its own, and they committed different records from offset " + split.offset()
-                + " on.")
-            .because(minorityLeader(split, weaker).map(LostBranches::howItWon).orElse("That takes two majorities: the "
-                + "controllers had different lists of voters, or one of them came back with an empty or older disk."));
-        for (Split.Side side : List.of(split.other(), split.main())) {
-            if (!side.brokers().isEmpty()) {
-                assessment = assessment.because("The side of " + side.name() + " was followed by "
-                    + Names.nodes("broker", side.brokers()) + ".");
-            }
-        }
+        RootCause cause = incident(analysis, branch, Incident.Type.SPLIT).map(RootCause::of).orElse(Shared.SPLIT);
+        Assessment assessment = Split.succession(analysis).map(event -> BreakFindings.about(event, Urgency.ACT_NOW)
+                .because(UndoneChanges.sentences(event, analysis)).because(BreakFindings.stillHeld(event))
+                .joining(List.of(cause)))
+            .orElseGet(() -> twoQuorums(split, weaker, cause).about(controllers));
         if (!weaker.controllers().isEmpty()) {
             assessment = assessment.needs(Action.of(Action.Type.STOP, weaker.controllers(), "Stop Kafka now. If the two sides "
                 + "reconnect, one of them discards its records or crashes."));

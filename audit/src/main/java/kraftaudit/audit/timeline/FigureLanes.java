@@ -191,6 +191,9 @@ final class FigureLanes {
     private void incidents() {
         Map<Item, Figure> bands = new LinkedHashMap<>();
         for (Incident incident : analysis.unplanned()) {
+            if (incident.type() == Incident.Type.SPLIT && Split.succession(analysis).isPresent()) {
+                continue;
+            }
             Figure figure = new IncidentFigure(incident);
             long from = Math.max(0, incident.from().offset());
             bands.put(new Item(Kind.LEVEL, from, Math.max(from, incident.until().offset()), incident.began(),

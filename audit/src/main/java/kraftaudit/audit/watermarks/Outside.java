@@ -4,6 +4,7 @@ package kraftaudit.audit.watermarks;
 public enum Outside {
     BEFORE("before the oldest copied record"),
     GAP("in a part of the log that no copy holds"),
+    UNDONE("in a part of the log that a restore undid, and that no copy holds"),
     AFTER("after the newest copied record");
 
     private final String where;
