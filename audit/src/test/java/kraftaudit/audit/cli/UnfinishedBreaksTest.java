@@ -1,0 +1,112 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Copies from real clusters while some node still had the other log, alone and with earlier copies. See each truth.md. */
+class UnfinishedBreaksTest {
+    private static final String RESTORE = "restore-before-start";
+    private static final String STANDALONE = "standalone-beside-earlier";
+    private static final String FOLLOWS = "wipe-broker-follows";
+
+    private static Ran run(String command, String capture, String folders) {
+        return Ran.run(Stream.concat(Stream.of(command.split(" ")),
+            Stream.of(folders.split(" ")).map(folder -> CollectedBesideDisksTest.history(capture + "/" + folder)))
+            .toArray(String[]::new));
+    }
+
+    private static List<String> steps(Ran audit) throws Exception {
+        return audit.json().path("plan").valueStream().map(step -> step.path("action").asText() + " " + step.path("nodes"))
+            .toList();
+    }
+
+    private static void assertSays(String expected, Ran ran) {
+        assertTrue(ran.flat().contains(expected), ran.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        audit --stopped | restored spare
+        audit --stopped | restored spare collected-before
+        audit           | before archived
+        audit           | collected-before archived
+        audit           | collected-restored
+        """)
+    void restoredDisksAreNotStarted(String command, String folders) throws Exception {
+        assertSays("ACT NOW", run(command, RESTORE, folders));
+        List<String> steps = steps(run(command + " --format json", RESTORE, folders));
+        assertTrue(steps.get(0).startsWith("HOLD") && steps.stream().noneMatch(one -> one.startsWith("START")), steps::toString);
+    }
+
+    @Test
+    void aFailedElectionAfterARestoreDoesNotFailTheTimeBeforeIt() {
+        assertSays("PASS Every control", run("check --until 06:41:30", RESTORE, "collected-after"));
+    }
+
+    /** The voters were 1, 2 and 4 then. */
+    @ParameterizedTest
+    @ValueSource(strings = {"voters", "describe"})
+    void anUndoneTimeHasNoProvenVoters(String command) {
+        Ran ran = run(command + " --at 06:41:20", RESTORE, "after");
+        assertSays("a part of the log that a restore undid", ran);
+        assertFalse(ran.out().contains("proven"), ran.out());
+    }
+
+    @Test
+    void checkSaysThatAHighWatermarkOccurredTwice() {
+        assertTrue(run("check --at 78", RESTORE, "collected-after").err().contains("High watermark 78 occurred twice"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"before during", "during collected"})
+    void anEarlierCopyDoesNotChangeTheRepairOfAStandaloneController(String folders) throws Exception {
+        assertSays("Controller 3 was formatted with --standalone", run("audit", STANDALONE, folders));
+        assertEquals(steps(run("audit --format json", STANDALONE, "during")),
+            steps(run("audit --format json", STANDALONE, folders)));
+    }
+
+    @Test
+    void aSecondLogFailsOnlyTheTimeSinceItBegan() {
+        assertSays("INCOMPLETE 2 clusters: 1 PASS, 1 INCOMPLETE", run("check --until 06:47:18", STANDALONE, "collected"));
+        assertTrue(run("check --since 06:48:00", STANDALONE, "collected").out().startsWith("FAIL"));
+    }
+
+    @Test
+    void aHaltIsNotDatedAtTheNextStart() {
+        assertSays("Began 2027-01-02 06:47:36Z", run("incidents --details", STANDALONE, "repaired"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        wipe-broker-halts   | after
+        wipe-broker-halts   | before after
+        wipe-broker-follows | stopped
+        wipe-broker-follows | before stopped
+        """)
+    void aWipeIsOneEventWhileABrokerHasTheOldLog(String capture, String folders) throws Exception {
+        for (String command : List.of("audit", "voters", "describe", "incidents")) {
+            String said = run(command, capture, folders).flat();
+            assertTrue(said.contains("wipe"), said);
+            assertFalse(said.matches(".*(has split|quorum split|SPLIT|Two unrelated).*"), said);
+        }
+        assertFalse(run("timeline --format csv", capture, folders).out().contains("Incident: the quorum split"));
+        assertEquals(1, run("audit --format json", capture, folders).json().path("diagnoses").valueStream()
+            .filter(one -> one.path("summary").asText().contains("wiped")).count());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"following", "before following"})
+    void theNewLogIsThePresentButNotTheOneToRecoverFrom(String folders) throws Exception {
+        assertSays("Recover from the OLD log, not this one", run("audit", FOLLOWS, folders));
+        assertEquals(List.of("_IQSWRdlQCmMk5FuIUBHAw"), run("describe --format csv", FOLLOWS, folders).csv().stream()
+            .filter(row -> row.get("role").equalsIgnoreCase("leader")).map(row -> row.get("directory_id")).toList());
+    }
+}
