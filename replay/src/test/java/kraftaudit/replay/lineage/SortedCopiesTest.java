@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.WrittenCopies;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.written.NodeDirectory;
@@ -106,11 +107,14 @@ class SortedCopiesTest {
         assertEquals(expected, lineage.generations().indexOf(lineage.at(WrittenLineage.time(time))));
     }
 
-    @Test
-    void aFailedElectionAfterARestoreIsNoPartOfTheEarlierLog() throws Exception {
-        Lineage lineage = WrittenLineage.of(folder, "D / noop 10 / wait 100; lead 2 epoch 3; noop 5 / wait 90; lead 1",
-            "12 a cp=15:1 in=day1; 3 in=day1; 1 c in=day2; 123 b in=day3", "");
-        assertEquals(List.of("node1@day1", "node2@day1", "node3@day1"),
-            lineage.earlier().get(0).history().copies().stream().map(copy -> copy.id().name()).sorted().toList());
+    /** The earlier log ends at second 19, and the election has offset 10. */
+    @ParameterizedTest
+    @CsvSource({"90, false", "9, true"})
+    void aFailedElectionAfterARestoreIsNoPartOfTheEarlierLog(int wait, boolean isEarlier) throws Exception {
+        String logs = "D / noop 10 / wait 100; lead 2 epoch 3; noop 5 / wait " + wait + "; lead 1";
+        CaptureHistory earlier = WrittenLineage.of(folder, logs, "12 a cp=15:1 in=day1; 3 in=day1; 1 c in=day2; 123 b in=day3",
+            "").earlier().get(0).history();
+        assertEquals(isEarlier, earlier.copy("node1@day2").isPresent());
+        assertEquals(isEarlier ? 4 : 3, earlier.copies().size());
     }
 }

@@ -1,7 +1,10 @@
 package kraftaudit.replay.lineage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -27,6 +30,8 @@ class UnrelatedLogsTest {
         / D; wait 100; noop 9 / wait 100; D; noop 9                 | 5 a 0-5 7-19; 123 b   | node5 10 9
         / D; wait 100; noop 9 / wait 100; D; noop 9                 | 5 a 0-5 14-19; 123 b 0-5 14-19 | node5 14 4
         / D; noop 9 / wait 100; D; wait -100; noop 9                | 23 a; 1 b             | node1 10 109
+        / D; wait 90; lead 2 / wait 100; D; wait -10; lead 2        | 5 a; 123 b            | node5 10 9
+        / D / lead 2 + kraft 1 + voters 2; mv 21; noop 6            | 5 a; 2 b              | ''
         / D; noop 9 / wait 100; D; noop 9                           | 5 a; 123 b            | ''
         """)
     void aCopyGoesOnWithTheOtherLog(String logs, String copies, String expected) throws Exception {
@@ -50,6 +55,34 @@ class UnrelatedLogsTest {
             .map(copy -> Integer.toString(copy.id().nodeId().orElseThrow())).collect(Collectors.joining()));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        noop 3; lead 2; noop | 0-10 until 9
+        lead 2; noop         | 0-10 until 9
+        """)
+    void theEpochsOfTheOtherLogAreLeftOut(String shared, String expected) throws Exception {
+        Splice splice = pairs("/ D; wait 100; " + shared + " / wait 100; D; " + shared, "5 a; 123 b")
+            .flatMap(two -> two.splices().stream()).findFirst().orElseThrow();
+        assertEquals(List.of(expected), splice.ownPartOf(splice.copy().epochs()).stream()
+            .map(span -> span.startOffset() + "-" + span.endOffset() + " until " + WrittenLineage.second(span.lastTimestamp()))
+            .toList());
+    }
+
+    @Test
+    void aSegmentThatIsGoneLeavesTheTimeOfTheSpliceUnknown() throws Exception {
+        List<UnrelatedLogs> both = pairs("/ D; wait 100; lead 2 / wait 100; D; lead 2", "5 a; 123 b").toList();
+        Files.delete(folder.resolve("node5/__cluster_metadata-0/00000000000000000000.log"));
+        assertEquals(List.of(-1L), both.stream().flatMap(two -> two.splices().stream()).map(Splice::ownUntil).toList());
+    }
+
+    @Test
+    void neitherLogIsNewerIfTheyBeganAtOnceOrOneHasOnlyACheckpoint() throws Exception {
+        assertTrue(pairs("/ D / lead 2 + kraft 1 + voters 2; noop", "5 a; 2 b").noneMatch(UnrelatedLogs::isOtherNewer));
+        CaptureHistory bare = WrittenLineage.histories(folder.resolve("bare"), "D", "1 10-10 cp=10:1").get(0);
+        CaptureHistory whole = WrittenLineage.histories(folder.resolve("whole"), "D", "2").get(0);
+        assertFalse(new UnrelatedLogs(bare, whole).isOtherNewer());
+    }
+
     @Test
     void theLogThatBeganLaterIsTheNewerOne() throws Exception {
         assertEquals(List.of("node1"), pairs("/ D; noop 200 / wait 100; D", "5 a; 1 b").filter(UnrelatedLogs::isOtherNewer)
@@ -62,6 +95,8 @@ class UnrelatedLogsTest {
         / D; wait 100; noop 9 / wait 100; D; noop 9                 | 3 a; 12 b  | WIPE 100..100 nodes=12 holders=3
         / D; noop 95 / wait 100; D                                  | 5 a; 123 b | WIPE 100..100 holders=5 settled
         / D / wait 100; D                                           | 5678 a; 123 b | WIPE holders=5678 settled copies=3
+        / D; noop 200 / wait 100; D; noop 200                       | 5 a cp=200:1; 123 b 3-210 cp=3:1 | SPLIT
+        / D / lead 1 + kraft 1 + voters 1 2; mv 21; noop 20         | 5 a; 12 b  | SPLIT
         / D; noop 95 / wait 100; D                                  | 3 a; 12 b  | SPLIT
         / D; controller 1 / wait 100; D; controller 1 port 9        | 5 a; 123 b | WIPE holders=5
         / D; noop 95 / wait 100; lead 1 + kraft 1 + voters 1; noop 9 | 23 a; 1 b | SPLIT nodes=1 copies=2
