@@ -1,10 +1,12 @@
 package kraftaudit.replay.lineage;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -14,12 +16,15 @@ import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.order.CopyOrder;
 
 /**
  * Finds a restore before the first start. No record contradicts another yet, but a majority of the voters were last seen without
- * committed records that other copies of them have.
+ * committed records that other copies have.
  */
 final class RestoredDisks {
+    /** A copy can have records that its voter had not synced yet. Even a slow disk needs less than this. */
+    private static final long SYNCED_WITHIN_MS = 10_000;
     private static final Comparator<CopyHistory> BY_END = Comparator.comparingLong(copy -> copy.held().endOffset());
 
     private final CaptureHistory history;
@@ -33,35 +38,57 @@ final class RestoredDisks {
     }
 
     static Optional<Break> of(CaptureHistory history) {
-        if (history.conflict() || !history.series().hasSeveralTimes()) {
+        if (history.conflict()) {
             return Optional.empty();
         }
         return history.main().flatMap(Branch::lastVoters).flatMap(voters -> new RestoredDisks(history).among(voters));
     }
 
     private Optional<Break> among(VoterSet voters) {
-        List<CopyHistory> restored = voters.voters().stream().flatMap(voter -> shortened(voter).stream()).toList();
+        List<CopyHistory> behind = lastSeen(voters, (last, own) -> isFarBehind(last));
+        List<CopyHistory> restored = behind.size() == voters.voters().size() ? behind : lastSeen(voters, this::hasLostCommitted);
         if (restored.size() < voters.majority()) {
             return Optional.empty();
         }
         CopyHistory longest = Collections.max(restored, BY_END);
         long seen = restored.stream().mapToLong(RestoredDisks::noted).reduce(lastWritten + 1, Math::max);
-        Break.Fork fork = new Break.Fork(longest.held().endOffset(), CopyDates.lastWritten(longest).orElse(-1), false);
+        Break.Fork fork = new Break.Fork(longest.held().endOffset(), written(longest), false);
         List<Integer> nodes = restored.stream().map(copy -> copy.id().nodeId().orElseThrow()).sorted().toList();
         return Optional.of(new Break(Break.Kind.RESTORE, Break.Doubt.NOT_STARTED, Break.Basis.CURRENT_COPIES, Interval.at(seen),
             Optional.of(fork), main.provenEnd(), nodes, List.of(),
             List.of(Collections.max(history.copies(), BY_END).id().name(), longest.id().name())));
     }
 
-    /** The last copy of a voter, if it is whole and yet has lost committed records. */
-    private Optional<CopyHistory> shortened(Voter voter) {
-        List<CopyHistory> own = history.series().of(voter.id()).stream().filter(copy -> Standings.isOf(voter, copy)).toList();
-        long committed = Math.min(main.exposedEnd(), own.stream().mapToLong(copy -> copy.held().endOffset()).max().orElse(0));
-        Optional<CopyHistory> lastNoted = own.stream().filter(copy -> noted(copy) > lastWritten)
-            .max(Comparator.comparingLong(RestoredDisks::noted).thenComparing(BY_END));
-        return Stream.concat(lastNoted.stream(), stoppedDisk(own).stream())
-            .filter(last -> !last.held().isEmpty() && last.held().endOffset() < committed && last.scan().readWholeLog())
-            .filter(last -> MissingRecords.torn(last).isEmpty() && !MissingRecords.of(last, List.of(last)).atEnd()).findFirst();
+    /** The last copy of each voter, if it is whole and yet too short. */
+    private List<CopyHistory> lastSeen(VoterSet voters, BiPredicate<CopyHistory, List<CopyHistory>> isShort) {
+        List<CopyHistory> found = new ArrayList<>();
+        for (Voter voter : voters.voters()) {
+            List<CopyHistory> own = history.series().of(voter.id()).stream().filter(copy -> Standings.isOf(voter, copy)).toList();
+            Optional<CopyHistory> lastNoted = own.stream().filter(copy -> noted(copy) > lastWritten)
+                .max(Comparator.comparingLong(RestoredDisks::noted).thenComparing(BY_END));
+            Stream.concat(lastNoted.stream(), stoppedDisk(own).stream())
+                .filter(last -> !last.held().isEmpty() && isShort.test(last, own) && last.scan().readWholeLog())
+                .filter(last -> MissingRecords.torn(last).isEmpty() && !MissingRecords.of(last, List.of(last)).atEnd())
+                .findFirst().ifPresent(found::add);
+        }
+        return found;
+    }
+
+    /** If only the copies of a majority prove the records, a power loss can explain the last few of them. */
+    private boolean hasLostCommitted(CopyHistory last, List<CopyHistory> own) {
+        CopyHistory longest = Collections.max(own, BY_END);
+        boolean wereSynced = written(longest) - written(last) > SYNCED_WITHIN_MS;
+        return last.held().endOffset() < Math.min(longest.held().endOffset(), wereSynced ? main.provenEnd() : main.exposedEnd());
+    }
+
+    /** A voter wrote whatever an observer has. So they cannot all lack more of it than a power loss takes. */
+    private boolean isFarBehind(CopyHistory last) {
+        return CopyDates.of(last).noted().isPresent() && last.held().endOffset() < main.held().endOffset()
+            && lastWritten - written(last) > CopyOrder.UNSYNCED_ON_BROKER.toMillis();
+    }
+
+    private static long written(CopyHistory copy) {
+        return CopyDates.lastWritten(copy).orElse(-1);
     }
 
     /**
@@ -71,7 +98,7 @@ final class RestoredDisks {
     private Optional<CopyHistory> stoppedDisk(List<CopyHistory> own) {
         List<CopyHistory> disks = own.stream().filter(CopyDates::isDisk).toList();
         boolean showPresent = history.options().stopped() && history.series().current().stream()
-            .anyMatch(copy -> CopyDates.isDisk(copy) && copy.held().endOffset() >= main.exposedEnd());
+            .anyMatch(copy -> CopyDates.isDisk(copy) && copy.held().endOffset() >= main.provenEnd());
         return disks.stream().filter(disk -> showPresent && disks.size() == 1 && CopyDates.of(disk).noted().isEmpty())
             .findFirst();
     }

@@ -53,8 +53,7 @@ class RestoredDisksTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         true  | 12 in=disks; 3 a in=disks                | RESTORE NOT_STARTED 19..19 fork=10 nodes=12
-        true  | 12 in=disks; 3 a 0-15 in=disks           | RESTORE NOT_STARTED
-        true  | 12 in=disks; 3 a 0-14 in=disks           | breaks=0
+        true  | 12 in=disks; 3 a 0-19 in=disks           | breaks=0
         false | 12 in=disks; 3 a in=disks                | breaks=0
         true  | 12 notes=free:10 in=disks; 3 a in=disks  | breaks=0
         true  | 12 in=day1; 123 a in=day2                | breaks=0
@@ -63,5 +62,19 @@ class RestoredDisksTest {
         Path copies = WrittenLineage.write(folder, "D / noop 10", "12 a cp=15:1 notes=held:20 followed=1 in=evidence; " + disks);
         SortedCopies sorted = WrittenLineage.sort(copies, new ReplayOptions(stopped, Optional.empty(), List.of()));
         WrittenLineage.assertFacts(expected, sorted.lineageOf(sorted.present().get(0), TextLogs.NONE));
+    }
+
+    /** Nothing but the copies shows a commit after offset 3. The log ends at second 59, and node 5 is an observer. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        123 notes=held:60 in=day1; 123 0-49 notes=free:70 in=day2 | RESTORE NOT_STARTED fork=49 kept=48 reached=60
+        123 notes=held:60 in=day1; 123 0-50 notes=free:70 in=day2 | breaks=0
+        5; 123 0-24 notes=free:70                                 | RESTORE NOT_STARTED fork=24 nodes=123
+        5; 123 0-25 notes=free:70                                 | breaks=0
+        5; 12 0-24 notes=free:70                                  | breaks=0
+        5; 123 0-24 notes=free:30                                 | breaks=0
+        """)
+    void aRestoreWithinAQuietEpochTakesMoreThanAPowerLossCan(String copies, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "D; noop 50", copies, ""));
     }
 }
