@@ -12,6 +12,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
@@ -39,6 +40,7 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.start.OffsetTable;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
@@ -49,6 +51,9 @@ import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.crash.AssumedRecovery;
 import kraftaudit.replay.crash.Choice;
 import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.lineage.UnrelatedLogs;
+import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.state.CheckpointCheck;
 
@@ -159,9 +164,13 @@ public final class Planner {
                 .filter(one -> one.withLog().checkpoint().id().endOffset() <= end).toList(), copy.id().name()));
         Analysis before = whole.analysis(cluster);
         GoneBrokers.check(before, request);
-        List<CopyHistory> disks = copies.stream().filter(CopyDates::isDisk).filter(one -> !Members.of(before).isImpostor(one))
-            .toList();
-        List<NewVoter> voters = new NewVoters(disks, before.nodes(), known, dynamic, request.newIds()).of(request.voters());
+        // A node that has the abandoned log now no longer has the disk that its earlier copies show.
+        List<Integer> moved = nodeIds(abandoned);
+        Predicate<CopyHistory> hasStayed = one -> !moved.contains(one.id().nodeId().orElse(-1));
+        List<CopyHistory> disks = Stream.concat(cluster.copies().stream().filter(hasStayed), abandoned.stream())
+            .filter(CopyDates::isDisk).filter(one -> !Members.of(before).isImpostor(one)).toList();
+        List<NodeCopy> unmoved = before.nodes().stream().filter(node -> !moved.contains(node.id())).toList();
+        List<NewVoter> voters = new NewVoters(disks, unmoved, known, dynamic, request.newIds()).of(request.voters());
         Loss loss = Losses.of(whole, cluster, recovery, copy, kept, state, !abandoned.isEmpty());
         Corrections corrections = Corrections.of(before, state.state(), source.openFrom().isPresent(), request.now());
         // Leader epochs on the disks can show that the metadata has gone back already.
@@ -188,7 +197,8 @@ public final class Planner {
         }
         Addition addition = addition(dynamic, dynamic && !wasDynamic, end + corrections.records().size(), SeenLimits.of(copies));
         Nodes nodes = Nodes.of(after);
-        boolean isNeeded = wentBack || !recovery.majorityHere() || dynamic != wasDynamic
+        boolean disksWentBack = before.lineage().doubt().filter(event -> event.doubt() == Break.Doubt.NOT_STARTED).isPresent();
+        boolean isNeeded = wentBack || disksWentBack || !recovery.majorityHere() || dynamic != wasDynamic
             || voters.stream().anyMatch(voter -> voter.moved() && !voter.fresh());
         List<Integer> unexamined = nodes.brokers().stream().filter(id -> !nodes.examined().contains(id))
             .filter(id -> !request.gone().contains(id))
@@ -200,7 +210,7 @@ public final class Planner {
             Preparation.topicNames(List.of(before, after)), Preparation.addresses(known, before.settings().values()),
             unexamined, isNeeded, RepairActions.isUntried(before), Nodes.model(after).cluster(), batch,
             OffsetTable.of(after, repairs.repair().rescues()), Preparation.segments(voters, copies),
-            cluster.series().current().stream().anyMatch(one -> !CopyDates.isDisk(one)));
+            cluster.series().current().stream().filter(hasStayed).anyMatch(one -> !CopyDates.isDisk(one)));
         boolean hasNoVoterDisk = recovery.present().stream().flatMap(voter -> Copies.of(cluster, voter).stream())
             .noneMatch(CopyDates::isDisk);
         return new RecoveryPlan(clusterId(), dynamic, source, addition,
@@ -213,11 +223,12 @@ public final class Planner {
                 end < ranked.endOffset() ? request.before() : OptionalLong.empty()), preparation);
     }
 
-    /** Copies of other nodes that have the same cluster id but another history. */
+    /** Copies with the same cluster id but another history, of other nodes or of nodes that were formatted again. */
     private List<CopyHistory> abandoned() {
-        return whole.clusters().stream().filter(other -> !Collections.disjoint(other.clusterIds(), cluster.clusterIds())
-            && Collections.disjoint(nodeIds(other.copies()), nodeIds(cluster.copies())))
-            .flatMap(other -> other.copies().stream()).filter(other -> other.id().nodeId().isPresent()).toList();
+        return whole.clusters().stream().flatMap(other -> UnrelatedLogs.of(cluster, other).stream())
+            .filter(logs -> Collections.disjoint(nodeIds(logs.other().copies()),
+                Ids.minus(nodeIds(cluster.copies()), logs.formattedSince())))
+            .flatMap(logs -> logs.other().copies().stream()).filter(other -> other.id().nodeId().isPresent()).toList();
     }
 
     private static List<Integer> nodeIds(List<CopyHistory> copies) {

@@ -55,18 +55,20 @@ public record UnrelatedLogs(CaptureHistory one, CaptureHistory other) {
      * history are earlier ones.
      */
     public static Set<Integer> departedFrom(CaptureHistory history, List<CaptureHistory> all) {
-        return all.stream().flatMap(other -> of(history, other).stream()).flatMap(logs -> logs.departed().stream())
-            .collect(Collectors.toSet());
+        return all.stream().flatMap(other -> of(history, other).stream()).filter(UnrelatedLogs::wentOn)
+            .flatMap(logs -> logs.formattedSince().stream()).collect(Collectors.toSet());
     }
 
-    private List<Integer> departed() {
+    private boolean wentOn() {
+        return haveRecords() && new LogPlaces(one).end() >= new LogPlaces(other).start();
+    }
+
+    /** The nodes whose copies with this log are from before the other one began, and that were later copied with that one. */
+    public List<Integer> formattedSince() {
         if (!haveRecords() || other.main().orElseThrow().held().startOffset() > 0) {
             return List.of();
         }
         long began = new LogPlaces(other).start();
-        if (new LogPlaces(one).end() < began) {
-            return List.of();
-        }
         CopyOrder order = new CopyOrder(Stream.concat(one.copies().stream(), other.copies().stream()).toList(), copy -> 0);
         List<Integer> nodes = new ArrayList<>();
         for (CopyHistory later : other.series().current()) {
