@@ -89,6 +89,9 @@ final class TwoSides {
 
     /** If they wrote at once, the nodes of the earlier side may only have joined the later one afterwards. */
     private boolean haveSameControllers() {
+        if (isInterlude()) {
+            return false;
+        }
         if (wroteAtOnce()) {
             boolean isCopiedTwice = earlier.logs().stream().anyMatch(one -> later.logs().stream()
                 .anyMatch(other -> one.copy().id().nodeId().equals(other.copy().id().nodeId())));
@@ -100,6 +103,15 @@ final class TwoSides {
         List<Integer> electors = resumedAt() == 0 ? List.of() : earlier.electorsAt(resumedAt());
         boolean electedApart = !electors.isEmpty() && Collections.disjoint(electors, goingOn);
         return !electedApart && leavesNoMajority(goingOn, earlier.furthest().voters());
+    }
+
+    /**
+     * Whether the later log stood still while the earlier side went its own way, and was then recovered. That is how a wipe or a
+     * restore is undone. The earlier side was a second log for a while, and no clone.
+     */
+    private boolean isInterlude() {
+        return isRecovery() && divergence.orElse(Long.MAX_VALUE) < resumedAt()
+            && kept.filter(span -> span.lastTimestamp() < firstOwn(earlier)).isPresent();
     }
 
     private static boolean leavesNoMajority(Set<Integer> taken, Set<Integer> voters) {
