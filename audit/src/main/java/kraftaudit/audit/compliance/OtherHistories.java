@@ -45,7 +45,9 @@ final class OtherHistories {
     private Stream<Ruling> strays() {
         boolean beginsAtZero = cluster.main().orElseThrow().held().epochAt(0).isPresent();
         List<Integer> brokers = beginsAtZero ? WipedMetadata.brokersShowing(analysis) : List.of();
-        return brokers.stream().map(broker -> Judgement.fail("The cluster had an earlier metadata log, which was wiped.", AUDIT)
+        return brokers.stream().map(broker -> Judgement.fail(WipedMetadata.wasRestored(analysis, broker)
+                ? "The metadata log went back, and lost topics that a broker still has."
+                : "The cluster had an earlier metadata log, which was wiped.", AUDIT)
             .shownBy("broker " + broker + " has partitions of topics that this log never had").during(Extent.ALWAYS));
     }
 

@@ -1,5 +1,6 @@
 package kraftaudit.audit.history;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Why;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.state.Origin;
 
 /**
@@ -46,7 +48,16 @@ public record WipedMetadata(List<Replica> held, List<Replica> unknown, Optional<
         return unknown.size() * 2 > held.size();
     }
 
-    /** Whether the controllers were formatted again. */
+    /** Whether the log that had those topics began like this one, so that it was restored instead of wiped. */
+    public static boolean wasRestored(Analysis analysis, int broker) {
+        List<String> own = analysis.cluster().series().of(broker).stream().map(copy -> copy.id().name()).toList();
+        return analysis.lineage().breaks().stream().reduce((earlier, later) -> later)
+            .map(last -> last.kind() == Break.Kind.RESTORE)
+            .orElseGet(() -> analysis.cluster().branches().stream()
+                .anyMatch(branch -> branch.forkOffset().orElse(0) > 0 && !Collections.disjoint(branch.holders(), own)));
+    }
+
+    /** Whether the controllers were formatted again, or {@link #wasRestored restored}. */
     public boolean isShown() {
         return areMostUnknown() && birth.isPresent();
     }

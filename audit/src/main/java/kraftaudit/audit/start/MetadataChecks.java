@@ -67,8 +67,9 @@ final class MetadataChecks {
         String cause = "the metadata does not have " + (unknown.size() == 1 ? "that topic id" : "those topic ids");
         Effect effect = coming ? Effect.ENDANGERS : Effect.AT_RISK;
         if (wipe.isShown()) {
-            cause = "the controller was formatted again (its log begins at " + TimeWords.second(birth.get().timestamp())
-                + "), so it does not know these topics";
+            String how = WipedMetadata.wasRestored(analysis, node.id()) ? "the metadata log went back to an earlier state"
+                : "the controller was formatted again (its log begins at " + TimeWords.second(birth.get().timestamp()) + ")";
+            cause = how + ", so it does not know these topics";
             effect = coming ? Effect.ENDANGERS : Effect.LOST;
         }
         // Folders of earlier topics with today's names do not mean that the metadata is lost.
