@@ -17,15 +17,20 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.lineage.BreakIncidents;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.nodes.ClusterEnd;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.NodeEnd;
 
 /** Reports each break as one finding. Where current copies are on both sides, the rules about those copies give the advice. */
 public final class BreakFindings {
     private static final String SUBJECT = "the metadata log";
+    /** The first leader after a restore fences a broker that has not followed it within this time. */
+    private static final long FENCED_WITHIN_MS = 60_000;
 
     private BreakFindings() {
     }
@@ -79,9 +84,14 @@ public final class BreakFindings {
         if (event.doubt() == Break.Doubt.NOT_STARTED) {
             return assessment.as(Assessment.Role.CAUSE_OF_ALL)
                 .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that you copied."))
-                .needs(Action.of(Action.Type.CHECK, "Look for a disk or a backup whose metadata log goes further, and repeat the "
-                    + "audit with it. If you mean to go back and accept that loss, audit new copies of all nodes by "
-                    + "themselves."));
+                .needs(Action.of(Action.Type.CHECK, "If you ran `collect` on an old copy or a backup, repeat the audit without "
+                    + "that archive. Otherwise, choose the log to go on with. This command compares the copies, and "
+                    + "`kraft-audit recover --from=COPY --plan` shows the steps and the loss for each.").tool("compare", ""));
+        }
+        List<Integer> unseen = brokersDownSince(event, analysis);
+        if (assessment.urgency() == Urgency.LOST && !unseen.isEmpty()) {
+            assessment = assessment.needs(Action.of(Action.Type.HOLD, unseen, "Do not start Kafka before you have repeated the "
+                + "audit with the node's log directories. They can hold the lost metadata, and the messages of lost topics."));
         }
         if (!event.isCertain() || hidesPresent || !event.during().hasEnd()) {
             Action.Type type = assessment.urgency() == Urgency.UNCERTAIN ? Action.Type.FOLLOW_UP : Action.Type.CHECK;
@@ -106,6 +116,15 @@ public final class BreakFindings {
     public static String stillHeld(Break event) {
         return "The earlier log is still on " + Names.nodes("node", event.holders()) + ". Do not start such a node before you "
             + "have copied it, because Kafka can discard those records.";
+    }
+
+    /** The brokers that went down with a restore or a wipe, and whose partitions were not examined. */
+    private static List<Integer> brokersDownSince(Break event, Analysis analysis) {
+        Nodes nodes = Nodes.of(analysis);
+        return ClusterEnd.of(analysis).nodes().stream()
+            .filter(node -> node.state() != NodeEnd.State.UP && node.since() <= event.time() + FENCED_WITHIN_MS).map(NodeEnd::id)
+            .filter(id -> event.kind().isSuccession() && nodes.brokers().contains(id) && !nodes.examined().contains(id))
+            .filter(id -> nodes.liveness(id).mayBeDown()).toList();
     }
 
     private static Urgency urgency(Break event, Analysis analysis, boolean hidesPresent) {
