@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UnfinishedBreaksTest {
     private static final String RESTORE = "restore-before-start";
     private static final String STANDALONE = "standalone-beside-earlier";
+    private static final String QUIET = "restore-in-quiet-epoch";
+    private static final String RECOVERED = "wipe-then-recovery";
     private static final String FOLLOWS = "wipe-broker-follows";
 
     private static Ran run(String command, String capture, String folders) {
@@ -108,5 +114,52 @@ class UnfinishedBreaksTest {
         assertSays("Recover from the OLD log, not this one", run("audit", FOLLOWS, folders));
         assertEquals(List.of("_IQSWRdlQCmMk5FuIUBHAw"), run("describe --format csv", FOLLOWS, folders).csv().stream()
             .filter(row -> row.get("role").equalsIgnoreCase("leader")).map(row -> row.get("directory_id")).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"before restored", "restored", "collected"})
+    void nothingIsStartedThatWouldLoseWhatOnlyABrokerHas(String folders) throws Exception {
+        List<String> steps = steps(run("audit --format json", QUIET, folders));
+        assertTrue(steps.get(0).startsWith("HOLD") && steps.stream().noneMatch(one -> one.startsWith("START")), steps::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"audit, after", "check, after", "audit, before after"})
+    void theTopicsThatARestoreLostDoNotMakeItAWipe(String command, String folders) {
+        Ran ran = run(command, QUIET, folders);
+        assertSays("The metadata log went back", ran);
+        assertFalse(ran.flat().matches(".*(wiped|formatted again).*"), ran.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node8, wiped", "node8@wiped, before wiped", "node8, wiped collected", "node1@before/node1/data, before wiped"})
+    void aRecoveryExpectsTheDisksAsTheWipeLeftThem(String source, String folders, @TempDir Path output) throws Exception {
+        Path plan = output.resolve("plan");
+        Ran ran = run("recover --voters 1,2,3 --accept-loss --from=" + source + " --output " + plan, RECOVERED, folders);
+        assertEquals(0, ran.code(), ran.err());
+        String text = Files.readString(plan.resolve("PLAN.md"));
+        assertTrue(text.contains("STOP THE CONTROLLERS NOW") && !text.contains("expects a new, empty"), text);
+        assertEquals(directoryId(Path.of(CollectedBesideDisksTest.history(RECOVERED + "/wiped/node1/data"))),
+            directoryId(plan.resolve("node1")));
+    }
+
+    @Test
+    void restoredDisksNeedARecoveryToKeepWhatTheBrokerHas() {
+        Ran ran = run("recover --from=node9 --voters 1,2,3 --plan", QUIET, "restored");
+        assertSays("They start from the log of node9", ran);
+        assertFalse(ran.out().contains("NEEDS NO RECOVERY"), ran.out());
+    }
+
+    private static String directoryId(Path disk) throws IOException {
+        return Files.readAllLines(disk.resolve("meta.properties")).stream().filter(line -> line.startsWith("directory.id"))
+            .findFirst().orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"wiped recovered", "before wiped collected recovered"})
+    void theLogOfAWipeIsOverAfterTheRecovery(String folders) {
+        assertSays("LeaderId: 1 LeaderEpoch: 1002", run("describe", RECOVERED, folders));
+        assertTrue(run("audit", RECOVERED, folders).out().startsWith("OVER"));
+        assertTrue(run("check --since 07:24:45", RECOVERED, folders).out().startsWith("PASS"));
     }
 }
