@@ -18,6 +18,7 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.order.CopyOrder;
 
 /**
  * Completes the voters that the operator asked for: the directory id has to be the one in the node's meta.properties, or the
@@ -35,7 +36,8 @@ final class NewVoters {
 
     NewVoters(List<CopyHistory> copies, List<NodeCopy> nodes, Known known, boolean dynamic, Supplier<DirectoryId> newIds) {
         this.nodes = nodes;
-        this.copies = copies;
+        CopyOrder order = new CopyOrder(copies, copy -> 0);
+        this.copies = copies.stream().filter(copy -> !order.isEarlier(copy.id().name())).toList();
         this.known = known;
         this.dynamic = dynamic;
         this.newIds = newIds;
@@ -88,7 +90,7 @@ final class NewVoters {
             .orElse(known.controllers().getOrDefault(id, List.of()));
     }
 
-    /** The node's own copy. If there are several: the one that was the voter, then the one that goes furthest. */
+    /** The node's latest copy. If there are several: the one that was the voter, then the one that goes furthest. */
     private Optional<CopyHistory> copy(int id, Optional<Voter> before) {
         return copies.stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(id)))
             .max(Comparator

@@ -150,6 +150,15 @@ class UnfinishedBreaksTest {
         assertFalse(ran.out().contains("NEEDS NO RECOVERY"), ran.out());
     }
 
+    @Test
+    void aRecoveryExpectsTheRestoredDisksAndNotTheLongerOnesBeforeThem(@TempDir Path output) throws IOException {
+        run("recover --from=node9@restored --voters 1,2,3 --output " + output.resolve("plan"), QUIET, "before restored");
+        String segment = "00000000000000000000.log";
+        Path log = Path.of(CollectedBesideDisksTest.history(QUIET + "/restored/node1/data/__cluster_metadata-0"));
+        String script = Files.readString(output.resolve("plan/fix.sh"));
+        assertTrue(script.contains("must_have_segments " + segment + ":" + Files.size(log.resolve(segment))), script);
+    }
+
     private static String directoryId(Path disk) throws IOException {
         return Files.readAllLines(disk.resolve("meta.properties")).stream().filter(line -> line.startsWith("directory.id"))
             .findFirst().orElseThrow();
