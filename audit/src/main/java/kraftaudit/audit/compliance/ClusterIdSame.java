@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
@@ -12,6 +13,7 @@ import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.ClusterIdSentences;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.identity.FileReading;
@@ -23,10 +25,10 @@ import kraftaudit.replay.copy.CopyId;
 final class ClusterIdSame implements PeriodControl {
     private final Map<String, List<CopyId>> byId = new TreeMap<>();
     private final List<Ruling> unreadable = new ArrayList<>();
-    private final boolean hasSeveralClusters;
+    private final Optional<Judgement> failure;
 
     ClusterIdSame(AuditReport capture, FileExtents files) {
-        hasSeveralClusters = capture.clusters().size() > 1;
+        failure = failure(capture);
         for (ClusterReport report : capture.clusters()) {
             CaptureHistory cluster = report.cluster();
             Map<CopyId, DirectoryScan> directories = new LinkedHashMap<>();
@@ -40,6 +42,17 @@ final class ClusterIdSame implements PeriodControl {
                 }
             });
         }
+    }
+
+    /** Empty if the copies have at most one id. */
+    static Optional<Judgement> failure(AuditReport capture) {
+        List<CopyId> all = capture.clusters().stream().flatMap(report -> ClusterIdWords.directories(report.cluster())).toList();
+        if (all.stream().flatMap(copy -> copy.clusterId().stream()).distinct().count() < 2) {
+            return Optional.empty();
+        }
+        NextStep step = capture.clusters().size() == 1 ? RuleControls.AUDIT : NextStep.of("If these are separate clusters, put "
+            + "each into a folder of its own and check them with --each. Otherwise, run `kraft-audit audit` on these copies.");
+        return Optional.of(Judgement.fail(English.sentences(List.of(ClusterIdSentences.differentIds(all.stream()))) + ".", step));
     }
 
     /** Under KIP-1262, a node that does not vote can have a valid meta.properties without the id. */
@@ -62,11 +75,8 @@ final class ClusterIdSame implements PeriodControl {
     public Ruling judge(QuorumRow stretch, HistoryCoverage period) {
         List<Source> evidence = byId.entrySet().stream().map(same -> new Source(same.getKey() + " in the meta.properties",
             same.getValue().stream().map(CopyId::name).toList())).toList();
-        if (byId.size() > 1) {
-            NextStep step = hasSeveralClusters ? NextStep.of("If these are separate clusters, put each into a folder of its own "
-                + "and check them with --each. Otherwise, run `kraft-audit audit` on these copies.") : RuleControls.AUDIT;
-            String ids = ClusterIdSentences.differentIds(byId.values().stream().flatMap(List::stream));
-            return Judgement.fail(English.sentences(List.of(ids)) + ".", step).shownBy(evidence).during(Extent.ALWAYS);
+        if (failure.isPresent()) {
+            return failure.get().shownBy(evidence).during(Extent.ALWAYS);
         }
         if (byId.isEmpty()) {
             return (unreadable.isEmpty() ? withoutId("any copy") : unreadable.get(0).judgement()).during(Extent.ALWAYS);

@@ -59,11 +59,10 @@ final class RuleControls {
             .filter(finding -> fails(finding) || ifIrregular(finding.rule()) == IfIrregular.INCOMPLETE)
             .filter(finding -> !OpenChanges.isAboutLists(finding, report.cluster()))
             .filter(finding -> !FilesIntact.isAboutEnd(finding, report.cluster()))
-            // ClusterIdSame compares the same files.
-            .filter(finding -> !RuleId.M16.is(finding.ruleId()))
             // BreakRulings knows when each break happened.
             .filter(finding -> !BreakFindings.isAboutBreak(finding))
             .map(finding -> ClusterIdSentences.problemOf(finding, report).map(ClusterIdRecorded::judgement)
+                .or(() -> RuleId.M16.is(finding.ruleId()) ? ClusterIdSame.failure(capture) : Optional.empty())
                 .orElseGet(() -> judgement(finding)).shownBy(evidence(finding)).during(extent(finding, report, extents)));
         Stream<Ruling> defects = Stream.concat(report.outcomes().stream(), capture.shared().stream())
             .filter(one -> belongs.test(one.rule()) && one.outcome() instanceof Outcome.Undecided open && open.defect())

@@ -85,7 +85,7 @@ public final class ClusterIdWords {
         return (all == 2 ? "both" : "all " + all) + " nodes have the same id";
     }
 
-    private static Stream<CopyId> directories(CaptureHistory cluster) {
+    public static Stream<CopyId> directories(CaptureHistory cluster) {
         return Stream.concat(cluster.copies().stream().map(CopyHistory::id),
             cluster.others().stream().map(CaptureHistory.OtherDirectory::id));
     }
