@@ -19,6 +19,7 @@ final class Cluster {
     Truth truth = new Truth();
     /** How far all clocks have been moved. */
     long clockShift;
+    boolean wasRestored;
     final List<Node> nodes = new ArrayList<>();
     final List<Message.InFlight> network = new ArrayList<>();
     /** The static configuration. */

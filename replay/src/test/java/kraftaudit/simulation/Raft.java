@@ -351,6 +351,11 @@ final class Raft {
             cluster.truth.breaks(cluster.step + ": " + node + " would truncate to " + end);
             return;
         }
+        // After a restore, two leaders can have written different batches in one epoch.
+        if (cluster.wasRestored && node.log.batchAt(end).filter(batch -> batch.base < end).isPresent()) {
+            cluster.truth.breaks(cluster.step + ": " + node + " would truncate inside a batch, at " + end);
+            return;
+        }
         node.log.truncate(end);
         cluster.count("logs truncated");
         cluster.tell(node.name() + " truncates to " + end);

@@ -112,6 +112,7 @@ public final class SimulatedPast {
             cluster.nodes.replaceAll(node -> node.id == disk.id && chosen.test(node.id) ? diskOf(disk) : node);
         }
         cluster.truth = new Truth();
+        cluster.wasRestored = true;
         cluster.clockShift += 3000;
         cluster.nodes.forEach(disks::restart);
     }
