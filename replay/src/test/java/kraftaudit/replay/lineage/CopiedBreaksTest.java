@@ -71,6 +71,7 @@ class CopiedBreaksTest {
         S / noop 10 / wait 100; lead 2; noop                    | RESTORE nodes=123
         D / lead 2; noop 9 / wait 100; lead 3; noop 5           | RESTORE fork=10
         D / noop 10 / wait 100; epoch 9; noop; lead 2; noop     | RESTORE recovery=true
+        D / lead 2; noop / wait 100; epoch 9; noop; lead 2; noop | RESTORE recovery=true
         D / noop 10 / wait 3; lead 2; noop 20                   | CLONE UNORDERED_COPIES open
         D / noop 10 / wait 9; lead 2; noop 20                   | CLONE
         D / noop 10 / wait 3; lead 2; noop; wait 99; lead 3; noop | CLONE 13..
