@@ -25,8 +25,8 @@ class UnfinishedBreaksTest {
 
     private static Ran run(String command, String capture, String folders) {
         return Ran.run(Stream.concat(Stream.of(command.split(" ")),
-            Stream.of(folders.split(" ")).map(folder -> CollectedBesideDisksTest.history(capture + "/" + folder)))
-            .toArray(String[]::new));
+            Stream.of(folders.split(" ")).map(folder -> folder.contains("/") ? folder : capture + "/" + folder)
+                .map(CollectedBesideDisksTest::history)).toArray(String[]::new));
     }
 
     private static List<String> steps(Ran audit) throws Exception {
@@ -87,7 +87,7 @@ class UnfinishedBreaksTest {
 
     @Test
     void aHaltIsNotDatedAtTheNextStart() {
-        assertSays("Began 2027-01-02 06:47:36Z", run("incidents --details", STANDALONE, "repaired"));
+        assertSays("Began 2027-01-02 06:47:36Z", run("incidents --details", "standalone-repaired", "repaired"));
     }
 
     @ParameterizedTest
@@ -165,7 +165,7 @@ class UnfinishedBreaksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"wiped recovered", "before wiped collected recovered"})
+    @ValueSource(strings = {"wiped wipe-recovered/recovered", "before wiped collected wipe-recovered/recovered"})
     void theLogOfAWipeIsOverAfterTheRecovery(String folders) {
         assertSays("LeaderId: 1 LeaderEpoch: 1002", run("describe", RECOVERED, folders));
         assertTrue(run("audit", RECOVERED, folders).out().startsWith("OVER"));
