@@ -5,6 +5,7 @@ import static kraftaudit.audit.Severity.NOTE;
 import static kraftaudit.audit.Severity.VIOLATION;
 import static kraftaudit.audit.rules.RuleRows.rule;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,6 +36,7 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.reader.batch.Sorted;
+import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
@@ -48,6 +50,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Standings;
+import kraftaudit.replay.order.CopyDates;
 
 /** R04 to R08: how copies relate to each other and to the quorum. */
 final class CopyRules {
@@ -204,7 +207,8 @@ final class CopyRules {
         if (ahead.isPresent() && (allHere || recovery.majorityHere() && far)) {
             // However far they are apart, the voters may have been copied long before the observer, but not before their
             // first record.
-            boolean lost = allHere && (cluster.options().stopped() || far && end == 0);
+            boolean areOutdated = voters.stream().anyMatch(voter -> isOutdated(voter.copy(), cluster));
+            boolean lost = allHere && (cluster.options().stopped() && !areOutdated || far && end == 0);
             String has = "observer " + ahead.get().copy() + " holds epoch " + ahead.get().lastEpoch() + ", end offset "
                 + ahead.get().endOffset()
                 + ", the best of them has epoch " + highest + ", end offset " + end;
@@ -214,6 +218,13 @@ final class CopyRules {
                 lost ? "they lost their log: " + has : has + ": they were copied long before it, or lost the rest",
                 lost ? List.of() : LostBranches.observerAhead(input.analysis(cluster), ahead.get()));
         }
+    }
+
+    /** Whether the quorum elected a leader after {@code collect} had copied a node, which can have run again since. */
+    static boolean isOutdated(String copy, CaptureHistory cluster) {
+        long noted = CopyDates.of(cluster.copy(copy).orElseThrow()).noted().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
+        return cluster.main().stream().flatMap(main -> main.state().events().only(Event.LeaderChange.class))
+            .anyMatch(election -> election.at().timestamp() > noted);
     }
 
     private static void formattedAnew(Reformatted pair, Nodes nodes, Verdict verdict) {
@@ -301,7 +312,8 @@ final class CopyRules {
         long exposed = input.cluster().main().map(Branch::exposedEnd).orElse(0L);
         Set<String> lacking = recovery.ranking().stream()
             .filter(copy -> copy.lacksProven() > Math.max(0, recovery.provenEnd() - exposed))
-            .map(Recovery.Ranked::copy).filter(input.cluster().series()::isCurrent).collect(Collectors.toSet());
+            .map(Recovery.Ranked::copy).filter(input.cluster().series()::isCurrent)
+            .filter(name -> !isOutdated(name, input.cluster())).collect(Collectors.toSet());
         // The last of these records can have been committed by the voters of that time or by later ones.
         List<VoterSet> sets = new ArrayList<>(List.of(last));
         input.cluster().main().map(main -> main.state().voters()).ifPresent(voters -> {

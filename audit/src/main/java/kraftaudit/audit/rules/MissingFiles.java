@@ -148,7 +148,7 @@ public final class MissingFiles {
         // A node goes on after an earlier capture.
         boolean stopped = input.cluster().options().stopped() && input.cluster().series().isCurrent(copy.id().name());
         if (beyond.isEmpty()) {
-            if (stopped) {
+            if (stopped && !CopyRules.isOutdated(copy.id().name(), input.cluster())) {
                 ledLater(input.cluster(), copy).ifPresent(leader -> verdict.broken(Where.copy(copy.id().name()).atOffset(end),
                     Unread.LOG_END, "the records from " + end + " on", "the log ends at offset " + end + ", but node "
                     + leader.id() + " led epoch " + leader.epoch() + ": its disk was lost, or replaced by an older one"));
