@@ -1,6 +1,7 @@
 package kraftaudit.audit.compliance;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
@@ -8,6 +9,7 @@ import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.WipedMetadata;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.members.DuplicateControllers;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.quorum.Extent;
@@ -16,6 +18,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Interval;
@@ -63,6 +66,11 @@ final class OtherHistories {
     }
 
     private Ruling split(Split split) {
+        Optional<Break> succession = Split.succession(analysis);
+        if (succession.isPresent()) {
+            return Judgement.fail("The log from before " + BreakWords.name(succession.get()) + " is still on "
+                + Names.nodes("node", succession.get().holders()) + ".", AUDIT).during(extentOf(split.other().branch(), cluster));
+        }
         String where = split.other().branch().apart() ? ", and the copies do not show where they parted."
             : " from offset " + Names.number(split.offset()) + " on.";
         return Judgement.fail(split.sentence() + " Both sides committed different records" + where, AUDIT)

@@ -26,6 +26,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.BreakFindings;
@@ -58,9 +59,11 @@ final class BranchRules {
             String cause = input.cluster().branches().stream().flatMap(b -> MinorityLeader.all(b.state()).stream())
                 .filter(m -> m.at().event().at().offset() >= split.offset())
                 .findFirst().map(m -> "; the cause (E12): " + m.sentence()).orElse("");
+            String sides = Split.succession(input.analysis()).map(event -> "the logs before and after " + BreakWords.name(event))
+                .orElse("the quorum split: two quorums");
             verdict.broken(VIOLATION, fork(branch), "copies " + String.join(", ", branch.holders()),
                 "one committed record at each offset",
-                "the quorum split: two quorums committed different records from offset " + split.offset() + " on" + cause,
+                sides + " committed different records from offset " + split.offset() + " on" + cause,
                 List.of(LostBranches.split(input.analysis(), split)));
         }
     }

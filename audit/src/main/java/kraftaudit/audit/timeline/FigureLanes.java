@@ -112,13 +112,16 @@ final class FigureLanes {
     private void leaders(Controllers.Side side, Offsets offsets, String detail) {
         long fork = side.branch().forkOffset()
             .orElseGet(() -> Split.all(cluster).stream().mapToLong(Split::offset).min().orElse(Long.MAX_VALUE));
+        Optional<Break> succession = Split.succession(analysis);
+        boolean ledAtOnce = succession.isEmpty();
         Map<Item, Figure> bars = new LinkedHashMap<>();
         for (int i = 0; i < side.leaders().size(); i++) {
             Leadership period = unlessUndone(side.leaders().get(i));
             boolean isSplit = period.leader().isPresent() && offsets.after(period.until()) > fork;
             // Before the split, all sides had the same leaders.
             if (side.branch().isMain() || isSplit || !bars.isEmpty()) {
-                Figure figure = new LeaderFigure(period, i == side.leaders().size() - 1, isSplit);
+                boolean isLast = i == side.leaders().size() - 1 && (ledAtOnce || period.until() >= succession.get().time());
+                Figure figure = new LeaderFigure(period, isLast, isSplit && ledAtOnce);
                 bars.put(bar(figure, period.from(), period.until(), side.branch(), offsets), figure);
             }
         }

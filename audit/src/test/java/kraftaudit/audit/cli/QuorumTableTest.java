@@ -94,7 +94,8 @@ class QuorumTableTest {
     @Test
     void aRestoredControllerIsNoSecondQuorum() {
         String text = Ran.run("voters", "src/test/packed/controller-restored.tar.xz").out();
-        assertTrue(text.startsWith("The metadata log has split into two histories: node2 against node1."), text);
+        assertTrue(text.startsWith("Committed metadata was lost: at 2026-12-25 21:17:29Z, the log went back to offset 66"), text);
+        assertFalse(text.contains("has split") || text.contains("SPLIT"), text);
     }
 
     /** When all five nodes of this sample ran again, node 1 died. */

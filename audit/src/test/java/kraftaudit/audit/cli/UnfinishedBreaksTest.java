@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.replay.WrittenCopies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,12 +99,12 @@ class UnfinishedBreaksTest {
         wipe-broker-follows | before stopped
         """)
     void aWipeIsOneEventWhileABrokerHasTheOldLog(String capture, String folders) throws Exception {
-        for (String command : List.of("audit", "voters", "describe", "incidents")) {
+        for (String command : List.of("audit", "voters", "describe", "incidents", "check")) {
             String said = run(command, capture, folders).flat();
             assertTrue(said.contains("wipe"), said);
             assertFalse(said.matches(".*(has split|quorum split|SPLIT|Two unrelated).*"), said);
         }
-        assertFalse(run("timeline --format csv", capture, folders).out().contains("Incident: the quorum split"));
+        assertFalse(run("timeline --format csv", capture, folders).flat().matches(".*(quorum split|\\(split\\)).*"));
         assertEquals(1, run("audit --format json", capture, folders).json().path("diagnoses").valueStream()
             .filter(one -> one.path("summary").asText().contains("wiped")).count());
     }
@@ -170,5 +171,15 @@ class UnfinishedBreaksTest {
         assertSays("LeaderId: 1 LeaderEpoch: 1002", run("describe", RECOVERED, folders));
         assertTrue(run("audit", RECOVERED, folders).out().startsWith("OVER"));
         assertTrue(run("check --since 07:24:45", RECOVERED, folders).out().startsWith("PASS"));
+    }
+
+    /** The observer has an election from second 110. */
+    @ParameterizedTest
+    @CsvSource({"50, false", "200, true"})
+    void controllersThatWereCopiedAtAnEarlierShutdownHaveLostNothing(int copied, boolean isLost, @TempDir Path folder) {
+        WrittenCopies.write(folder, "lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6 / wait 100; lead 2; noop 9",
+            "5 a notes=free:200; 123 notes=free:" + copied);
+        Ran ran = Ran.run("audit", "--stopped", folder.toString());
+        assertEquals(isLost, ran.flat().matches(".*(have lost metadata|went back to|records are missing|F14).*"), ran.out());
     }
 }
