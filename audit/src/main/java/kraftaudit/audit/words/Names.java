@@ -93,6 +93,6 @@ public final class Names {
 
     /** What follows the word "cluster". The id is that of meta.properties, and is empty if none could be read. */
     public static String clusterId(String id) {
-        return id.isEmpty() ? "without a readable cluster.id" : id;
+        return id.isEmpty() ? "(no cluster.id)" : id;
     }
 }

@@ -68,7 +68,7 @@ class ClusterIdSentencesTest {
         for (String command : List.of("audit", "voters", "check")) {
             assertSays("a record with the id kRaftAuditSampleClust0 may be the cluster id record", command, copies);
         }
-        assertSays("Cluster without a readable cluster.id", "audit", copies);
+        assertSays("Cluster (no cluster.id)", "audit", copies);
     }
 
     @Test
