@@ -75,6 +75,20 @@ class FatalErrorsTest {
         for (int i = lines.size() - 1; i >= 0 && !START.matcher(lines.get(i)).find(); i--) {
             if ((places.isEmpty() ? FATAL : ERROR).matcher(lines.get(i)).find()) {
                 places.add(capture.relativize(log) + ":" + (i + 1));
+                places.addAll(collectedAs(capture, i, lines.get(i)));
+            }
+        }
+        return places;
+    }
+
+    /** A collected folder has the same line, with its timestamp, under another file name. The screen cites only one of them. */
+    private static List<String> collectedAs(Path capture, int index, String line) throws IOException {
+        List<String> places = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(capture)) {
+            for (Path copy : files.filter(file -> file.getFileName().toString().matches("server\\.log\\..*Z")).toList()) {
+                if (Files.readAllLines(copy, StandardCharsets.ISO_8859_1).indexOf(line) == index) {
+                    places.add(capture.relativize(copy) + ":" + (index + 1));
+                }
             }
         }
         return places;
