@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.incidents.ChosenIncidents;
@@ -28,6 +29,7 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.replay.access.Authorizer;
+import kraftaudit.replay.lineage.Break;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,6 +81,8 @@ final class IncidentsCommand extends CaptureCommand {
         if (accounts.size() > capture.clusters().size()) {
             // The newest generation begins with the break, which is the worst incident.
             Collections.reverse(accounts);
+            List<PeriodAccount> all = List.copyOf(accounts);
+            accounts.removeIf(account -> isListedWithItsGeneration(account.analysis(), all));
             periods = new PeriodTables(Generations.only(capture, accounts.stream().map(PeriodAccount::analysis).toList()),
                 accounts, Authorizer.UNKNOWN, output().csvRaw());
         }
@@ -109,5 +113,12 @@ final class IncidentsCommand extends CaptureCommand {
     private static Stream<Severity> severities(AuditReport audit, List<ChosenIncidents> shown) {
         return IntStream.range(0, shown.size()).mapToObj(i -> shown.get(i).worst(audit.clusters().get(i)))
             .flatMap(Optional::stream);
+    }
+
+    /** A broker that has kept the log from before a wipe is a history of its own, and also a part of the earlier generation. */
+    private static boolean isListedWithItsGeneration(Analysis history, List<PeriodAccount> all) {
+        Optional<Break> wipe = Generations.replacing(history);
+        return wipe.isPresent() && Generations.of(history).endedBy().isEmpty()
+            && all.stream().anyMatch(other -> Generations.of(other.analysis()).endedBy().equals(wipe));
     }
 }

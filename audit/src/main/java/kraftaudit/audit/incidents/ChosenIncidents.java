@@ -23,6 +23,7 @@ import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.lineage.BreakIncidents;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.audit.words.AbsenceWords;
@@ -59,7 +60,9 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
     }
 
     public static ChosenIncidents of(Analysis period, FaultFilter filter) {
-        List<Incident> incidents = period.incidents().stream().filter(filter::wants).map(Histories.of(period)::completed)
+        List<Incident> incidents = period.incidents().stream().filter(filter::wants)
+            .filter(incident -> incident.type() != Incident.Type.SPLIT || Split.succession(period).isEmpty())
+            .map(Histories.of(period)::completed)
             .toList();
         Map<Incident, List<String>> lostMajorities = new IdentityHashMap<>();
         incidents.forEach(incident -> MissedFetches.before(incident, period.whole())
