@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.replicas.MessageLoss;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.words.Names;
@@ -118,10 +119,9 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
 
     /** The incidents that reached this scope, worst first, without the routine. */
     public List<Incident> incidents() {
-        if (scope.isAll()) {
-            return explorer.analysis().unplanned();
-        }
-        return impacts().stream().map(Impact::incident).filter(incident -> !incident.planned()).toList();
+        List<Incident> shown = scope.isAll() ? explorer.analysis().unplanned()
+            : impacts().stream().map(Impact::incident).filter(incident -> !incident.planned()).toList();
+        return shown.stream().filter(incident -> !Split.isSuccession(incident, explorer.analysis())).toList();
     }
 
     private String words(List<Episode> some) {

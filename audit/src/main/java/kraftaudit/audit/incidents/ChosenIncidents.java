@@ -61,7 +61,7 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     public static ChosenIncidents of(Analysis period, FaultFilter filter) {
         List<Incident> incidents = period.incidents().stream().filter(filter::wants)
-            .filter(incident -> incident.type() != Incident.Type.SPLIT || Split.succession(period).isEmpty())
+            .filter(incident -> !Split.isSuccession(incident, period))
             .map(Histories.of(period)::completed)
             .toList();
         Map<Incident, List<String>> lostMajorities = new IdentityHashMap<>();

@@ -16,6 +16,7 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 
 /**
@@ -51,6 +52,11 @@ public record Split(long offset, Side main, Side other) {
     public static Optional<Break> succession(Analysis analysis) {
         return Generations.unfinished(analysis)
             .filter(event -> analysis.lineage().doubt().equals(Optional.of(event)) && all(analysis.cluster()).size() == 1);
+    }
+
+    /** Whether an incident is only the {@link #succession}, which every view lists as a break instead. */
+    public static boolean isSuccession(Incident incident, Analysis analysis) {
+        return incident.type() == Incident.Type.SPLIT && succession(analysis).isPresent();
     }
 
     /** Empty unless the branch is proven beyond the offset at which it leaves the main one. */

@@ -194,7 +194,7 @@ final class FigureLanes {
     private void incidents() {
         Map<Item, Figure> bands = new LinkedHashMap<>();
         for (Incident incident : analysis.unplanned()) {
-            if (incident.type() == Incident.Type.SPLIT && Split.succession(analysis).isPresent()) {
+            if (Split.isSuccession(incident, analysis)) {
                 continue;
             }
             Figure figure = new IncidentFigure(incident);
