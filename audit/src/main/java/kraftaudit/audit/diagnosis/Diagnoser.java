@@ -127,7 +127,16 @@ public final class Diagnoser {
         }
         OpenCauses.step(followedUp, Nodes.of(cluster.analysis()))
             .map(step -> OpenCauses.isUnexplained(headline(all)) ? step : step.separately()).ifPresent(actions::add);
-        return actions;
+        return actions.stream().flatMap(action -> withoutRetired(action, cluster.analysis()).stream()).toList();
+    }
+
+    /** Nobody has to look for a cause on a controller that is gone. */
+    private static Optional<Action> withoutRetired(Action action, Analysis analysis) {
+        if (action.type() != Action.Type.FOLLOW_UP || action.nodes().isEmpty() || !action.commands().isEmpty()) {
+            return Optional.of(action);
+        }
+        List<Integer> left = action.nodes().stream().filter(node -> !analysis.absences().isRetired(node)).toList();
+        return left.isEmpty() ? Optional.empty() : Optional.of(action.on(left));
     }
 
     /** Lost messages can include the marker that ends a transaction, or the coordinator's record of it. */
