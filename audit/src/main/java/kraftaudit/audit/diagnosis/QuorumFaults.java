@@ -343,14 +343,23 @@ final class QuorumFaults {
                 Action.of(Type.CHECK, "See which records " + scene.nodeName() + " lacks. Then either recover from the copy that "
                     + "has them, or make those changes again.").tool("compare", "")).as(Urgency.LOST);
             case R07 -> new Fault("The controllers have lost metadata that " + scene.nodeName() + " still has.", "",
-                Action.of(Type.STOP, "Stop " + scene.votersName() + " now. If they elect a leader, the brokers discard their own "
-                    + "metadata."), Action.of(Type.CHECK, "See how much only " + scene.nodeName() + " has, and which part of it "
-                    + "is proven.").tool("compare", "")).as(Urgency.ACT_NOW);
+                keepVotersDown(scene), Action.of(Type.CHECK, "See how much only " + scene.nodeName() + " has, and which part of "
+                    + "it is proven.").tool("compare", "")).as(Urgency.ACT_NOW);
             case R08 -> new Fault("Committed records are missing from the controllers' files.",
                 "These voters could elect a leader that lacks the records.",
                 scene.holdAll(), Action.of(Type.CHECK, scene.voters(), "Look for a disk or a backup whose metadata log goes "
                     + "further, and repeat the audit with it.")).as(Urgency.ACT_NOW);
             default -> null;
         };
+    }
+
+    /** Voters that were stopped can only be running if these copies are out of date. */
+    private static Action keepVotersDown(Scene scene) {
+        String danger = "If they elect a leader, the brokers discard their own metadata.";
+        if (scene.cluster().filter(report -> report.cluster().options().stopped()).isEmpty()) {
+            return Action.of(Type.STOP, "Stop " + scene.votersName() + " now. " + danger);
+        }
+        return Action.of(Type.HOLD, "Do not start " + scene.votersName() + ". " + danger
+            + " If Kafka has run there since you copied these files, copy them again and repeat the audit.");
     }
 }
