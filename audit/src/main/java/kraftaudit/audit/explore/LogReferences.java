@@ -87,6 +87,8 @@ public final class LogReferences {
             return Optional.of("led epoch " + led.epoch() + " with the voters " + English.list(led.voters()));
         } else if (message instanceof RaftMessage.Aborted aborted) {
             return Optional.of("aborted adding controller " + aborted.voter());
+        } else if (message instanceof RaftMessage.Left left) {
+            return Optional.of("left epoch " + left.epoch() + " with high watermark " + left.highWatermark());
         } else if (message instanceof RaftMessage.WentBack back) {
             return Optional.of("saw node " + back.node() + " come back with a shorter log");
         }

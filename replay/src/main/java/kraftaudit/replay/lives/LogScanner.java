@@ -154,6 +154,7 @@ public final class LogScanner {
         run.loading.accept(text, from, stamp);
         RaftMessages.parse(text, from).ifPresent(said -> acceptRaft(run, said));
         RaftMessages.listedVoters(text, from).ifPresent(said -> acceptRaft(run, said));
+        RaftMessages.stateLeft(text, from).ifPresent(said -> acceptRaft(run, said));
         message = message == null ? null : inCampaign(run, message);
         if (stamp.hasOffset()) {
             run.noteOffset(stamp);

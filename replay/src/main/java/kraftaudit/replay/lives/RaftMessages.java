@@ -42,6 +42,8 @@ final class RaftMessages {
         " to ResignedState\\(localId=[0-9]+, epoch=([0-9]{1,9}), voters=\\[([0-9, ]+)\\].*? from Leader\\(");
     private static final Pattern FOLLOWER_STATE =
         Pattern.compile(" to FollowerState\\(.*? epoch=([0-9]{1,9}), .*?voters=\\[([0-9, ]+)\\]");
+    private static final Pattern LEFT = Pattern.compile(" from (Leader|FollowerState)\\(.*? epoch=([0-9]{1,9}), .*?"
+        + "highWatermark=Optional\\[LogOffsetMetadata\\(offset=" + NUMBER + ",");
     private static final Pattern LISTED_ID = Pattern.compile("(?:^|, )([0-9]{1,10})(?==ReplicaState|,|$)");
     private static final Pattern ABORTED = Pattern.compile("Aborting add voter operation for " + KEY + ".*? since (\\w+)");
     private static final Pattern WENT_BACK =
@@ -93,7 +95,7 @@ final class RaftMessages {
      * from the leader's state.
      */
     static Optional<RaftMessage> listedVoters(String entry, int from) {
-        if (!entry.startsWith("Completed transition to ", from) || !entry.startsWith("[RaftManager ")) {
+        if (!isTransition(entry, from)) {
             return Optional.empty();
         }
         try {
@@ -104,6 +106,19 @@ final class RaftMessages {
         } catch (NumberFormatException tooLarge) {
             return Optional.of(RaftMessage.Break.UNREADABLE);
         }
+    }
+
+    /** A transition also prints the state before it, which is the only place where Kafka logs an epoch's last high watermark. */
+    static Optional<RaftMessage> stateLeft(String entry, int from) {
+        if (!isTransition(entry, from)) {
+            return Optional.empty();
+        }
+        return LEFT.matcher(entry).results().findFirst().map(line -> new RaftMessage.Left(Integer.parseInt(line.group(2)),
+            line.group(1).equals("Leader"), Long.parseLong(line.group(3))));
+    }
+
+    private static boolean isTransition(String entry, int from) {
+        return entry.startsWith("Completed transition to ", from) && entry.startsWith("[RaftManager ");
     }
 
     private static List<Integer> ids(String list) {

@@ -26,6 +26,10 @@ public sealed interface RaftMessage {
     record Committed(long endOffset, int epoch) implements RaftMessage {
     }
 
+    /** It has stopped leading or following in an epoch. A follower can have this high watermark from an earlier epoch. */
+    record Left(int epoch, boolean led, long highWatermark) implements RaftMessage {
+    }
+
     /** It has begun to lead or to follow. */
     record Entered(int epoch, boolean leads) implements RaftMessage {
     }
