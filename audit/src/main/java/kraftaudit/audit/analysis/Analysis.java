@@ -165,7 +165,7 @@ public final class Analysis {
         after.recovery = Optional.of(assumed);
         after.lossAccepted = lossAccepted;
         after.walked = new Walked(Optional.of(assumed.state()), all.last(), all.coverage(), all.health(), all.journal(),
-            all.incidents(), all.checkpoints(), all.unreplayable(), all.failure(), all.acls());
+            all.incidents(), all.checkpoints(), all.unreplayable(), all.failure(), all.acls(), all.forks());
         after.derived.put(Replicas.class, new Replicas(cluster, nodes, after.topics(), all.journal().changes(), elections,
             assumed.wentBack()));
         return after;
@@ -328,6 +328,11 @@ public final class Analysis {
         return walked().journal();
     }
 
+    /** What people changed on any branch, from its fork on. Empty for one that shares no offset with the others. */
+    public Optional<Journal> journalOf(Branch branch) {
+        return branch.isMain() ? Optional.of(journal()) : Optional.ofNullable(walked().forks().get(branch));
+    }
+
     /** Which ACLs existed when on the main branch. */
     public AclHistory acls() {
         return walked().acls();
@@ -358,7 +363,7 @@ public final class Analysis {
         Analysis part = new Analysis(cluster, schemas, profile, progress, nodes, upgrade, this.all, logged, textLogs);
         part.scope = period;
         part.walked = new Walked(all.end(), all.last(), coverage, all.health(), journal, incidents, all.checkpoints(),
-            all.unreplayable(), all.failure(), all.acls());
+            all.unreplayable(), all.failure(), all.acls(), all.forks());
         return part;
     }
 

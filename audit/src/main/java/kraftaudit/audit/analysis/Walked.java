@@ -52,7 +52,7 @@ import kraftaudit.replay.state.Unreplayable;
 /** What one walk along each branch of a cluster has found. {@link Analysis} explains the parts. */
 record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health health, Journal journal,
     List<Incident> incidents, List<CheckpointCheck.Result> checkpoints, Map<Branch, List<Unreplayable>> unreplayable,
-    Optional<IOException> failure, AclHistory acls) {
+    Optional<IOException> failure, AclHistory acls, Map<Branch, Journal> forks) {
     /** @param elections follows the walk if the capture has partition folders */
     static Walked of(Analysis analysis, Elections elections, IntConsumer progress) {
         Optional<Branch> main = analysis.cluster().main();
@@ -66,7 +66,7 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
 
     private static Walked nothing(Coverage.Reason why, Optional<IOException> failure) {
         return new Walked(Optional.empty(), new Origin(-1, -1, -1, false), Coverage.none(why), Health.NONE, new Journal(0),
-            List.of(), List.of(), Map.of(), failure, new AclHistory(OptionalLong.empty()));
+            List.of(), List.of(), Map.of(), failure, new AclHistory(OptionalLong.empty()), Map.of());
     }
 
     /** For each broker whose release did not cap min ISR, the offset at which it registered with a later one. */
@@ -119,11 +119,12 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
             }
         }
         List<Episode> quorum = QuorumHealth.of(cluster, health, journal.changes(), forks, analysis.textLogs()).stream()
+            .filter(episode -> episode.type() != Episode.Type.SPLIT || analysis.lineage().behindConflict(cluster).isEmpty())
             .filter(episode -> analysis.lineage().breaks().stream().noneMatch(event -> isPartOf(event, episode))).toList();
         List<Incident> incidents = Incidents.of(cluster, health, quorum, made, result.last(), analysis.absences())
             .stream().map(incident -> withLostChanges(incident, forks.values())).toList();
         return new Walked(Optional.of(result.end()), result.last(), result.coverage().with(holes), health, journal,
-            incidents, List.copyOf(checkpoints), unreplayable, Optional.empty(), acls);
+            incidents, List.copyOf(checkpoints), unreplayable, Optional.empty(), acls, forks);
     }
 
     private static Incident withLostChanges(Incident incident, Collection<Journal> forks) {
@@ -157,8 +158,15 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
             .anyMatch(fork -> fork < checkpoint.id().endOffset());
     }
 
-    /** A restored log is silent from the backup on, although the quorum worked then, and all its controllers start again. */
+    /**
+     * A restored log is silent from the backup on, although the quorum worked then, and all its controllers start again. The
+     * changes that it undid look like a tail that was never committed.
+     */
     private static boolean isPartOf(Break event, Episode episode) {
+        if (episode.type() == Episode.Type.LOST_CHANGES) {
+            Origin first = episode.from();
+            return event.isCertain() && event.undid(first.offset(), first.timestamp()) && first.offset() < event.reached();
+        }
         if (event.kind() != Break.Kind.RESTORE || event.fork().orElseThrow().byRecovery()) {
             return false;
         }

@@ -42,19 +42,20 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
 
     /** The answer for a cluster. */
     public static CommittedVoters of(CaptureHistory history) {
-        return of(history, Recovering.recovery(history), false, record -> false);
+        return of(history, Recovering.recovery(history), false, record -> false, history.conflict());
     }
 
     /** With what the text logs and the other generations add. */
     static CommittedVoters of(Analysis analysis, Recovery recovery, boolean brief) {
         Predicate<Cause> isLost = written -> Reconfigurations.of(analysis).records().stream()
             .anyMatch(record -> record.appended().equals(written) && record.status() == Status.LOST);
-        return of(analysis.cluster(), recovery, brief, isLost).afterBreaks(analysis);
+        boolean isSplit = analysis.cluster().conflict() && analysis.lineage().behindConflict(analysis.cluster()).isEmpty();
+        return of(analysis.cluster(), recovery, brief, isLost, isSplit).afterBreaks(analysis);
     }
 
     /** The answer for the first line of a screen: one word for its certainty, and a time instead of an offset. */
     public static CommittedVoters brief(CaptureHistory history) {
-        return of(history, Recovering.recovery(history), true, record -> false);
+        return of(history, Recovering.recovery(history), true, record -> false, history.conflict());
     }
 
     /** Like {@link #brief}, and takes restores and wipes into account. */
@@ -95,7 +96,8 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
                 .flatMap(state -> state.currentVoters().stream()).sorted().toList());
     }
 
-    private static CommittedVoters of(CaptureHistory history, Recovery recovery, boolean brief, Predicate<Cause> isLost) {
+    private static CommittedVoters of(CaptureHistory history, Recovery recovery, boolean brief, Predicate<Cause> isLost,
+        boolean isSplit) {
         if (history.main().isEmpty()) {
             return new CommittedVoters(List.of(), "the files contain no metadata log or checkpoint");
         }
@@ -122,8 +124,9 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             .filter(set -> !set.ids().equals(voters.get().ids()))
             .map(set -> "; a change to " + English.list(List.copyOf(set.ids()))
                 + (last.flatMap(VoterSpan::record).filter(isLost).isPresent() ? " was lost" : " is undecided")).orElse("");
-        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, firstOfSame(main, span.get()), brief)
-            + sideOfSplit(history, firstOfSame(main, span.get())) + pending + settings
+        VoterSpan first = firstOfSame(main, span.get());
+        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, first, brief, isSplit)
+            + (isSplit ? sideOfSplit(history, first) : "") + pending + settings
             + (BeyondCopies.of(history, recovery).isPresent() ? ", but the end of the log is missing and may contain a change"
             : ""));
     }
@@ -132,7 +135,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
     private static String sideOfSplit(CaptureHistory history, VoterSpan span) {
         OptionalLong fork = history.branches().stream()
             .flatMapToLong(branch -> branch.forkOffset().stream().filter(offset -> offset < branch.provenEnd())).min();
-        if (!history.conflict() || fork.isEmpty() || span.record().isEmpty()) {
+        if (fork.isEmpty() || span.record().isEmpty()) {
             return "";
         }
         return span.from() <= fork.getAsLong() ? ", before the split" : ", on one side of the split";
@@ -151,7 +154,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         return first;
     }
 
-    private static String reason(CaptureHistory history, Branch main, VoterSpan span, boolean brief) {
+    private static String reason(CaptureHistory history, Branch main, VoterSpan span, boolean brief, boolean isSplit) {
         if (span.source() == VoterSource.STATIC) {
             boolean fromFiles = main.staticVoters().claim().filter(claim -> claim.source().equals(span.why())).isPresent()
                 && history.options().staticVoters().isEmpty();
@@ -162,7 +165,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
                 return brief ? "by the settings" : "a static quorum, according to the setting at the last start";
             }
             String source = fromFiles ? "as listed in quorum-state" : "known from " + span.why();
-            String certainty = history.provenEnd() > 0 && !history.conflict() ? "proven, " : "";
+            String certainty = history.provenEnd() > 0 && !isSplit ? "proven, " : "";
             return brief ? certainty + "static quorum" : "a static quorum, " + source;
         }
         Optional<Cause> record = span.record().filter(cause -> cause.kind() != Cause.Kind.ZERO_CHECKPOINT);

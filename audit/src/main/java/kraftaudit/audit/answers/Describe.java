@@ -59,6 +59,9 @@ public final class Describe {
         List<Description> answers = now(history);
         CommittedVoters voters = CommittedVoters.ofPresent(analysis);
         Optional<Break> replacing = Generations.replacing(analysis);
+        if (analysis.lineage().doubt().isEmpty() && analysis.lineage().behindConflict(history).isPresent()) {
+            return answers.subList(0, 1);
+        }
         if (analysis.lineage().doubt().or(() -> replacing).isEmpty() || answers.size() != 1) {
             return answers;
         }

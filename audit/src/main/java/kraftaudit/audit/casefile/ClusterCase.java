@@ -1,5 +1,6 @@
 package kraftaudit.audit.casefile;
 
+import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Compliance;
@@ -12,6 +13,11 @@ public record ClusterCase(ClusterReport report, ClusterVerdict verdict, AccessSu
     /** @param period empty for all of the log. Its offsets must include the whole of a gap in which it begins or ends */
     public static ClusterCase of(ClusterReport report, ClusterVerdict verdict, Optional<Period> period) {
         return new ClusterCase(report, verdict, AccessSummary.of(report.analysis(), period, verdict.history()));
+    }
+
+    /** The verdicts that count for the period. */
+    public static List<ClusterVerdict> counting(List<ClusterCase> clusters) {
+        return ClusterVerdict.counting(clusters.stream().map(ClusterCase::verdict).toList());
     }
 
     public QuorumTable table() {

@@ -40,7 +40,7 @@ public record Checked(Optional<String> capture, Decision decision, List<List<Str
     /** Never empty: a report without a cluster is INCOMPLETE. */
     public static List<Checked> all(AuditReport report, List<ClusterVerdict> verdicts) {
         return verdicts.isEmpty() ? List.of(unreadable(Unread.sentence(report.findings()).orElse("no log directory")))
-            : verdicts.stream().map(Checked::of).toList();
+            : ClusterVerdict.counting(verdicts).stream().map(Checked::of).toList();
     }
 
     public static Checked unreadable(String reason) {

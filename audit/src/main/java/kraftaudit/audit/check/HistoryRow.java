@@ -54,7 +54,7 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
     }
 
     private static HistoryRow ofBreak(Break event, int generation) {
-        Outcome outcome = event.kind().isSuccession() ? Outcome.LOST : Outcome.SPLIT;
+        Outcome outcome = event.cause().isSuccession() ? Outcome.LOST : Outcome.SPLIT;
         return new HistoryRow(Times.iso(event.time()), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
             Optional.empty(), BreakWords.clause(event), event.isCertain() ? outcome : Outcome.UNDECIDED, Optional.empty(),
             Optional.empty(), BreakWords.evidence(event), generation, Optional.of(BreakWords.label(event)));

@@ -181,7 +181,7 @@ final class CheckCommand extends CaptureCommand {
     private List<Checked> checked(CaptureInput capture, String prefix) throws WrongUsage, IOException, OutputRefused {
         period.refuseReversed(capture.clusters());
         AuditReport findings = ComplianceCheck.applyRules(capture);
-        List<ClusterVerdict> verdicts = ComplianceCheck.all(findings, request());
+        List<ClusterVerdict> verdicts = ClusterVerdict.counting(ComplianceCheck.all(findings, request()));
         List<Checked> clusters = Checked.all(findings, verdicts);
         if (folder.isPresent() && !verdicts.isEmpty()) {
             int code = lacksEveryLog(capture.clusters()) ? ExitCode.INPUT : exitCode(clusters);

@@ -2,7 +2,6 @@ package kraftaudit.audit.cli;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +10,6 @@ import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Severity;
-import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.incidents.ChosenIncidents;
@@ -20,7 +18,6 @@ import kraftaudit.audit.incidents.IncidentsCsv;
 import kraftaudit.audit.incidents.IncidentsDocument;
 import kraftaudit.audit.incidents.IncidentsDocument.ClusterIncidents;
 import kraftaudit.audit.incidents.IncidentsText;
-import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.report.Json;
@@ -29,7 +26,6 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.replay.access.Authorizer;
-import kraftaudit.replay.lineage.Break;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,19 +71,10 @@ final class IncidentsCommand extends CaptureCommand {
     int answer(CaptureInput capture) throws IOException {
         List<ChosenIncidents> clusters = new ArrayList<>();
         Page page = new Page(output().style());
-        PeriodTables periods = period.tables(capture, Authorizer.UNKNOWN, output().csvRaw()).acrossGenerations();
+        PeriodTables periods = period.tables(capture, Authorizer.UNKNOWN, output().csvRaw()).forIncidents();
         FaultFilter filter = wanted.filter();
-        List<PeriodAccount> accounts = new ArrayList<>(periods.accounts());
-        if (accounts.size() > capture.clusters().size()) {
-            // The newest generation begins with the break, which is the worst incident.
-            Collections.reverse(accounts);
-            List<PeriodAccount> all = List.copyOf(accounts);
-            accounts.removeIf(account -> isListedWithItsGeneration(account.analysis(), all));
-            periods = new PeriodTables(Generations.only(capture, accounts.stream().map(PeriodAccount::analysis).toList()),
-                accounts, Authorizer.UNKNOWN, output().csvRaw());
-        }
         CaptureInput narrowed = periods.narrowed();
-        for (PeriodAccount account : accounts) {
+        for (PeriodAccount account : periods.accounts()) {
             Period part = account.period();
             ChosenIncidents chosen = ChosenIncidents.of(account.narrowed().orThrow(), filter);
             List<String> outside = MissingLog.outside(chosen.cluster(), part.timeFrom(), part.timeTo());
@@ -113,12 +100,5 @@ final class IncidentsCommand extends CaptureCommand {
     private static Stream<Severity> severities(AuditReport audit, List<ChosenIncidents> shown) {
         return IntStream.range(0, shown.size()).mapToObj(i -> shown.get(i).worst(audit.clusters().get(i)))
             .flatMap(Optional::stream);
-    }
-
-    /** A broker that has kept the log from before a wipe is a history of its own, and also a part of the earlier generation. */
-    private static boolean isListedWithItsGeneration(Analysis history, List<PeriodAccount> all) {
-        Optional<Break> wipe = Generations.replacing(history);
-        return wipe.isPresent() && Generations.of(history).endedBy().isEmpty()
-            && all.stream().anyMatch(other -> Generations.of(other.analysis()).endedBy().equals(wipe));
     }
 }

@@ -63,15 +63,14 @@ final class BreakRulings {
             && (generation.cluster().conflict() || !generation.neighbours().isEmpty());
     }
 
-    /** A second log that began beside the cluster's own does not affect the time before that. Empty for any other break. */
+    /** Unrelated logs do not affect the time before the first of them began beside the cluster's own, or replaced it. */
     static Optional<Extent> ofSecondLog(Analysis analysis) {
-        List<Break> lasting = Generations.family(analysis).flatMap(one -> one.lineage().present().breaks().stream())
-            .filter(event -> event.basis() != Break.Basis.TEXT_LOG).toList();
-        if (lasting.size() != 1 || Generations.family(analysis).count() != 2) {
+        List<Break> departures = Generations.family(analysis).flatMap(one -> Generations.departure(one).stream()).toList();
+        if (departures.size() != Generations.family(analysis).count() - 1) {
             return Optional.empty();
         }
-        return Optional.of(lasting.get(0)).filter(event -> event.kind() == Break.Kind.SPLIT && event.isCertain())
-            .map(split -> new Extent(Long.MIN_VALUE, Long.MAX_VALUE, Interval.since(split.time())));
+        return departures.stream().map(event -> event.during().first()).min(Long::compare)
+            .map(first -> new Extent(Long.MIN_VALUE, Long.MAX_VALUE, Interval.since(first)));
     }
 
     private static Extent extent(Break event, Extents log) throws IOException {

@@ -10,10 +10,20 @@ import kraftaudit.audit.quorum.QuorumTable;
 /**
  * The verdict on one cluster, with the history behind it.
  *
- * @param history cut to the period
- * @param lostIds the ids of all lost changes, also outside the period
+ * @param history     cut to the period
+ * @param lostIds     the ids of all lost changes, also outside the period
+ * @param beginsLater whether this is a second log of a cluster that had only one during the period
  */
-public record ClusterVerdict(Decision decision, QuorumTable history, ComplianceRequest request, List<String> lostIds) {
+public record ClusterVerdict(Decision decision, QuorumTable history, ComplianceRequest request, List<String> lostIds,
+                             boolean beginsLater) {
+    /** Those that count for the verdict on the period. */
+    public static List<ClusterVerdict> counting(List<ClusterVerdict> all) {
+        return all.stream().allMatch(ClusterVerdict::beginsLater) ? all : all.stream().filter(one -> !one.beginsLater).toList();
+    }
+
+    ClusterVerdict beginningLater() {
+        return new ClusterVerdict(decision, history, request, lostIds, true);
+    }
     public Compliance compliance() {
         return decision.compliance();
     }

@@ -115,7 +115,11 @@ public final class ComplianceCheck {
             && analysis.lineage().parts().size() == 1;
         List<NextStep> periods = mayPassInPart ? new PassingPeriods(check, check.log, request).within(rulings) : List.of();
         Optional<String> caveat = check.changes.caveat(parts.get(parts.size() - 1).period());
-        return new VerdictWords(rulings, check.controls).verdict(WholeHistory.of(report, whole), request, caveat, periods);
+        ClusterVerdict verdict = new VerdictWords(rulings, check.controls)
+            .verdict(WholeHistory.of(report, whole), request, caveat, periods);
+        boolean beginsLater = Generations.departure(analysis).filter(event -> period.time().last() < event.during().first())
+            .isPresent();
+        return beginsLater ? verdict.beginningLater() : verdict;
     }
 
     Rulings decide(ComplianceRequest request) throws IOException {

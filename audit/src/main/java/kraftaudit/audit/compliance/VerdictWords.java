@@ -53,7 +53,8 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
             Stream.concat(steps.stream(), periods.stream()).map(NextStep::text).toList());
         Decision decision = new Decision(compliance, CoverageSentences.period(coverage), Collections.unmodifiableMap(folded),
             statements, steps, periods);
-        return new ClusterVerdict(decision, period, request, LostChanges.of(whole).map(LostChanges::id).distinct().toList());
+        return new ClusterVerdict(decision, period, request,
+            LostChanges.of(whole).map(LostChanges::id).distinct().toList(), false);
     }
 
     private static String datesTakenAsOffsets(ComplianceRequest request, CaptureHistory cluster) {

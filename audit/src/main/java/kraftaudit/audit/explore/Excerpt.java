@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.replicas.MessageLoss;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.words.Names;
@@ -119,9 +118,8 @@ public record Excerpt(Explorer explorer, Scope scope, Timeline timeline, List<Ep
 
     /** The incidents that reached this scope, worst first, without the routine. */
     public List<Incident> incidents() {
-        List<Incident> shown = scope.isAll() ? explorer.analysis().unplanned()
+        return scope.isAll() ? explorer.analysis().unplanned()
             : impacts().stream().map(Impact::incident).filter(incident -> !incident.planned()).toList();
-        return shown.stream().filter(incident -> !Split.isSuccession(incident, explorer.analysis())).toList();
     }
 
     private String words(List<Episode> some) {

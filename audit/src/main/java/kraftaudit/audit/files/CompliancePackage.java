@@ -211,7 +211,7 @@ public final class CompliancePackage {
         Map<String, String> outputs = new LinkedHashMap<>();
         outputs.put("report.txt", period.sections().stream().map(PeriodSection::text).collect(Collectors.joining())
             + AuditText.render(report, NextCommand.paths(List.of(), caseFile.options()), Style.PLAIN));
-        CheckDocument check = CheckDocument.of(clusters.stream().map(ClusterCase::verdict).map(Checked::of).toList());
+        CheckDocument check = CheckDocument.of(ClusterCase.counting(clusters).stream().map(Checked::of).toList());
         outputs.put("controls.csv", check.controlsCsv(csvRaw));
         outputs.put("quorum-history.csv", check.historyCsv(csvRaw));
         QuorumDocument quorum = QuorumDocument.of(clusters.stream().map(ClusterCase::table).toList(), AskedFor.ALL);
@@ -230,7 +230,7 @@ public final class CompliancePackage {
         outputs.put("coverage.csv", period.acrossGenerations().coverage());
         outputs.put("outcomes.csv", AuditCsv.render(report, csvRaw));
         outputs.put("findings.csv", AuditCsv.findings(report, csvRaw));
-        outputs.put("incidents.csv", IncidentsCsv.render(capture.analyses().stream()
+        outputs.put("incidents.csv", IncidentsCsv.render(period.forIncidents().narrowed().analyses().stream()
             .map(ChosenIncidents::of).toList(), csvRaw));
         if (!capture.textLogs().files().isEmpty()) {
             outputs.put("logs.csv", period.logs());

@@ -23,7 +23,6 @@ import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.lineage.BreakIncidents;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.nodes.Nodes;
-import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.audit.words.AbsenceWords;
@@ -61,7 +60,6 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     public static ChosenIncidents of(Analysis period, FaultFilter filter) {
         List<Incident> incidents = period.incidents().stream().filter(filter::wants)
-            .filter(incident -> !Split.isSuccession(incident, period))
             .map(Histories.of(period)::completed)
             .toList();
         Map<Incident, List<String>> lostMajorities = new IdentityHashMap<>();
@@ -95,13 +93,8 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         return Collections.unmodifiableMap(breaks);
     }
 
-    /** A node that still has the log from before a restore makes the copies look split. That is the same event. */
     boolean isToldAsBreak(Incident incident) {
-        if (incident.type() != Incident.Type.SPLIT) {
-            return breaks.keySet().stream().anyMatch(event -> BreakIncidents.isReturnFrom(event, incident));
-        }
-        return breaks.keySet().stream().anyMatch(event -> event.kind().isSuccession()
-            && (event.basis() == Break.Basis.CURRENT_COPIES || !event.holders().isEmpty()));
+        return breaks.keySet().stream().anyMatch(event -> BreakIncidents.isReturnFrom(event, incident));
     }
 
     private static long truncatedChanges(Analysis period) {

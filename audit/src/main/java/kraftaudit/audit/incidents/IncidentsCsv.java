@@ -61,7 +61,7 @@ public final class IncidentsCsv {
         for (Break event : cluster.breaks().keySet()) {
             long offset = event.fork().map(Break.Fork::offset).orElse(0L);
             boolean isOver = event.during().hasEnd();
-            cells.text(cluster.clusterId()).number(++rank).text(event.kind().name()).text("false").time(event.time())
+            cells.text(cluster.clusterId()).number(++rank).text(event.cause().name()).text("false").time(event.time())
                 .time(isOver ? event.during().last() : -1).number(offset)
                 .number(isOver ? OptionalLong.of(offset) : OptionalLong.empty())
                 .text((event.isCertain() ? Status.PROVEN : Status.UNPROVEN).name()).empty(1).number(0).number(0).number(0)

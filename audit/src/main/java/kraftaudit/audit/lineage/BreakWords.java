@@ -22,11 +22,12 @@ public final class BreakWords {
 
     /** For the outcome column of a table. */
     public static String label(Break event) {
-        String word = switch (event.kind()) {
+        String word = switch (event.cause()) {
             case RESTORE -> "RESTORED";
             case WIPE -> "WIPED";
-            case RESTORE_OR_WIPE -> "RESTORED or WIPED";
+            case RESTORE_OR_WIPE, INTERLUDE -> "RESTORED or WIPED";
             case SPLIT, CLONE -> "SPLIT";
+            case LEFTOVER -> "NEW SETUP";
         };
         return event.isCertain() && !mayBothBeInUse(event) ? word : "possibly " + word;
     }
@@ -38,13 +39,17 @@ public final class BreakWords {
 
     /** Such as {@code the restore at 2027-01-01 19:53:31Z}. */
     public static String name(Break event) {
-        String noun = switch (event.kind()) {
+        return "the " + (event.isCertain() && !mayBothBeInUse(event) ? "" : "possible ") + noun(event) + when(event);
+    }
+
+    private static String noun(Break event) {
+        return switch (event.cause()) {
             case RESTORE -> "restore";
             case WIPE -> "wipe";
-            case RESTORE_OR_WIPE -> "restore or wipe";
+            case RESTORE_OR_WIPE, INTERLUDE -> "restore or wipe";
             case SPLIT, CLONE -> "split";
+            case LEFTOVER -> "new setup";
         };
-        return "the " + (event.isCertain() && !mayBothBeInUse(event) ? "" : "possible ") + noun + when(event);
     }
 
     /** What happened, without its time. */
@@ -55,6 +60,8 @@ public final class BreakWords {
             case RESTORE_OR_WIPE -> "the log went back";
             case SPLIT -> controllers(event) + " led a second log" + end(event);
             case CLONE -> "two logs of the same controllers";
+            case INTERLUDE -> "another log was in use until the recovery";
+            case LEFTOVER -> "an unrelated log began at offset 0";
         };
     }
 
@@ -92,6 +99,10 @@ public final class BreakWords {
             case SPLIT -> controllers(event) + " led a second metadata log from " + TimeWords.second(event.time()) + end(event);
             case CLONE -> "the copies show two different metadata logs of " + controllers(event)
                 + ", as when a second cluster is started from a backup";
+            case INTERLUDE -> "after a " + noun(event) + when(event) + ", " + controllers(event)
+                + " used another metadata log, until a recovery brought back the earlier one";
+            case LEFTOVER -> "the metadata log in " + event.sources().get(0)
+                + " is left over from an earlier setup with the same cluster id";
         };
         if (!event.isCertain()) {
             return "unless a clock was set back, " + what;
@@ -116,7 +127,9 @@ public final class BreakWords {
     public static String which(Analysis generation) {
         Generation own = Generations.of(generation);
         if (own.isSideOfSplit()) {
-            return ", the second log of " + controllers(own.endedBy().orElseThrow());
+            Break event = own.endedBy().orElseThrow();
+            return event.kind() == Break.Kind.INTERLUDE ? ", between " + name(event) + " and the recovery"
+                : ", the second log of " + controllers(event);
         }
         return own.endedBy().map(end -> ", before " + name(end))
             .or(() -> Generations.beginningOf(generation).map(start -> ", since " + name(start))).orElse("");
@@ -128,6 +141,7 @@ public final class BreakWords {
         Stream<String> ended = own.endedBy().stream().map(end -> "This is the log from before " + name(end) + end.fork()
             .map(fork -> ", which undid everything from offset " + Names.number(fork.offset()) + " on.").orElse("."));
         Stream<String> uncopied = Generations.undoneWithoutCopy(generation, time).stream()
+            .filter(event -> event.holders().isEmpty())
             .map(event -> "No copy has the records that were lost in " + name(event) + ", so this answer leaves them out.");
         Stream<String> doubt = generation.lineage().doubt().filter(event -> own.endedBy().isEmpty()).stream()
             .map(event -> "Because of " + name(event) + ", the files do not show for certain which log is in use now.");
@@ -137,7 +151,8 @@ public final class BreakWords {
     /** For the commands that choose a log to recover from, and leave out the earlier generations. */
     public static List<String> leftOut(CaptureInput capture) {
         return capture.analyses().stream().flatMap(present -> present.lineage().earlier().stream())
-            .flatMap(earlier -> earlier.endedBy().stream()).map(end -> "This leaves out the log that ended with " + name(end)
+            .flatMap(earlier -> earlier.endedBy().stream()).map(end -> "This leaves out the log that "
+                + (end.kind() == Break.Kind.INTERLUDE ? "began" : "ended") + " with " + name(end)
                 + ". To go back to it, use `recover --from=" + Quote.shell(end.sources().get(0)) + "`.").toList();
     }
 

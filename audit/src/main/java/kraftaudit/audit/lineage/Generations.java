@@ -11,6 +11,7 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
+import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.lineage.UnrelatedLogs;
@@ -124,19 +125,36 @@ public final class Generations {
     }
 
     /**
-     * The restore or wipe after which a node still has the earlier log, so that the copies look like two quorums. Only one of the
-     * histories with a cluster id lists the breaks between them.
+     * The restore or wipe after which only the nodes of this history have kept the earlier log. The history that is in use lists
+     * all breaks of its cluster id.
      */
-    public static Optional<Break> unfinished(Analysis analysis) {
-        return family(analysis).flatMap(one -> one.lineage().breaks().stream())
-            .filter(event -> event.kind().isSuccession() && event.isCertain() && !event.holders().isEmpty())
-            .filter(event -> event.basis() != Break.Basis.UNORDERED_COPIES).reduce((earlier, later) -> later);
+    public static Optional<Break> replacing(Analysis analysis) {
+        return family(analysis).flatMap(one -> one.lineage().breaks().stream()).filter(Break::isUnfinished)
+            .filter(event -> !analysis.lineage().breaks().contains(event) && event.basis() != Break.Basis.TEXT_LOG)
+            .filter(event -> analysis.cluster().copy(event.sources().get(1)).isEmpty()
+                && event.holders().stream().anyMatch(node -> !analysis.cluster().series().of(node).isEmpty()))
+            .reduce((earlier, later) -> later);
     }
 
-    /** The {@link #unfinished} break, if only the nodes that still have the earlier log belong to this history. */
-    public static Optional<Break> replacing(Analysis analysis) {
-        return unfinished(analysis).filter(event -> analysis.cluster().copy(event.sources().get(1)).isEmpty()
-            && event.holders().stream().anyMatch(node -> !analysis.cluster().series().of(node).isEmpty()));
+    /** Whether a history is only a node that has kept the log of an earlier generation, which has that copy too. */
+    public static boolean repeatsEarlier(Analysis analysis) {
+        return replacing(analysis).filter(event -> event.basis() == Break.Basis.EARLIER_COPIES).isPresent();
+    }
+
+    /**
+     * The break with which a history became a second one: its controllers began it beside the cluster's log, or it
+     * {@link #repeatsEarlier}. The history in use answers for all the time before that.
+     */
+    public static Optional<Break> departure(Analysis analysis) {
+        if (repeatsEarlier(analysis)) {
+            return replacing(analysis);
+        }
+        // A node that went on with the cluster's log has older records at higher offsets.
+        long first = analysis.cluster().copies().stream().flatMap(copy -> copy.epochs().stream())
+            .min(Comparator.comparingLong(EpochSpan::startOffset)).map(EpochSpan::firstTimestamp).orElse(-1L);
+        return family(analysis).flatMap(one -> one.lineage().present().breaks().stream())
+            .filter(event -> event.kind() == Break.Kind.SPLIT && event.isCertain() && event.time() <= first)
+            .filter(event -> event.sources().stream().anyMatch(name -> analysis.cluster().copy(name).isPresent())).findFirst();
     }
 
     /** A history, and the unrelated ones with its cluster id. */

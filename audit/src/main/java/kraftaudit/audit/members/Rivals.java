@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.replay.state.Origin;
 
 /**
@@ -16,8 +17,7 @@ import kraftaudit.replay.state.Origin;
  */
 record Rivals(Analysis kept, List<Analysis> foreign) {
     static Rivals of(Analysis analysis) {
-        List<Analysis> all = Stream.concat(Stream.of(analysis), analysis.neighbours().stream()
-            .filter(other -> !Collections.disjoint(other.cluster().clusterIds(), analysis.cluster().clusterIds()))).toList();
+        List<Analysis> all = Generations.family(analysis).toList();
         Rivals alone = new Rivals(analysis, List.of());
         if (all.size() == 1) {
             return alone;

@@ -38,6 +38,7 @@ public final class NodeTable {
     private final boolean isLeaderless;
     private final boolean hasIdleLeaders;
     private final boolean isSeenRunning;
+    private final boolean hasEarlierLog;
     private final long endTime;
     private final Membership membership;
 
@@ -77,6 +78,7 @@ public final class NodeTable {
         isLeaderless = !end.mayHaveLeader();
         hasIdleLeaders = QuorumEnd.of(analysis) == QuorumEnd.IDLE_LEADERS;
         isSeenRunning = Histories.of(analysis).isAnySeenRunning();
+        hasEarlierLog = analysis.lineage().behindConflict(analysis.cluster()).isPresent();
         endTime = analysis.last().timestamp();
         this.membership = membership;
     }
@@ -164,7 +166,7 @@ public final class NodeTable {
             return Optional.empty();
         }
         if (voters.stream().anyMatch(voter -> voter.vote() == NodeEnd.Vote.OTHER_SIDE)) {
-            return Optional.of("split");
+            return Optional.of(hasEarlierLog ? "divided between the earlier log and the later one" : "split");
         }
         if (isLeaderless) {
             boolean perhaps = hasIdleLeaders || voters.stream().anyMatch(voter -> voter.state() == NodeEnd.State.PERHAPS_DOWN);

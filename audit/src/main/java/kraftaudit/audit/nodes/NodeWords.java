@@ -62,7 +62,7 @@ public final class NodeWords {
             case NO_LEADER -> "without a leader";
             case STUCK -> "running, but the metadata log does not grow";
             case OTHER_DISK -> "unable to vote with a new disk";
-            case OTHER_SIDE -> "on the other side of the split";
+            case OTHER_SIDE -> "on the other metadata log";
             case NONE, AWAY -> "";
         };
     }

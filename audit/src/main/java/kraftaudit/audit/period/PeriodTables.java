@@ -2,6 +2,7 @@ package kraftaudit.audit.period;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -186,5 +187,17 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
         }
         return of(Generations.only(capture, shares.stream().map(GenerationPeriod::generation).toList()),
             shares.stream().map(GenerationPeriod::period).toList(), authorizer, csvRaw);
+    }
+
+    /** Each generation once, the newest first, because it begins with the break that is its worst incident. */
+    public PeriodTables forIncidents() throws IOException {
+        List<PeriodAccount> shares = new ArrayList<>(acrossGenerations().accounts);
+        if (shares.size() == accounts.size()) {
+            return acrossGenerations();
+        }
+        Collections.reverse(shares);
+        shares.removeIf(share -> Generations.repeatsEarlier(share.analysis()));
+        return new PeriodTables(Generations.only(capture, shares.stream().map(PeriodAccount::analysis).toList()), shares,
+            authorizer, csvRaw);
     }
 }

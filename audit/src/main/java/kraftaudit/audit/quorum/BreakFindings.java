@@ -43,7 +43,7 @@ public final class BreakFindings {
         for (Break event : newestFirst) {
             boolean hidesPresent = lineage.doubt().equals(Optional.of(event));
             boolean isLeftToOthers = event.basis() == Break.Basis.CURRENT_COPIES && event.isCertain();
-            if (!isLeftToOthers && (hidesPresent || event.isIn(period.times()))) {
+            if (!isLeftToOthers && (hidesPresent || isHeldByMember(event, period) || event.isIn(period.times()))) {
                 Assessment assessment = assess(event, period.whole(), hidesPresent);
                 boolean isViolation = event.isCertain() && assessment.urgency() != Urgency.OVER;
                 Severity lesser = hidesPresent ? Severity.IRREGULAR : Severity.NOTE;
@@ -51,6 +51,11 @@ public final class BreakFindings {
                     BreakWords.name(event) + ": " + BreakWords.evidence(event), List.of(assessment));
             }
         }
+    }
+
+    /** The copy of a controller whose addition was undone is not among those of the present. */
+    private static boolean isHeldByMember(Break event, Analysis analysis) {
+        return event.isUnfinished() && event.holders().stream().anyMatch(node -> !analysis.cluster().series().of(node).isEmpty());
     }
 
     public static boolean isAboutBreak(Finding finding) {
@@ -101,6 +106,11 @@ public final class BreakFindings {
         if (assessment.urgency() == Urgency.OVER || !event.kind().isSuccession()) {
             return assessment;
         }
+        if (isHeldByMember(event, analysis)) {
+            return assessment.needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that "
+                    + "you copied."))
+                .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""));
+        }
         if (event.basis() == Break.Basis.TEXT_LOG) {
             return assessment.needs(Action.of(Action.Type.CHECK, "Add the brokers' log directories and any earlier copies to the "
                 + "audit. They may still have the lost records."));
@@ -142,7 +152,7 @@ public final class BreakFindings {
 
     @SuppressWarnings("exports")
     public static Blame blame(Break event) {
-        return switch (event.isCertain() ? event.kind() : Break.Kind.RESTORE_OR_WIPE) {
+        return switch (event.isCertain() ? event.cause() : Break.Kind.RESTORE_OR_WIPE) {
             case RESTORE -> new Blame(CauseKind.DISK_RESTORED, event.nodes());
             case WIPE -> new Blame(CauseKind.DISK_REPLACED, event.nodes());
             default -> Blame.NONE;

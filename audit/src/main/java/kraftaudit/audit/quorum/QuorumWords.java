@@ -190,7 +190,7 @@ public final class QuorumWords {
     }
 
     private static String terms(VoterAnswer answer, String proof) {
-        List<String> terms = new ArrayList<>(answer.disputed() ? List.of("split") : List.of());
+        List<String> terms = new ArrayList<>(answer.disputed() ? List.of("in one of two logs") : List.of());
         terms.add(answer.ids().isEmpty() ? answer.span().why() : proof);
         actedOn(answer).ifPresent(terms::add);
         return String.join("; ", terms);

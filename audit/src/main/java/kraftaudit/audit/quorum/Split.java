@@ -11,12 +11,10 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.BreakWords;
-import kraftaudit.audit.lineage.Generations;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 
 /**
@@ -47,16 +45,10 @@ public record Split(long offset, Side main, Side other) {
             .or(() -> succession(analysis)).map(event -> List.of(BreakWords.sentence(event))).orElse(splits);
     }
 
-    /** The restore or wipe, if the only two sides are the logs before and after it. */
+    /** The restore, wipe or new setup, if the only two sides are the logs before and after it. */
     @SuppressWarnings("exports")
     public static Optional<Break> succession(Analysis analysis) {
-        return Generations.unfinished(analysis)
-            .filter(event -> analysis.lineage().doubt().equals(Optional.of(event)) && all(analysis.cluster()).size() == 1);
-    }
-
-    /** Whether an incident is only the {@link #succession}, which every view lists as a break instead. */
-    public static boolean isSuccession(Incident incident, Analysis analysis) {
-        return incident.type() == Incident.Type.SPLIT && succession(analysis).isPresent();
+        return analysis.lineage().behindConflict(analysis.cluster());
     }
 
     /** Empty unless the branch is proven beyond the offset at which it leaves the main one. */

@@ -1,8 +1,10 @@
 package kraftaudit.audit.quorum;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -16,6 +18,10 @@ import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.Journal;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.state.Change;
@@ -25,10 +31,11 @@ import kraftaudit.replay.state.Kind;
 /**
  * The committed changes that a break took back, as far as the files still show them.
  *
- * @param others to topics, ACLs, users and settings; empty if no copy has the lost records
+ * @param others   to topics, ACLs, users and settings; empty if no copy has the lost records
+ * @param unproven such changes at the end of the lost log, whose commit the files do not show
  */
 @SuppressWarnings("exports")
-public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>> others) {
+public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>> others, List<Change> unproven) {
     private static final int NAMED = 6;
     private static final Set<Kind> MADE_BY_PEOPLE = EnumSet.of(Kind.TOPIC, Kind.CONFIG, Kind.ACL, Kind.QUOTA, Kind.USER,
         Kind.TOKEN, Kind.FEATURE);
@@ -40,16 +47,29 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
         List<Reconfiguration> voters = Reconfigurations.of(lost).all().stream()
             .filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED)
             .filter(change -> Reconfigurations.undoing(change, lost).equals(Optional.of(event))).toList();
-        boolean hasLostRecords = event.basis() == Break.Basis.EARLIER_COPIES || event.doubt() == Break.Doubt.NOT_STARTED;
-        if (!hasLostRecords || event.fork().isEmpty()) {
-            return new UndoneChanges(voters, Optional.empty());
+        Optional<Journal> journal = event.fork().flatMap(fork -> lostBranch(event, lost.cluster())).flatMap(lost::journalOf);
+        if (journal.isEmpty()) {
+            return new UndoneChanges(voters, Optional.empty(), List.of());
         }
         long from = event.fork().get().offset();
-        return new UndoneChanges(voters, Optional.of(Stream.of(lost.journal().changes(), lost.journal().acrossGaps())
+        Map<Boolean, List<Change>> byCommit = Stream.of(journal.get().changes(), journal.get().acrossGaps())
             .flatMap(List::stream).filter(change -> MADE_BY_PEOPLE.contains(change.entity().kind()))
             // Every new log begins with its feature levels and default settings.
             .filter(change -> from > 0 || change.entity().kind() != Kind.FEATURE && change.entity().kind() != Kind.CONFIG)
-            .filter(change -> change.at().offset() >= from && change.at().offset() < event.reached()).toList()));
+            .filter(change -> change.at().offset() >= from)
+            .collect(Collectors.partitioningBy(change -> change.at().offset() < event.reached()));
+        return new UndoneChanges(voters, Optional.of(byCommit.get(true)), byCommit.get(false));
+    }
+
+    /** The records that a break took back are those of an earlier generation, or of a node that has kept them. */
+    private static Optional<Branch> lostBranch(Break event, CaptureHistory history) {
+        if (event.basis() == Break.Basis.EARLIER_COPIES || event.doubt() == Break.Doubt.NOT_STARTED) {
+            return history.main();
+        }
+        return history.series().current().stream()
+            .filter(copy -> event.isUnfinished() && event.holders().contains(copy.id().nodeId().orElse(-1)))
+            .max(Comparator.comparingLong(CopyHistory::endOffset))
+            .flatMap(copy -> history.branches().stream().filter(one -> one.copies().contains(copy.id().name())).findFirst());
     }
 
     public boolean isEmpty() {
@@ -75,6 +95,10 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
                 + String.join("; ", named) + (more > 0 ? "; and " + Names.number(more) + " more." : "."));
         } else {
             BreakWords.loss(event).ifPresent(records -> sentences.add(undid + records + "."));
+        }
+        if (!undone.unproven.isEmpty()) {
+            sentences.add("That log also has changes whose commit the files do not show: "
+                + Names.some(undone.unproven.stream().map(ChangeSentences::of)) + ".");
         }
         if (undone.voters.isEmpty() && event.kind().isSuccession()) {
             List<Set<Integer>> sides = event.sources().stream().flatMap(name -> any.generations().stream()

@@ -19,6 +19,7 @@ import kraftaudit.audit.answers.Overview;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.diagnosis.Sources;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
@@ -96,7 +97,8 @@ public final class AnswersText {
     }
 
     static boolean hadIncident(Answers answers) {
-        return answers.clusters().stream().anyMatch(cluster -> !cluster.overview().incidents().isEmpty());
+        return answers.clusters().stream().anyMatch(cluster -> !cluster.overview().incidents().isEmpty())
+            || answers.triage().diagnoses().stream().anyMatch(diagnosis -> diagnosis.rules().contains(RuleId.R01.name()));
     }
 
     /** Every diagnosis and every answer, and a line for each incident and finding. */

@@ -14,6 +14,7 @@ import kraftaudit.audit.answers.FindingLine;
 import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.QuorumSentences;
+import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.quorum.Excerpt;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.words.Names;
@@ -122,9 +123,10 @@ final class PageOneHtml {
     /** Those that fail come first, and those that pass last. */
     private void severalClusters() {
         page.clamped("h2", 1).text(Names.count(clusters.size(), "cluster")).close("h2");
-        ControlsHtml.verdict(page, clusters.stream().map(ClusterCase::compliance).toList(), room);
+        ControlsHtml.verdict(page, ClusterCase.counting(clusters).stream().map(ClusterVerdict::compliance).toList(), room);
         limited(Stream.of(Compliance.Result.FAIL, Compliance.Result.INCOMPLETE, Compliance.Result.PASS)
-            .flatMap(verdict -> clusters.stream().filter(cluster -> cluster.compliance().verdict() == verdict)).limit(CLUSTERS)
+            .flatMap(verdict -> clusters.stream().filter(cluster -> cluster.compliance().verdict() == verdict))
+            .filter(cluster -> !cluster.verdict().beginsLater()).limit(CLUSTERS)
             .map(cluster -> new Entry(cluster.compliance().verdict().name(), "Cluster " + nameAmongOthers(cluster.report()) + ". "
                 + cluster.compliance().summary(), 4, false)).toList());
         entries(incidents(), true);

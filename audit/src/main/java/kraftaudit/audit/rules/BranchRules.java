@@ -127,7 +127,8 @@ final class BranchRules {
     }
 
     private static Optional<Assessment> wiped(Analysis analysis) {
-        return Generations.unfinished(analysis).map(wipe -> BreakFindings.about(wipe, Urgency.AT_RISK)
+        return Generations.family(analysis).flatMap(one -> Generations.replacing(one).stream()).findFirst()
+            .map(wipe -> BreakFindings.about(wipe, Urgency.AT_RISK)
             .because(BreakFindings.stillHeld(wipe))
             .needs(Action.of(Action.Type.HOLD, "Do not start any node, and do not restart any broker: a new quorum overwrites "
                 + "the old metadata on the brokers."))

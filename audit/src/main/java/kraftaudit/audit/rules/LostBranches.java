@@ -128,7 +128,7 @@ final class LostBranches {
     /** The side that never had a majority is the one to stop. Without such a side it is the one that is behind. */
     static Assessment split(Analysis analysis, Split split) {
         Branch branch = split.other().branch();
-        Optional<Assessment> leftover = Leftovers.of(analysis.cluster(), split);
+        Optional<Assessment> leftover = Leftovers.of(analysis);
         if (leftover.isPresent()) {
             return leftover.get();
         }

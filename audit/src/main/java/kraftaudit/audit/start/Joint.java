@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
@@ -42,8 +43,7 @@ public record Joint(CopyHistory copy, long offset, CaptureHistory first, Capture
 
     /** The nodes whose metadata logs were given, but belong to another history of this cluster. */
     public static List<Integer> inOtherHistories(Analysis analysis) {
-        return analysis.neighbours().stream().map(Analysis::cluster)
-            .filter(other -> UnrelatedLogs.of(analysis.cluster(), other).isPresent())
+        return Generations.family(analysis).filter(other -> other != analysis).map(Analysis::cluster)
             .flatMap(other -> other.copies().stream()).flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
     }
 

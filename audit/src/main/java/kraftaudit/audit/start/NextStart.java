@@ -19,6 +19,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Fate;
 import kraftaudit.audit.settings.BorrowedDirectory;
@@ -185,8 +186,8 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         } else if (ClusterSettings.of(analysis).isInDoubt(node.id())) {
             left.add(Unexamined.SOME_SETTINGS);
         }
-        boolean disputed = analysis.cluster().conflict() || analysis.cluster().clusterIds().size() > 1 || analysis.neighbours()
-            .stream().anyMatch(other -> !Collections.disjoint(other.cluster().clusterIds(), analysis.cluster().clusterIds()));
+        boolean disputed = analysis.cluster().conflict() || analysis.cluster().clusterIds().size() > 1
+            || Generations.family(analysis).count() > 1;
         boolean lacksLog = analysis.last().offset() < 0 && !QuorumChecks.isNewCluster(analysis);
         if (disputed || lacksLog || node.node().disks().get(0).meta().isEmpty()
             || Migration.hasZooKeeper(node.node()) || copy.filter(NextStart::isDamaged).isPresent()) {

@@ -194,9 +194,6 @@ final class FigureLanes {
     private void incidents() {
         Map<Item, Figure> bands = new LinkedHashMap<>();
         for (Incident incident : analysis.unplanned()) {
-            if (Split.isSuccession(incident, analysis)) {
-                continue;
-            }
             Figure figure = new IncidentFigure(incident);
             long from = Math.max(0, incident.from().offset());
             bands.put(new Item(Kind.LEVEL, from, Math.max(from, incident.until().offset()), incident.began(),

@@ -16,7 +16,7 @@ import kraftaudit.replay.lineage.Break;
 public record BreakEntry(String clusterId, String kind, boolean certain, Optional<String> time, OptionalLong offset,
     List<Integer> nodes, String summary, String evidence) {
     public static BreakEntry of(String clusterId, Break event) {
-        return new BreakEntry(clusterId, event.kind().name(), event.isCertain(), Times.iso(event.time()),
+        return new BreakEntry(clusterId, event.cause().name(), event.isCertain(), Times.iso(event.time()),
             event.fork().stream().mapToLong(Break.Fork::offset).findFirst(), event.nodes(), BreakWords.clause(event),
             BreakWords.evidence(event));
     }

@@ -82,7 +82,9 @@ class UnfinishedBreaksTest {
 
     @Test
     void aSecondLogFailsOnlyTheTimeSinceItBegan() {
-        assertSays("INCOMPLETE 2 clusters: 1 PASS, 1 INCOMPLETE", run("check --until 06:47:18", STANDALONE, "collected"));
+        assertTrue(run("check --until 06:47:18", STANDALONE, "collected").out().startsWith("PASS"));
+        assertTrue(run("check --until 06:55:00", FOLLOWS, "before stopped").out().startsWith("PASS"));
+        assertTrue(run("check --since 06:55:20", FOLLOWS, "before stopped").out().startsWith("FAIL"));
         assertTrue(run("check --since 06:48:00", STANDALONE, "collected").out().startsWith("FAIL"));
     }
 
@@ -102,7 +104,7 @@ class UnfinishedBreaksTest {
         for (String command : List.of("audit", "voters", "describe", "incidents", "check")) {
             String said = run(command, capture, folders).flat();
             assertTrue(said.contains("wipe"), said);
-            assertFalse(said.matches(".*(has split|quorum split|SPLIT|Two unrelated).*"), said);
+            assertFalse(said.matches(".*(split|SPLIT|for certain|Two unrelated).*"), said);
         }
         assertFalse(run("timeline --format csv", capture, folders).flat().matches(".*(quorum split|\\(split\\)).*"));
         assertEquals(1, run("audit --format json", capture, folders).json().path("diagnoses").valueStream()
@@ -128,7 +130,7 @@ class UnfinishedBreaksTest {
     @CsvSource({"audit, after", "check, after", "audit, before after"})
     void theTopicsThatARestoreLostDoNotMakeItAWipe(String command, String folders) {
         Ran ran = run(command, QUIET, folders);
-        assertSays("The metadata log went back", ran);
+        assertSays("log went back", ran);
         assertFalse(ran.flat().matches(".*(wiped|formatted again).*"), ran.out());
     }
 
@@ -171,6 +173,40 @@ class UnfinishedBreaksTest {
         assertSays("LeaderId: 1 LeaderEpoch: 1002", run("describe", RECOVERED, folders));
         assertTrue(run("audit", RECOVERED, folders).out().startsWith("OVER"));
         assertTrue(run("check --since 07:24:45", RECOVERED, folders).out().startsWith("PASS"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"wipe-recovered/recovered", "before wiped collected wipe-recovered/recovered"})
+    void aWipeIsStillAWipeAfterTheRecovery(String folders) throws Exception {
+        assertEquals(List.of("WIPE"), run("voters --table --format json", RECOVERED, folders).json().findPath("breaks")
+            .findValuesAsText("kind"));
+        assertSays("After a wipe at 2027-01-02 07:21:36Z, controllers 1, 2 and 3", run("incidents", RECOVERED, folders));
+    }
+
+    /** No election or snapshot falls into the undone time. The leader logged its high watermark when it was stopped. */
+    @ParameterizedTest
+    @ValueSource(strings = {"after", "before after"})
+    void theChangesThatOnlyABrokerHasKeptWereCommitted(String folders) {
+        Ran incidents = run("incidents", QUIET, folders);
+        assertSays("with these committed changes: topic undone created; ACL added", incidents);
+        assertFalse(incidents.flat().contains("never committed"), incidents.out());
+        assertSays("LeaderId: 3 LeaderEpoch: 3", run("describe", QUIET, folders));
+    }
+
+    @Test
+    void aCaseFolderHasTheSameIncidentsAsTheCommand(@TempDir Path output) throws IOException {
+        run("audit --output " + output.resolve("case"), RESTORE, "before after");
+        assertEquals(run("incidents --format csv", RESTORE, "before after").out().replace("\uFEFF", "").lines().toList(),
+            Files.readString(output.resolve("case/incidents.csv")).replace("\uFEFF", "").lines().toList());
+    }
+
+    /** Plain copies have no date, so these controllers were either restored or copied at an earlier shutdown. */
+    @Test
+    void controllersThatMayBeHealthyAreNotStopped(@TempDir Path folder) throws Exception {
+        WrittenCopies.write(folder, "lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6 / wait 100; lead 2; noop 9", "5 a; 123");
+        List<String> steps = steps(Ran.run("audit", "--stopped", "--format=json", folder.toString()));
+        assertTrue(steps.get(0).startsWith("HOLD"), steps::toString);
+        assertTrue(steps.stream().noneMatch(one -> one.startsWith("STOP") || one.startsWith("START")), steps::toString);
     }
 
     /** The observer has an election from second 110. */

@@ -36,11 +36,20 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
         /** Different controllers committed different records. */
         SPLIT,
         /** Both sides have the same controllers, and neither is shown to follow the other. */
-        CLONE;
+        CLONE,
+        /** A restore or a wipe that was reversed: a recovery brought back the log from before it. */
+        INTERLUDE,
+        /** Nodes of the later log have a second directory, with the unrelated log of an earlier setup. */
+        LEFTOVER;
 
         /** Whether one log took the place of the other. */
         public boolean isSuccession() {
-            return this != SPLIT && this != CLONE;
+            return this == RESTORE || this == WIPE || this == RESTORE_OR_WIPE;
+        }
+
+        /** Whether the two logs can be those of different clusters, so that neither is chosen as the present. */
+        public boolean mayBeTwoClusters() {
+            return this == CLONE || this == LEFTOVER;
         }
     }
 
@@ -72,6 +81,19 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
 
     public boolean isCertain() {
         return doubt == Doubt.NONE;
+    }
+
+    /** Its kind, and for an interlude the restore or wipe with which that began. */
+    public Kind cause() {
+        if (kind != Kind.INTERLUDE) {
+            return kind;
+        }
+        return fork.map(known -> known.offset() == 0 ? Kind.WIPE : Kind.RESTORE).orElse(Kind.RESTORE_OR_WIPE);
+    }
+
+    /** Whether it is a restore or a wipe after which a node still has the earlier log. */
+    public boolean isUnfinished() {
+        return kind.isSuccession() && isCertain() && !holders.isEmpty() && basis != Basis.UNORDERED_COPIES;
     }
 
     /** When a split began, or when the later log is first seen; -1 if that is unknown. */

@@ -221,8 +221,13 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
 
     /** The voters at its end. Those of a static quorum have no directory ids. */
     Set<Integer> voters() {
-        Optional<Set<Integer>> recorded = copy.state().voters().at(end - 1).value().map(VoterSet::ids);
-        Optional<Set<Integer>> elected = spans.stream().flatMap(span -> span.leaderChange().stream())
+        return votersAt(end);
+    }
+
+    Set<Integer> votersAt(long highWatermark) {
+        Optional<Set<Integer>> recorded = copy.state().voters().at(highWatermark - 1).value().map(VoterSet::ids);
+        Optional<Set<Integer>> elected = spans.stream().filter(span -> span.startOffset() < highWatermark)
+            .flatMap(span -> span.leaderChange().stream())
             .reduce((earlier, later) -> later).map(last -> last.voters().stream().map(VoterKey::id).collect(Collectors.toSet()));
         return recorded.or(() -> elected).orElseGet(() -> Set.copyOf(copy.scan().quorumState().flatMap(FileReading::value)
             .map(QuorumState::currentVoters).orElse(List.of())));

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Interval;
@@ -60,14 +61,43 @@ public record Lineage(List<Generation> generations) {
 
     private boolean hidesPresent(Break event) {
         CaptureHistory now = present().history();
-        boolean hasEarlierLog = event.holders().stream().anyMatch(node -> !now.series().of(node).isEmpty());
+        if (isHeldOnlyByObservers(event)) {
+            return false;
+        }
+        boolean hasEarlierLog = hasHolder(event, now);
         return switch (event.basis()) {
             case UNORDERED_COPIES -> true;
-            case CURRENT_COPIES -> !event.isCertain() || event.kind() == Break.Kind.CLONE
+            case CURRENT_COPIES -> !event.isCertain() || event.kind().mayBeTwoClusters()
                 || event.kind().isSuccession() && (hasEarlierLog || now.conflict());
             case EARLIER_COPIES -> !event.isCertain() || hasEarlierLog;
             case TEXT_LOG -> event.kind().isSuccession() && event.time() > new LogPlaces(now).end();
         };
+    }
+
+    /** An observer cannot bring its log back, so the voters' log is the one in use. */
+    private boolean isHeldOnlyByObservers(Break event) {
+        Optional<Branch> later = present().history().main()
+            .filter(main -> main.copies().contains(event.sources().get(event.sources().size() - 1)));
+        return event.isUnfinished() && later.flatMap(Branch::lastVoters)
+            .filter(voters -> event.holders().stream().noneMatch(voters::hasId)).isPresent();
+    }
+
+    private static boolean hasHolder(Break event, CaptureHistory history) {
+        return event.holders().stream().anyMatch(node -> !history.series().of(node).isEmpty());
+    }
+
+    /**
+     * The break that explains the conflict in a history: a node has kept an earlier log, and no quorum has split.
+     * The node's copy stays in the present, because the advice about its next start needs it.
+     */
+    public Optional<Break> behindConflict(CaptureHistory history) {
+        long rivals = history.branches().stream()
+            .filter(branch -> branch.provenEnd() > branch.forkOffset().orElse(Long.MAX_VALUE)).count();
+        if (history != present().history() || !history.conflict() || rivals != 1) {
+            return Optional.empty();
+        }
+        return breaks().stream().filter(event -> event.isUnfinished() || event.kind() == Break.Kind.LEFTOVER)
+            .filter(event -> hasHolder(event, history) && doubt().orElse(event).equals(event)).reduce((earlier, later) -> later);
     }
 
     /**

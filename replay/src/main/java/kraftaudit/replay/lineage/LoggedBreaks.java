@@ -7,23 +7,22 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.traces.RaftMessage;
-import kraftaudit.replay.traces.StaticList;
 
 /** Finds the breaks whose other side is in no copy, by comparing the text logs with one metadata log. */
 final class LoggedBreaks {
     /** A leader logs its election and writes its record at once, by the same clock. */
-    private static final long AT_ONCE_MS = 5000;
+    static final long AT_ONCE_MS = 5000;
     /** The nodes of one restore start within this time of each other. */
     private static final long ONE_RESTORE_MS = 600_000;
 
@@ -31,12 +30,14 @@ final class LoggedBreaks {
     private final Branch main;
     private final LogPlaces places;
     private final NavigableMap<Integer, Event.LeaderChange> elections = new TreeMap<>();
+    private final LoggedSplits splits;
 
     private LoggedBreaks(CaptureHistory history) {
         this.history = history;
         main = history.main().orElseThrow();
         places = new LogPlaces(history);
         main.state().events().only(Event.LeaderChange.class).forEach(one -> elections.put(one.at().epoch(), one));
+        splits = new LoggedSplits(history, places, elections);
     }
 
     static List<Break> of(CaptureHistory history, TextLogs logs) {
@@ -44,14 +45,15 @@ final class LoggedBreaks {
             return List.of();
         }
         LoggedBreaks finder = new LoggedBreaks(history);
-        Stream<Break> ofLines = logs.nodes().stream().flatMap(node -> node.raftLines().stream()
-            .filter(line -> !line.mayBeForged() && line.time().utc().orElse(-1) >= finder.places.start())
-            .flatMap(line -> finder.lostCommit(node, line).or(() -> finder.otherList(node, line)).stream()));
+        Stream<Break> ofCommits = logs.nodes().stream().flatMap(node -> LoggedCommit.in(node).stream()
+            .filter(commit -> commit.line().time().millis() >= finder.places.start())
+            .flatMap(commit -> finder.lostCommit(node, commit).stream()));
+        Stream<Break> ofLeaders = logs.nodes().stream().flatMap(finder.splits::in);
         Stream<Break> ofRegressions = logs.nodes().stream().flatMap(node -> Regression.in(node).stream())
             .flatMap(one -> finder.explain(one).stream());
         Stream<Break> ofChanges = logs.nodes().stream().flatMap(node -> finder.forgottenChanges(node).stream());
         List<Break> distinct = new ArrayList<>();
-        Stream.of(ofLines, ofRegressions, ofChanges).flatMap(found -> found)
+        Stream.of(ofCommits, ofLeaders, ofRegressions, ofChanges).flatMap(found -> found)
             .sorted(Comparator.comparing(Break::doubt).thenComparingLong(one -> -one.reached()))
             .forEachOrdered(one -> {
                 if (distinct.stream().noneMatch(known -> finder.areSame(known, one) || wasUndoneBy(known, one))) {
@@ -80,19 +82,17 @@ final class LoggedBreaks {
     }
 
     /** The leader of the next epoch must have had everything that was committed. */
-    private Optional<Break> lostCommit(NodeLog node, NodeLog.RaftLine line) {
-        if (!(line.message() instanceof RaftMessage.Committed commit)) {
-            return Optional.empty();
-        }
+    private Optional<Break> lostCommit(NodeLog node, LoggedCommit commit) {
         return Optional.ofNullable(elections.higherEntry(commit.epoch())).map(Map.Entry::getValue)
-            .filter(next -> next.at().offset() < commit.endOffset() && line.time().millis() < next.at().timestamp())
-            .flatMap(next -> restore(firstSince(line, next), commit.endOffset(), line));
+            .filter(next -> next.at().offset() < commit.highWatermark() && commit.time() < next.at().timestamp())
+            .filter(next -> !splits.isOfOtherQuorum(node, commit, next))
+            .flatMap(next -> restore(firstSince(commit.time(), next), commit.highWatermark(), commit.line()));
     }
 
-    /** A restored quorum can use the epoch of that line again, so it may have gone back several elections earlier. */
-    private Event.LeaderChange firstSince(NodeLog.RaftLine line, Event.LeaderChange latest) {
+    /** A restored quorum can use the epoch of that time again, so it may have gone back several elections earlier. */
+    private Event.LeaderChange firstSince(long time, Event.LeaderChange latest) {
         return elections.headMap(latest.at().epoch(), false).descendingMap().values().stream()
-            .takeWhile(election -> election.at().timestamp() > line.time().millis() + AT_ONCE_MS)
+            .takeWhile(election -> election.at().timestamp() > time + AT_ONCE_MS)
             .reduce(latest, (later, earlier) -> earlier);
     }
 
@@ -132,11 +132,17 @@ final class LoggedBreaks {
             return Optional.empty();
         }
         List<Integer> voters = election.grantingVoters().stream().map(VoterKey::id).sorted().toList();
-        boolean byRecovery = history.copies().stream().flatMap(copy -> copy.epochs().stream())
-            .anyMatch(span -> span.endOffset() == offset && span.startIsHere() && span.leaderChange().isEmpty());
+        boolean byRecovery = splits.recoveries().anyMatch(span -> span.endOffset() == offset);
         return Optional.of(new Break(offset == 0 ? Break.Kind.WIPE : Break.Kind.RESTORE, Break.Doubt.NONE, Break.Basis.TEXT_LOG,
             Interval.at(election.at().timestamp()), Optional.of(new Break.Fork(offset, places.timeOf(offset - 1), byRecovery)),
-            reached, voters, List.of(), List.of(line.line().toString())));
+            reached, voters, holdersOfTail(offset), List.of(line.line().toString())));
+    }
+
+    /** The nodes whose current copies go on from an offset with other records than the log. */
+    private List<Integer> holdersOfTail(long offset) {
+        return history.series().current().stream()
+            .filter(copy -> copy.held().divergence(main.held()).equals(OptionalLong.of(offset)))
+            .flatMap(copy -> copy.id().nodeId().stream().boxed()).distinct().toList();
     }
 
     /** The other log came before this one, after it, beside it, or was its own lost continuation. */
@@ -149,7 +155,7 @@ final class LoggedBreaks {
         if (!back.enters()) {
             return election.filter(own -> passed >= places.start() && passed < own.at().timestamp())
                 .filter(own -> own.at().offset() < back.reached())
-                .flatMap(own -> restore(firstSince(back.passed(), own), back.reached(), back.passed()));
+                .flatMap(own -> restore(firstSince(passed, own), back.reached(), back.passed()));
         }
         election = election.filter(own -> back.node().nodeId().equals(OptionalInt.of(own.leaderId())));
         if (passed < places.start() && main.held().epochAt(0).isPresent()) {
@@ -159,7 +165,7 @@ final class LoggedBreaks {
         }
         Optional<Break> restore = election.filter(own -> back.leads())
             .filter(own -> Math.abs(back.time() - own.at().timestamp()) <= AT_ONCE_MS)
-            .flatMap(own -> restore(firstSince(back.passed(), own), back.reached(), back.line()));
+            .flatMap(own -> restore(firstSince(passed, own), back.reached(), back.line()));
         if (restore.isPresent()) {
             return restore;
         }
@@ -167,7 +173,7 @@ final class LoggedBreaks {
             return Optional.of(outsideLog(back, Interval.at(back.time())));
         }
         // A follower also goes back if only its own disk was restored, and the log shows that the quorum did not.
-        return back.leads() ? Optional.of(split(back.node(), back.line(), Break.Doubt.NONE)) : Optional.empty();
+        return back.leads() ? Optional.of(splits.begunBy(back.node(), back.line())) : Optional.empty();
     }
 
     /** Without the records of that time, only a leader shows that a majority went back. */
@@ -175,36 +181,6 @@ final class LoggedBreaks {
         return new Break(Break.Kind.RESTORE_OR_WIPE, back.leads() ? Break.Doubt.NONE : Break.Doubt.ONLY_ONE_NODE,
             Break.Basis.TEXT_LOG, during, Optional.empty(), back.reached(), nodeOf(back.node()), List.of(),
             List.of(back.line().line().toString()));
-    }
-
-    /** A static leader whose list needs nobody of the quorum's majority can commit records of its own. */
-    private Optional<Break> otherList(NodeLog node, NodeLog.RaftLine line) {
-        long time = line.time().millis();
-        if (!(line.message() instanceof RaftMessage.Led led) || time > places.end()
-            || main.held().endOfEpoch(led.epoch(), Long.MAX_VALUE - 1) > 0) {
-            return Optional.empty();
-        }
-        long then = places.offsetAt(time);
-        boolean isApart = main.spans().stream().filter(span -> span.source() == VoterSource.STATIC)
-            .filter(span -> span.from() <= then && then <= span.to()).flatMap(span -> span.voters().stream())
-            .anyMatch(voters -> StaticList.canElectApart(voters.ids(), led.voters()));
-        return isApart && !committedNothing(node, line, led.epoch()) ? Optional.of(split(node, line, Break.Doubt.ONLY_ONE_NODE))
-            : Optional.empty();
-    }
-
-    /** Whether a leader's text log goes on without a gap, and its next commit is in a later epoch of the copied log. */
-    private boolean committedNothing(NodeLog node, NodeLog.RaftLine election, int epoch) {
-        return node.raftLines().stream().dropWhile(line -> line != election).map(NodeLog.RaftLine::message)
-            .filter(message -> message == RaftMessage.Break.GAP || message instanceof RaftMessage.Committed).findFirst()
-            .filter(next -> next instanceof RaftMessage.Committed commit && commit.epoch() > epoch
-                && elections.containsKey(commit.epoch())).isPresent();
-    }
-
-    private Break split(NodeLog node, NodeLog.RaftLine first, Break.Doubt doubt) {
-        long began = first.time().millis();
-        return new Break(Break.Kind.SPLIT, doubt, Break.Basis.TEXT_LOG,
-            new Interval(began, Math.max(began, places.rejoined(node, first))), Optional.empty(), 0, nodeOf(node), List.of(),
-            List.of(first.line().toString()));
     }
 
     private static List<Integer> nodeOf(NodeLog log) {

@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.copy.CopyHistory;
@@ -44,8 +45,23 @@ final class TwoSides {
         resumed = later.spans().filter(span -> isReformatted || span.firstTimestamp() > earlier.lastTime())
             .min(Comparator.comparingLong(EpochSpan::startOffset));
         kept = later.spans().filter(span -> span.startOffset() < resumedAt()).max(Comparator.comparingLong(EpochSpan::endOffset));
-        kind = new Signs(!isReformatted && wroteAtOnce(), isReformatted || haveSameControllers(),
-            !isReformatted && haveOtherAddresses(), commonPast()).kind();
+        Signs signs = isReformatted ? new Signs(Signs.Timing.IN_TURN, true, false, false, commonPast())
+            : new Signs(timing(), haveSameControllers(), haveOtherAddresses(), areSecondDisks(), commonPast());
+        kind = signs.kind();
+    }
+
+    private Signs.Timing timing() {
+        if (isInterlude()) {
+            return Signs.Timing.RECOVERED;
+        }
+        return wroteAtOnce() ? Signs.Timing.AT_ONCE : Signs.Timing.IN_TURN;
+    }
+
+    private boolean areSecondDisks() {
+        Set<Integer> nodes = later.logs().stream().flatMap(log -> log.copy().id().nodeId().stream().boxed())
+            .collect(Collectors.toSet());
+        return earlier.logs().stream().map(log -> log.copy().id())
+            .allMatch(copy -> order.isCurrent(copy.name()) && nodes.contains(copy.nodeId().orElse(-1)));
     }
 
     /** If only observers have kept the earlier log, it has ended, even if its last leader wrote on or the hosts are new. */
@@ -90,7 +106,7 @@ final class TwoSides {
     /** If they wrote at once, the nodes of the earlier side may only have joined the later one afterwards. */
     private boolean haveSameControllers() {
         if (isInterlude()) {
-            return false;
+            return leavesNoMajority(earlier.nodesFrom(divergence.orElseThrow()), later.furthest().votersAt(resumedAt()));
         }
         if (wroteAtOnce()) {
             boolean isCopiedTwice = earlier.logs().stream().anyMatch(one -> later.logs().stream()
@@ -105,10 +121,7 @@ final class TwoSides {
         return !electedApart && leavesNoMajority(goingOn, earlier.furthest().voters());
     }
 
-    /**
-     * Whether the later log stood still while the earlier side went its own way, and was then recovered. That is how a wipe or a
-     * restore is undone. The earlier side was a second log for a while, and no clone.
-     */
+    /** Whether the later log stood still while the earlier side went its own way, and was then recovered. */
     private boolean isInterlude() {
         return isRecovery() && divergence.orElse(Long.MAX_VALUE) < resumedAt()
             && kept.filter(span -> span.lastTimestamp() < firstOwn(earlier)).isPresent();
@@ -186,7 +199,7 @@ final class TwoSides {
         boolean isNewest = later.logs().stream().anyMatch(log -> order.isCurrent(log.copy().id().name()));
         boolean hasEarlierCopy = Stream.concat(abandoned.stream(), later.logs().stream())
             .anyMatch(log -> !order.isCurrent(log.copy().id().name()));
-        if (kind == Break.Kind.CLONE || !isNewest && !open.isEmpty()) {
+        if (kind.mayBeTwoClusters() || !isNewest && !open.isEmpty()) {
             return hasEarlierCopy ? Break.Basis.UNORDERED_COPIES : Break.Basis.CURRENT_COPIES;
         }
         if (kind.isSuccession()) {

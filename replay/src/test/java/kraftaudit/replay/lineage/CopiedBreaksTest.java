@@ -46,7 +46,7 @@ class CopiedBreaksTest {
         123 a in=day1; 2 b in=day2           | RESTORE nodes=123
         123 a in=2023-11-15; 123 b in=2023-11-14 | RESTORE UNORDERED_COPIES open
         3 a cp=15:1; 12 b                    | RESTORE CURRENT_COPIES holders=3 open
-        5 a cp=15:1; 123 b                   | RESTORE CURRENT_COPIES holders=5 open
+        5 a cp=15:1; 123 b                   | RESTORE CURRENT_COPIES holders=5 settled
         3 a cp=15:1 notes=held:30; 12 b      | RESTORE EARLIER_COPIES holders= settled copies=2
         3 a cp=15:1 notes=free:200; 12 b     | RESTORE CURRENT_COPIES holders=3
         123 a in=day1; 3 a in=day2; 12 b in=day2 | RESTORE EARLIER_COPIES holders=3 open copies=3

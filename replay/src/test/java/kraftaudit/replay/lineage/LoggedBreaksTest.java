@@ -204,4 +204,20 @@ class LoggedBreaksTest {
         assertEquals(before.isEmpty() ? List.of() : List.of(1),
             lineage.earlier().get(0).logs().nodes().stream().map(node -> node.processes().size()).toList());
     }
+
+    /** Epoch 2 begins with offset 10 at second 110, and epoch 3 with offset 13. Observer 5 has kept the lost records. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1: 20 resigns 15 1                                             | RESTORE fork=10 reached=15 holders=5 settled
+        1: 20 resigns 10 1                                             | breaks=0
+        1: 0 leads 1, 120 resigns 15 1                                 | breaks=0
+        5: 1 follows 1, 120 leaves 15 1                                | RESTORE
+        5: 120 leaves 15 1                                             | breaks=0
+        5: 1 follows 1, 110 follows 2, 110 leaves 15 1, 113 leaves 15 2 | RESTORE fork=10
+        1: 20 resigns 15 1 zoneless                                    | breaks=0
+        """)
+    void aNodeLogsItsLastHighWatermarkWhenItLeavesAnEpoch(String lines, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected,
+            WrittenLineage.of(folder, "D / noop 5 / wait 100; lead 2; noop 2; lead 3; noop 20", "5 a; 123 b", lines));
+    }
 }

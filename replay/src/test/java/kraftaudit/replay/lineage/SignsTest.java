@@ -7,15 +7,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SignsTest {
+    private static final List<Boolean> EITHER = List.of(true, false);
     @ParameterizedTest
     @CsvSource({"SHOWN, RESTORE", "EXCLUDED, WIPE", "UNKNOWN, RESTORE_OR_WIPE"})
     void onlyTheSameMachinesOneAfterTheOtherAreASuccession(Signs.CommonPast past, Break.Kind succession) {
-        assertEquals(succession, new Signs(false, true, false, past).kind());
-        for (boolean either : List.of(true, false)) {
-            assertEquals(Break.Kind.CLONE, new Signs(true, true, either, past).kind());
-            assertEquals(Break.Kind.CLONE, new Signs(either, true, true, past).kind());
-            assertEquals(Break.Kind.SPLIT, new Signs(true, false, either, past).kind());
-            assertEquals(Break.Kind.SPLIT, new Signs(false, false, either, past).kind());
+        for (boolean disks : EITHER) {
+            assertEquals(succession, new Signs(Signs.Timing.IN_TURN, true, false, disks, past).kind());
+            boolean isLeftover = disks && past == Signs.CommonPast.EXCLUDED;
+            assertEquals(isLeftover ? Break.Kind.LEFTOVER : Break.Kind.CLONE,
+                new Signs(Signs.Timing.IN_TURN, true, true, disks, past).kind());
+            for (boolean addresses : EITHER) {
+                assertEquals(isLeftover ? Break.Kind.LEFTOVER : Break.Kind.SPLIT,
+                    new Signs(Signs.Timing.IN_TURN, false, addresses, disks, past).kind());
+                assertEquals(Break.Kind.CLONE, new Signs(Signs.Timing.AT_ONCE, true, addresses, disks, past).kind());
+                assertEquals(Break.Kind.SPLIT, new Signs(Signs.Timing.AT_ONCE, false, addresses, disks, past).kind());
+                assertEquals(Break.Kind.INTERLUDE, new Signs(Signs.Timing.RECOVERED, true, addresses, disks, past).kind());
+                assertEquals(Break.Kind.SPLIT, new Signs(Signs.Timing.RECOVERED, false, addresses, disks, past).kind());
+            }
         }
     }
 }

@@ -97,7 +97,7 @@ class UnrelatedLogsTest {
         / D / wait 100; D                                           | 5678 a; 123 b | WIPE holders=5678 settled copies=3
         / D; noop 200 / wait 100; D; noop 200                       | 5 a cp=200:1; 123 b 3-210 cp=3:1 | SPLIT
         / D / lead 1 + kraft 1 + voters 1 2; mv 21; noop 20         | 5 a; 12 b  | SPLIT
-        / D; wait 200; epoch 9; noop; lead 1; noop / wait 100; D | 123 b in=day1; 123 a in=day2 | SPLIT EARLIER_COPIES settled
+        / D; wait 200; epoch 9; noop; lead 1; noop / wait 100; D | 123 b in=day1; 123 a in=day2 | INTERLUDE cause=WIPE settled
         / D; wait 200; epoch 9; noop; lead 1; noop / wait 9; D   | 123 b in=day1; 123 a in=day2 | CLONE open
         / D; wait 200; lead 1; noop / wait 100; D                | 123 b in=day1; 123 a in=day2 | CLONE open
         / D; noop 95 / wait 100; D                                  | 3 a; 12 b  | SPLIT

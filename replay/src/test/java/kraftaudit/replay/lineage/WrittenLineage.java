@@ -113,6 +113,10 @@ final class WrittenLineage {
             case "leads", "follows" -> new RaftMessage.Entered(number.applyAsInt(2), words[1].equals("leads"));
             case "list" -> new RaftMessage.Led(number.applyAsInt(2), words[3].chars().mapToObj(digit -> digit - '0').toList());
             case "voters" -> new RaftMessage.Voters(new VoterSet(List.of()), number.applyAsInt(2));
+            case "lists" -> new RaftMessage.Followed(number.applyAsInt(2),
+                words[3].chars().mapToObj(digit -> digit - '0').toList());
+            case "resigns", "leaves" -> new RaftMessage.Left(number.applyAsInt(3), words[1].equals("resigns"),
+                number.applyAsInt(2));
             case "cut" -> new RaftMessage.Truncated(number.applyAsInt(2));
             default -> throw new IllegalArgumentException(words[1]);
         };
@@ -133,7 +137,7 @@ final class WrittenLineage {
         for (Break event : lineage.breaks()) {
             facts.addAll(List.of(event.kind().name(), event.doubt().name(), event.basis().name(), "reached=" + event.reached(),
                 second(event.during().first()) + ".." + second(event.during().last()), "nodes=" + digits(event.nodes()),
-                "holders=" + digits(event.holders())));
+                "holders=" + digits(event.holders()), "cause=" + event.cause()));
             event.fork().ifPresent(fork -> facts.addAll(List.of("fork=" + fork.offset(), "kept=" + second(fork.keptTime()),
                 "recovery=" + fork.byRecovery())));
         }
