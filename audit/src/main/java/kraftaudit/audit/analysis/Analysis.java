@@ -280,7 +280,8 @@ public final class Analysis {
     /** Explains the times when nodes were away, with all sources. */
     @SuppressWarnings("exports")
     public Absences absences() {
-        return derived(Absences.class, self -> Absences.of(cluster, textLogs, Standings.retirements(cluster, textLogs)));
+        return derived(Absences.class, self -> Absences.of(cluster, textLogs, Standings.retirements(cluster, textLogs),
+            Standings.renewals(cluster, textLogs)));
     }
 
     /** Settings that belong to no copy. */

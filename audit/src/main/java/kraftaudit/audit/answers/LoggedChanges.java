@@ -2,6 +2,7 @@ package kraftaudit.audit.answers;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -96,6 +97,8 @@ final class LoggedChanges {
     private void note(RaftLine line) {
         if (line.message() instanceof RaftMessage.Committed commit && !line.mayBeForged()) {
             commits.computeIfAbsent(commit.epoch(), epoch -> new TreeMap<>()).putIfAbsent(commit.endOffset(), line);
+        } else if (line.message() instanceof RaftMessage.Left left && left.led() && !line.mayBeForged()) {
+            commits.computeIfAbsent(left.epoch(), epoch -> new TreeMap<>()).putIfAbsent(left.highWatermark(), line);
         } else if (line.message() instanceof RaftMessage.WentBack) {
             wentBack.add(line);
         }
@@ -228,6 +231,9 @@ final class LoggedChanges {
         if (cluster.conflict() || !dropped && without.isEmpty()) {
             return Grounds.open(seen);
         }
+        if (truncations.isEmpty() && reachedMajority(same)) {
+            return Grounds.perhapsCommitted(seen + "; but a majority of the new voters had it, and none truncated it");
+        }
         if (!dropped) {
             seen += "; " + without.get() + " shows this offset committed without a voters record";
         }
@@ -237,6 +243,13 @@ final class LoggedChanges {
         List<Integer> emptied = emptied(same, next);
         return !emptied.isEmpty() ? Grounds.forgotten(seen, emptied) : Grounds.lost(seen,
             next.stream().mapToInt(Event.LeaderChange::leaderId).findFirst(), replaced ? main.proofsOf(offset) : List.of());
+    }
+
+    private boolean reachedMajority(List<Sighting> same) {
+        VoterSet voters = same.get(0).record().voters();
+        List<RaftLine> lines = same.stream().map(Sighting::line).toList();
+        return voters.ids().stream().filter(id -> !Collections.disjoint(lines, linesByNode.getOrDefault(id, List.of())))
+            .count() >= voters.majority();
     }
 
     /** Whether a restore took the record away, before any node had truncated it. */

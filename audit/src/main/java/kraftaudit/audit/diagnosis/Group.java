@@ -177,7 +177,7 @@ final class Group {
         return ranked().stream().flatMap(member -> member.assessment().actions().stream()).toList();
     }
 
-    private List<Finding> findings() {
+    List<Finding> findings() {
         Set<Finding> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         return Stream.concat(ranked().stream().flatMap(member -> member.finding().stream()), explained.stream())
             .filter(seen::add).toList();

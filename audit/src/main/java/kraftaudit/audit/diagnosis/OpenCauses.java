@@ -8,6 +8,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.quorum.BreakFindings;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.members.Ids;
@@ -42,7 +43,8 @@ final class OpenCauses {
         Urgency urgency = group.lead().urgency();
         boolean isIncident = urgency == Urgency.OVER ? group.incident().isPresent()
             : urgency.isPressing() && group.isOneIncident();
-        return isIncident && group.actions().isEmpty() && !group.blame().kind().isShown();
+        return isIncident && group.actions().isEmpty() && !group.blame().kind().isShown()
+            && group.findings().stream().noneMatch(BreakFindings::isAboutBreak);
     }
 
     /** The nodes whose logs may have the cause. */

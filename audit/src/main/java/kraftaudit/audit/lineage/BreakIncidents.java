@@ -2,6 +2,9 @@ package kraftaudit.audit.lineage;
 
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Interval;
 
 /** Finds the incidents that are only another view of a break. */
 @SuppressWarnings("exports")
@@ -10,11 +13,20 @@ public final class BreakIncidents {
     private BreakIncidents() {
     }
 
-    /** Whether an incident is over, lost nothing else, and only shows the restored nodes being away for the restore. */
+    /** Whether an incident is over, lost nothing else, and only shows nodes being away for a restore or on a second log. */
     public static boolean isReturnFrom(Break event, Incident incident) {
-        return event.kind().isSuccession() && !incident.lasts() && !incident.mayLoseData() && !incident.absences().isEmpty()
-            && incident.absences().stream().allMatch(absence -> event.nodes().contains(absence.node())
-                && event.time() <= incident.until().timestamp()
-                && absence.ending().map(end -> end.at().millis()).orElse(absence.from()) <= event.time());
+        return !incident.lasts() && !incident.mayLoseData() && !incident.absences().isEmpty()
+            && event.time() <= incident.until().timestamp()
+            && incident.absences().stream().allMatch(absence -> isPartOf(event, absence));
+    }
+
+    private static boolean isPartOf(Break event, Absence absence) {
+        long ended = absence.ending().map(end -> end.at().millis()).orElse(absence.from());
+        boolean tookPart = event.nodes().contains(absence.node());
+        if (!event.kind().isSuccession()) {
+            return tookPart && event.isCertain() && event.during().hasEnd() && event.during().overlaps(Interval.at(ended));
+        }
+        // A restore also undoes the records of a broker's controlled shutdown.
+        return ended <= event.time() && (tookPart || absence.cause() == CauseKind.STOPPED);
     }
 }

@@ -14,6 +14,7 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.nodes.NodeEnd;
@@ -60,13 +61,15 @@ public record ClusterEnd(List<NodeEnd> nodes, Optional<Term> term, boolean mayHa
             phases.put(phase.broker(), phase.phase());
             since.put(phase.broker(), phase.from().checkpoint() ? -1 : phase.from().timestamp());
         }
+        TextLogs current = new TextLogs(analysis.textLogs().nodes().stream()
+            .filter(log -> !analysis.absences().isRenewed(log.nodeId().orElse(-1))).toList(), analysis.textLogs().files());
         Function<Boolean, ClusterEnd> given = lacksLeader -> {
             NodeEnds ends = new NodeEnds(nodes.quorum(), leader, analysis.last().offset() < 0 ? -1 : analysis.last().timestamp(),
-                analysis.textLogs(), lacksLeader, QuorumSigns.withOtherDisk(analysis), otherSide(analysis.cluster()),
+                current, lacksLeader, QuorumSigns.withOtherDisk(analysis), otherSide(analysis.cluster()),
                 QuorumSigns.beyondOwnLog(analysis), cutShort(analysis.cluster()), analysis.absences().terms());
             return new ClusterEnd(nodes.all().stream().map(id -> ends.of(histories.node(id), histories.chronicle(),
-                analysis.replicas().states().signs(id), phases.getOrDefault(id, Broker.Phase.UNREGISTERED),
-                since.getOrDefault(id, -1L))).toList(), term, !lacksLeader);
+                analysis.replicas().states().signs(id).filter(copy -> !analysis.absences().isRenewed(id)),
+                phases.getOrDefault(id, Broker.Phase.UNREGISTERED), since.getOrDefault(id, -1L))).toList(), term, !lacksLeader);
         };
         ClusterEnd led = given.apply(false);
         boolean hasTooFew = !led.voters().isEmpty() && led.spareVoters() < 0;

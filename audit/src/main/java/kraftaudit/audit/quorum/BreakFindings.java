@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
@@ -16,6 +17,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.lineage.BreakIncidents;
 import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
@@ -128,13 +130,17 @@ public final class BreakFindings {
             + "have copied it, because Kafka can discard those records.";
     }
 
-    /** The brokers that went down with a restore or a wipe, and whose partitions were not examined. */
+    /** The brokers that went down with a restore or a wipe, or never joined the later log, and that were not examined. */
     private static List<Integer> brokersDownSince(Break event, Analysis analysis) {
         Nodes nodes = Nodes.of(analysis);
-        return ClusterEnd.of(analysis).nodes().stream()
+        Stream<Integer> down = ClusterEnd.of(analysis).nodes().stream()
             .filter(node -> node.state() != NodeEnd.State.UP && node.since() <= event.time() + FENCED_WITHIN_MS).map(NodeEnd::id)
-            .filter(id -> event.kind().isSuccession() && nodes.brokers().contains(id) && !nodes.examined().contains(id))
-            .filter(id -> nodes.liveness(id).mayBeDown()).toList();
+            .filter(id -> nodes.brokers().contains(id) && nodes.liveness(id).mayBeDown());
+        Stream<Integer> unknown = analysis.generations().stream()
+            .filter(one -> Generations.of(one).endedBy().equals(Optional.of(event)))
+            .flatMap(lost -> Nodes.of(lost).brokers().stream())
+            .filter(id -> !nodes.brokers().contains(id) && !event.holders().contains(id));
+        return Stream.concat(down, unknown).filter(id -> event.kind().isSuccession() && !nodes.examined().contains(id)).toList();
     }
 
     private static Urgency urgency(Break event, Analysis analysis, boolean hidesPresent) {

@@ -47,7 +47,8 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
         List<Reconfiguration> voters = Reconfigurations.of(lost).all().stream()
             .filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED)
             .filter(change -> Reconfigurations.undoing(change, lost).equals(Optional.of(event))).toList();
-        Optional<Journal> journal = event.fork().flatMap(fork -> lostBranch(event, lost.cluster())).flatMap(lost::journalOf);
+        Optional<Journal> journal = Generations.family(lost).filter(one -> event.fork().isPresent())
+            .flatMap(one -> lostBranch(event, one.cluster()).flatMap(one::journalOf).stream()).findFirst();
         if (journal.isEmpty()) {
             return new UndoneChanges(voters, Optional.empty(), List.of());
         }

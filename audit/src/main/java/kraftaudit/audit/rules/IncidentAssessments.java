@@ -21,6 +21,7 @@ import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.MissedFetches;
 import kraftaudit.audit.controllers.Replacements;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.lineage.BreakIncidents;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
@@ -75,6 +76,9 @@ final class IncidentAssessments {
         List<String> rest = story.size() == 1 ? List.of() : List.of(String.join(" ", story.subList(1, story.size())));
         Assessment whole = Assessment.of(urgency(), RootCause.of(incident), story.get(0)).at(incident.began()).about(nodes)
             .affecting(partitions).because(rest).because(why()).inShort(cause()).needs(actions()).needs(precautions());
+        if (analysis.lineage().breaks().stream().anyMatch(event -> BreakIncidents.isReturnFrom(event, incident))) {
+            return whole.as(Assessment.Role.DETAIL);
+        }
         List<RootCause> same = ofOwnBrokers();
         if (incident.type() == Incident.Type.ELECTION_STORM) {
             return hasKnownCause() ? whole.as(Assessment.Role.CONSEQUENCE) : whole;

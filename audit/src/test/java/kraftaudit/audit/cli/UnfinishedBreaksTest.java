@@ -200,6 +200,16 @@ class UnfinishedBreaksTest {
             Files.readString(output.resolve("case/incidents.csv")).replace("\uFEFF", "").lines().toList());
     }
 
+    /** Observer 5 has followed, and observer 6 still has the first log. */
+    @Test
+    void theLogAfterTwoWipesIsThePresent(@TempDir Path folder) {
+        String setup = "lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6";
+        WrittenCopies.write(folder, "/ " + setup + " / wait 100; " + setup + " / wait 200; " + setup,
+            "1235 a in=day1; 123 b in=day2; 1235 c in=day3; 6 a in=day3");
+        assertSays("this is the log since the wipe", Ran.run("voters", folder.toString()));
+        assertSays("LeaderId: 1", Ran.run("describe", folder.toString()));
+    }
+
     /** Plain copies have no date, so these controllers were either restored or copied at an earlier shutdown. */
     @Test
     void controllersThatMayBeHealthyAreNotStopped(@TempDir Path folder) throws Exception {

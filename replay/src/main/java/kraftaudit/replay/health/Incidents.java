@@ -78,7 +78,8 @@ public final class Incidents {
     /** The same, with what the text logs of the cluster's nodes say about them. */
     public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes, Origin end,
                                     TextLogs logs) {
-        return of(history, health, quorum, changes, end, Absences.of(history, logs, Standings.retirements(history, logs)));
+        return of(history, health, quorum, changes, end, Absences.of(history, logs, Standings.retirements(history, logs),
+            Standings.renewals(history, logs)));
     }
 
     /** The same, for a caller that has already examined the text logs. */

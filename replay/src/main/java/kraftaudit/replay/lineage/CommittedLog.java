@@ -215,7 +215,7 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
                 .noneMatch(gap -> gap.baseOffset() >= end && gap.endOffset() <= higher.held().startOffset()));
     }
 
-    private boolean isOn(HeldOffsets log) {
+    boolean isOn(HeldOffsets log) {
         return log.epochAt(end - 1).isPresent() && log.divergence(held()).orElse(end) >= end;
     }
 

@@ -152,6 +152,9 @@ final class LoggedBreaks {
         }
         Optional<Event.LeaderChange> election = Optional.ofNullable(elections.get(back.epoch()));
         long passed = back.passed().time().millis();
+        if (!back.enters() && election.isEmpty() && back.leads() && !places.covers(back.time())) {
+            return Optional.of(outsideLog(back, Interval.at(back.time())));
+        }
         if (!back.enters()) {
             return election.filter(own -> passed >= places.start() && passed < own.at().timestamp())
                 .filter(own -> own.at().offset() < back.reached())

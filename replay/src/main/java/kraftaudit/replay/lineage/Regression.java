@@ -25,15 +25,21 @@ record Regression(NodeLog node, NodeLog.RaftLine passed, NodeLog.RaftLine line, 
         Optional<NodeLog.RaftLine> highest = Optional.empty();
         Optional<NodeLog.RaftLine> beforeStart = Optional.empty();
         long previous = Long.MIN_VALUE;
+        int ledEpoch = -1;
         for (NodeLog.RaftLine line : log.raftLines().stream().filter(one -> !one.mayBeForged()).toList()) {
             Long start = starts.higher(previous);
             previous = line.time().millis();
             if (highest.isPresent() && (line.message() == RaftMessage.Break.START || start != null && start <= previous)) {
                 beforeStart = highest;
+                ledEpoch = -1;
+            }
+            if (line.message() instanceof RaftMessage.Entered now) {
+                ledEpoch = now.leads() ? now.epoch() : -1;
             }
             if (line.message() instanceof RaftMessage.Committed commit) {
+                boolean leads = commit.epoch() == ledEpoch;
                 beforeStart.filter(before -> commitOf(before).endOffset() > commit.endOffset())
-                    .ifPresent(before -> all.add(new Regression(log, before, line, commit.epoch(), false, false)));
+                    .ifPresent(before -> all.add(new Regression(log, before, line, commit.epoch(), leads, false)));
                 beforeStart = highest.isEmpty() ? Optional.empty() : beforeStart;
                 highest = highest.filter(before -> commitOf(before).epoch() > commit.epoch()).or(() -> Optional.of(line));
             } else if (line.message() instanceof RaftMessage.Entered now && beforeStart.isPresent()

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,6 +20,7 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.order.CopyDates;
 
 /** Copies whose committed records fit into one log. */
 final class Side {
@@ -73,6 +75,27 @@ final class Side {
         return Collections.unmodifiableList(logs);
     }
 
+    Stream<CommittedLog> logsOf(int node) {
+        return logs.stream().filter(log -> log.copy().id().nodeId().equals(OptionalInt.of(node)));
+    }
+
+    /** Adds a copy of an earlier side if it has only their common past, so that the next break finds it. */
+    void inherit(CommittedLog log) {
+        boolean isPast = log.history() == furthest.history() && log.isOn(furthest.branch());
+        if (isPast && logs.stream().noneMatch(own -> own == log)) {
+            logs.add(log);
+        }
+    }
+
+    /** When it added the node of a copy to its voters with another disk, if that was after the copy's last record. */
+    OptionalLong newDiskAfter(CommittedLog log) {
+        long last = CopyDates.lastWritten(log.copy()).orElseThrow();
+        Map<Voter, Long> added = Standings.additions(furthest.copy().state());
+        return added.keySet().stream()
+            .filter(voter -> log.copy().id().nodeId().equals(OptionalInt.of(voter.id())) && !Standings.isOf(voter, log.copy()))
+            .mapToLong(added::get).filter(time -> time > last).min();
+    }
+
     CommittedLog furthest() {
         return furthest;
     }
@@ -112,6 +135,14 @@ final class Side {
         registrations().filter(Event.RegisterController.class::isInstance).map(Event.RegisterController.class::cast)
             .forEach(registered -> byNode.put(registered.controllerId(), registered.endpoints()));
         return byNode;
+    }
+
+    /** Whether a copy is of a dedicated controller that voted once, and no longer does at the end of this side. */
+    boolean hasRetired(CommittedLog log) {
+        int node = log.copy().id().nodeId().orElse(-1);
+        boolean hasVoted = log.voters().contains(node) || log.copy().state().voters().steps().stream()
+            .flatMap(step -> step.value().stream()).anyMatch(set -> set.hasId(node));
+        return hasVoted && !furthest.voters().contains(node) && !hasBroker(node);
     }
 
     boolean hasBroker(int node) {

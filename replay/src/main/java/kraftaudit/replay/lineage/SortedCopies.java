@@ -84,13 +84,18 @@ public final class SortedCopies {
         Map<CopyHistory, Integer> sideOf = new IdentityHashMap<>();
         sides.forEach(side -> side.logs().forEach(log -> sideOf.put(log.copy(), sides.indexOf(side))));
         CopyOrder order = new CopyOrder(copies, copy -> sideOf.getOrDefault(copy, 0));
+        for (int i = 1; i < sides.size() - 1; i++) {
+            sides.get(i - 1).logs().stream().filter(log -> order.isCurrent(log.copy().id().name()))
+                .forEach(sides.get(i)::inherit);
+        }
         Set<CopyHistory> setAside = Collections.newSetFromMap(new IdentityHashMap<>());
         List<Side> successors = new ArrayList<>(sides.subList(sides.size() - 1, sides.size()));
         List<Found> found = new ArrayList<>();
-        List<TwoSides> laterBreaks = new ArrayList<>();
+        Map<Side, TwoSides> replaced = new HashMap<>();
         for (int i = sides.size() - 2; i >= 0; i--) {
             Side side = sides.get(i);
-            Optional<TwoSides> pair = successors.stream().map(later -> new TwoSides(side, later, order))
+            Optional<TwoSides> pair = successors.stream()
+                .map(later -> new TwoSides(side, later, order, replaced.containsKey(later)))
                 .filter(TwoSides::contradict).min(Comparator.comparingLong(two -> two.toBreak().time()));
             if (pair.isEmpty()) {
                 continue;
@@ -101,9 +106,9 @@ public final class SortedCopies {
                 ended = Optional.of(replay(side, pair.get().ofEarlierLog()));
                 Set<CopyId> own = ended.get().copies().stream().map(CopyHistory::id).collect(Collectors.toSet());
                 copies.stream().filter(copy -> own.contains(copy.id())).forEach(setAside::add);
-                pair.get().shared().stream().filter(copy -> laterBreaks.stream().allMatch(two -> two.keeps(copy)))
-                    .forEach(setAside::remove);
-                pair.filter(two -> event.kind().isSuccession()).ifPresent(laterBreaks::add);
+                pair.get().shared().stream().filter(log -> replaced.values().stream().allMatch(two -> two.keeps(log)))
+                    .map(CommittedLog::copy).forEach(setAside::remove);
+                pair.filter(two -> event.kind().isSuccession()).ifPresent(two -> replaced.put(side, two));
             }
             found.add(0, new Found(event, ended));
             if (event.kind().isSuccession() || ended.isEmpty()) {

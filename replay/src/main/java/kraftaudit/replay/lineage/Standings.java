@@ -1,5 +1,6 @@
 package kraftaudit.replay.lineage;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.order.CopyDates;
@@ -81,13 +83,39 @@ public final class Standings {
                 LogPlaces log = new LogPlaces(history);
                 long time = Math.max(log.timeOf(span.from() - 1), log.timeOf(span.from()));
                 boolean logsOn = logs.ofNode(node).stream().flatMap(own -> own.current().stream()).anyMatch(process ->
-                    process.ending().isEmpty() && process.last().millis() > Math.max(time, log.end() - STILL_FETCHING_MS));
-                if (!logsOn) {
+                    process.ending().isEmpty() && process.last().millis() > recentFrom(time, log.end()));
+                if (!logsOn || isSeenStopped(history, node)) {
                     removed.put(node, span.record().map(Cause::timestamp).orElse(time));
                 }
             });
         }
         return removed;
+    }
+
+    /**
+     * When each voter was last added, if all its files are from before that. It had caught up by then, so those files do not
+     * show how it is now.
+     */
+    public static Map<Integer, Long> renewals(CaptureHistory history, TextLogs logs) {
+        Map<Integer, Long> added = new TreeMap<>();
+        history.main().ifPresent(main -> additions(main.state()).forEach((voter, time) -> added.put(voter.id(), time)));
+        added.keySet().removeIf(node -> !history.series().of(node).stream().allMatch(copy -> isOfFormerDisk(history, copy))
+            || history.others().stream().anyMatch(other -> other.id().nodeId().equals(OptionalInt.of(node)))
+            || logs.ofNode(node).stream().anyMatch(log -> log.last().utc().orElse(Long.MAX_VALUE) >= added.get(node))
+            || history.options().wasStopped(node) || isBroker(history, node));
+        return added;
+    }
+
+    /** When a log added each voter whose node had no vote before, in that order. */
+    static Map<Voter, Long> additions(LogState log) {
+        Map<Voter, Long> added = new LinkedHashMap<>();
+        Optional<VoterSet> before = Optional.empty();
+        for (Step<VoterSet> step : log.voters().steps()) {
+            before.ifPresent(earlier -> step.value().stream().flatMap(set -> set.voters().stream())
+                .filter(voter -> !earlier.hasId(voter.id())).forEach(voter -> added.put(voter, step.cause().timestamp())));
+            before = step.value();
+        }
+        return added;
     }
 
     /** The first span without a dedicated controller that was removed for good, unless a copy shows that it still fetches. */
@@ -116,12 +144,25 @@ public final class Standings {
         long removal = without.get().from();
         long end = history.series().current().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max()
             .orElse(0);
-        boolean fetches = own.stream().anyMatch(copy -> copy.held().endOffset() >= removal
-            && CopyDates.lastWritten(copy).orElse(0) > end - STILL_FETCHING_MS);
+        long recent = recentFrom(without.get().record().map(Cause::timestamp).orElse(0L), end);
+        boolean fetches = !isSeenStopped(history, node) && own.stream()
+            .anyMatch(copy -> copy.held().endOffset() >= removal && CopyDates.lastWritten(copy).orElse(0) > recent);
         boolean seenRunning = history.options().runningNodes().contains(node) || own.stream()
             .flatMap(copy -> CopyDates.of(copy).notes().stream()).anyMatch(notes -> notes.kafka() == CopyNotes.Kafka.RUNNING
                 && notes.from().toEpochMilli() > end - STILL_FETCHING_MS);
         return fetches || seenRunning ? Optional.empty() : without;
+    }
+
+    /** A node also runs for a moment after its removal, so a sign of life has to be nearer to the end than to that. */
+    private static long recentFrom(long removed, long end) {
+        return Math.max(end - STILL_FETCHING_MS, removed + (end - removed) / 2);
+    }
+
+    /** By {@code collect} or by the operator. */
+    private static boolean isSeenStopped(CaptureHistory history, int node) {
+        return history.options().stoppedNodes().contains(node) || history.series().of(node).stream()
+            .reduce((earlier, later) -> later).flatMap(last -> CopyDates.of(last).notes())
+            .filter(notes -> notes.kafka() == CopyNotes.Kafka.STOPPED).isPresent();
     }
 
     /** A static list has no record of its own. It counts once the election that shows it is committed. */

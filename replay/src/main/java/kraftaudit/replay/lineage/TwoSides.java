@@ -6,11 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.copy.CopyHistory;
@@ -26,6 +26,7 @@ final class TwoSides {
     private final Side earlier;
     private final Side later;
     private final CopyOrder order;
+    private final boolean leadsToPresent;
     /** The copies of the earlier side that do not fit into the later log. */
     private final List<CommittedLog> abandoned;
     private final OptionalLong divergence;
@@ -34,10 +35,12 @@ final class TwoSides {
     private final Optional<EpochSpan> kept;
     private final Break.Kind kind;
 
-    TwoSides(Side earlier, Side later, CopyOrder order) {
+    /** @param wasReplaced whether a further restore or wipe has ended the later side */
+    TwoSides(Side earlier, Side later, CopyOrder order, boolean wasReplaced) {
         this.earlier = earlier;
         this.later = later;
         this.order = order;
+        leadsToPresent = wasReplaced || later.logs().stream().anyMatch(log -> order.isCurrent(log.copy().id().name()));
         abandoned = earlier.logs().stream().filter(log -> later.against(log) != CommittedLog.Contradiction.NONE).toList();
         divergence = abandoned.stream().flatMap(log -> later.logs().stream().filter(log::overlaps).map(log::divergence))
             .flatMapToLong(OptionalLong::stream).min();
@@ -160,15 +163,18 @@ final class TwoSides {
     }
 
     /** The copies that belong to both generations: those of their common past, and the current ones of the cluster's nodes. */
-    List<CopyHistory> shared() {
-        long commonEnd = fork().map(Break.Fork::offset).orElse(0L);
+    List<CommittedLog> shared() {
         return earlier.logs().stream().filter(log -> isAbandoned(log) ? isCurrent(log) && isMember(log)
-            : isCurrent(log) || commonEnd > 0 && log.end() <= commonEnd).map(CommittedLog::copy).toList();
+            : isCurrent(log) || commonEnd() > 0 && log.end() <= commonEnd()).toList();
     }
 
-    /** Whether a copy from before the earlier side is in the past of the later one too. */
-    boolean keeps(CopyHistory copy) {
-        return order.isCurrent(copy.id().name()) || copy.held().endOffset() <= fork().map(Break.Fork::offset).orElse(0L);
+    /** Whether a copy from before the earlier side also belongs to the later generation. */
+    boolean keeps(CommittedLog log) {
+        return isCurrent(log) && isMember(log) || log.held().endOffset() <= commonEnd();
+    }
+
+    private long commonEnd() {
+        return fork().map(Break.Fork::offset).orElse(0L);
     }
 
     private boolean isAbandoned(CommittedLog log) {
@@ -182,24 +188,21 @@ final class TwoSides {
         boolean isCopiedAgain = kind.isSuccession() && log.copy().id().nodeId().isPresent() && later.logs().stream()
             .anyMatch(one -> one.copy().id().nodeId().equals(log.copy().id().nodeId()) && one.held().endOffset() > resumedAt()
                 && order.isCurrent(one.copy().id().name()));
-        return order.isCurrent(log.copy().id().name()) && !isOutdated && !isCopiedAgain;
+        return order.isCurrent(log.copy().id().name()) && !isOutdated && !isCopiedAgain && later.newDiskAfter(log).isEmpty();
     }
 
     /** A controller that was retired, or whose addition was undone, is no longer part of the cluster. */
     private boolean isMember(CommittedLog log) {
         int node = log.copy().id().nodeId().orElse(-1);
-        boolean hasVoted = earlier.furthest().voters().contains(node) || log.voters().contains(node)
-            || log.copy().state().voters().steps().stream().flatMap(step -> step.value().stream())
-                .anyMatch(set -> set.hasId(node));
-        return !kind.isSuccession() || later.furthest().voters().contains(node) || earlier.hasBroker(node) || !hasVoted;
+        return !kind.isSuccession() || later.furthest().voters().contains(node)
+            || !earlier.hasRetired(log) && (earlier.hasBroker(node) || !earlier.furthest().voters().contains(node));
     }
 
     private Break.Basis basis() {
         List<CommittedLog> open = abandoned.stream().filter(log -> isCurrent(log) && isMember(log)).toList();
-        boolean isNewest = later.logs().stream().anyMatch(log -> order.isCurrent(log.copy().id().name()));
         boolean hasEarlierCopy = Stream.concat(abandoned.stream(), later.logs().stream())
             .anyMatch(log -> !order.isCurrent(log.copy().id().name()));
-        if (kind.mayBeTwoClusters() || !isNewest && !open.isEmpty()) {
+        if (kind.mayBeTwoClusters() || !leadsToPresent && !open.isEmpty()) {
             return hasEarlierCopy ? Break.Basis.UNORDERED_COPIES : Break.Basis.CURRENT_COPIES;
         }
         if (kind.isSuccession()) {
@@ -227,18 +230,23 @@ final class TwoSides {
 
     /** By when all controllers of a side that split off are shown on the other one. */
     private long rejoined() {
-        return splitOff().stream().mapToLong(node -> later.logs().stream()
-            .filter(log -> log.copy().id().nodeId().equals(OptionalInt.of(node)) && log.lastTime() > earlier.lastTime())
+        return splitOff().stream().mapToLong(this::rejoined).max().orElse(Long.MAX_VALUE);
+    }
+
+    private long rejoined(int node) {
+        LongStream copied = later.logsOf(node).filter(log -> log.lastTime() > earlier.lastTime())
             .mapToLong(log -> CopyDates.of(log.copy()).followedSince().map(Instant::toEpochMilli)
-                .filter(since -> since > earlier.lastTime()).orElse(log.lastTime()))
-            .min().orElse(Long.MAX_VALUE)).max().orElse(Long.MAX_VALUE);
+                .filter(since -> since > earlier.lastTime()).orElse(log.lastTime()));
+        LongStream added = earlier.logsOf(node).flatMapToLong(log -> later.newDiskAfter(log).stream())
+            .filter(time -> time > earlier.lastTime());
+        return LongStream.concat(copied, added).min().orElse(Long.MAX_VALUE);
     }
 
     Break toBreak() {
         Break.Basis basis = basis();
         boolean byRecords = abandoned.stream().anyMatch(log -> later.against(log) == CommittedLog.Contradiction.RECORDS);
         List<Integer> nodes = kind.isSuccession() ? controllersFrom(resumedAt(), later) : splitOff();
-        List<Integer> holders = abandoned.stream().filter(this::isCurrent)
+        List<Integer> holders = abandoned.stream().filter(this::isCurrent).filter(log -> isMember(log) || !earlier.hasRetired(log))
             .flatMap(log -> log.copy().id().nodeId().stream().boxed()).distinct().sorted().toList();
         return new Break(kind, byRecords ? Break.Doubt.NONE : Break.Doubt.WRONG_CLOCK, basis, during(basis), fork(),
             earlier.furthest().end(), nodes, holders,

@@ -33,6 +33,8 @@ public final class Absences {
     private final Map<Integer, Sighting> sightings;
     /** When each retired controller was removed from the voters. */
     private final Map<Integer, Long> retired;
+    /** When each voter was added whose files are all from before that. */
+    private final Map<Integer, Long> renewed;
     private final Contacts contacts;
     private final Stalls stalls;
     private final Onsets onsets;
@@ -45,10 +47,12 @@ public final class Absences {
      * @param sightings by node id
      */
     Absences(List<Term> terms, TextLogs logs, Map<Integer, Sighting> sightings) {
-        this(terms, logs, sightings, Map.of());
+        this(terms, logs, sightings, Map.of(), Map.of());
     }
 
-    private Absences(List<Term> terms, TextLogs logs, Map<Integer, Sighting> sightings, Map<Integer, Long> retired) {
+    private Absences(List<Term> terms, TextLogs logs, Map<Integer, Sighting> sightings, Map<Integer, Long> retired,
+        Map<Integer, Long> renewed) {
+        this.renewed = Map.copyOf(renewed);
         this.retired = Map.copyOf(retired);
         this.terms = new Terms(terms);
         this.logs = logs;
@@ -59,18 +63,21 @@ public final class Absences {
         List<Integer> voters = sightings.keySet().stream().filter(node -> !sightings.get(node).isObserver()).toList();
         stalls = new Stalls(this.terms, logs, contacts, voters, this::whySilent);
         onsets = new Onsets(this.terms, contacts, this.sightings);
-        lostLeads = findLostLeads().stream().flatMap(this::untilRetired).toList();
-        restarts = dated().flatMap(this::findRestarts).flatMap(this::untilRetired).toList();
+        lostLeads = findLostLeads().stream().flatMap(this::untilOver).toList();
+        restarts = dated().flatMap(this::findRestarts).flatMap(this::untilOver).toList();
         wrongAddresses = List.copyOf(WrongAddress.of(logs, contacts));
     }
 
-    public static Absences of(CaptureHistory history, TextLogs logs, Map<Integer, Long> retired) {
+    public static Absences of(CaptureHistory history, TextLogs logs, Map<Integer, Long> retired, Map<Integer, Long> renewed) {
         return new Absences(history.main().map(main -> Term.of(history, main)).orElse(List.of()), logs, Sighting.of(history),
-            retired);
+            retired, renewed);
     }
 
-    /** An absence ends when its node is removed from the voters. One that begins after that is none. */
-    private Stream<Absence> untilRetired(Absence absence) {
+    /** An absence ends when its node is added to the voters, or removed for good. One that begins after a removal is none. */
+    private Stream<Absence> untilOver(Absence absence) {
+        if (absence.lasts() && precedesRenewal(absence)) {
+            return Stream.of(absence.until(OptionalLong.of(renewed.get(absence.node()))));
+        }
         if (!absence.lasts() || !isRetired(absence.node())) {
             return Stream.of(absence);
         }
@@ -87,6 +94,15 @@ public final class Absences {
         return retired.containsKey(node);
     }
 
+    /** Whether a voter was added after the end of all its files. */
+    public boolean isRenewed(int node) {
+        return renewed.containsKey(node);
+    }
+
+    private boolean precedesRenewal(Absence absence) {
+        return isRenewed(absence.node()) && absence.from() < renewed.get(absence.node());
+    }
+
     /** Whether the removal of its node has ended an absence. */
     public boolean endedWithRemoval(Absence absence) {
         return isRetired(absence.node()) && absence.notice().back().equals(OptionalLong.of(retired.get(absence.node())));
@@ -94,7 +110,7 @@ public final class Absences {
 
     /** How the retired controllers went away. */
     List<Absence> retirements() {
-        return retired.keySet().stream().sorted().flatMap(node -> atEnd(node).stream()).flatMap(this::untilRetired).toList();
+        return retired.keySet().stream().sorted().flatMap(node -> atEnd(node).stream()).flatMap(this::untilOver).toList();
     }
 
     /** Those of the main branch. */
@@ -196,7 +212,7 @@ public final class Absences {
     Optional<Absence> atEnd(int node) {
         return Optional.ofNullable(sightings.get(node))
             .map(seen -> explain(new Notice(node, Notice.Type.END_OF_COPY, seen.last(), OptionalLong.empty())))
-            .filter(absence -> absence.cause().isShown())
+            .filter(absence -> absence.cause().isShown() && !precedesRenewal(absence))
             .or(() -> Stream.concat(lostLeads.stream(), restarts.stream())
                 .filter(absence -> absence.node() == node && absence.lasts() && absence.isFault()).findFirst());
     }

@@ -50,8 +50,8 @@ class SideTest {
             "1; 2 a cp=15:1; 3 b 29-35 cp=29:2 cp=35:2; 4 c");
         assertEquals(List.of("12", "3", "4"), nodes(sides));
         CopyOrder order = new CopyOrder(sides.get(0).furthest().history().copies(), copy -> 0);
-        assertFalse(new TwoSides(sides.get(0), sides.get(1), order).contradict());
-        assertTrue(new TwoSides(sides.get(0), sides.get(2), order).contradict());
+        assertFalse(new TwoSides(sides.get(0), sides.get(1), order, false).contradict());
+        assertTrue(new TwoSides(sides.get(0), sides.get(2), order, false).contradict());
     }
 
     @ParameterizedTest

@@ -27,7 +27,9 @@ class StandingsTest {
         D; noop 50                               | 3 0-10 in=day1; 123 in=day2      | EARLIER
         D; voters 1 2; noop 50                   | 12; 3 0-10                       | RETIRED
         D; voters 1 2; noop 5                    | 12; 3 0-10                       | RETIRED
-        D; voters 1 2; noop 5                    | 12; 3 0-11                       | CURRENT
+        D; voters 1 2; noop 5                    | 12; 3 0-13                       | RETIRED
+        D; voters 1 2; noop 5                    | 12; 3 0-14                       | CURRENT
+        D; voters 1 2; noop 5                    | 12; 3 0-14 notes=free:15         | RETIRED
         D; voters 1 2; noop 50                   | 12; 3 0-20                       | RETIRED
         D; voters 1 2; noop 50                   | 123                              | CURRENT
         D; voters 1 2; noop 50                   | 1; 3 0-10                        | CURRENT
@@ -55,8 +57,8 @@ class StandingsTest {
         D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-10                       | FORMER_DISK
         D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 13-14 disk=3:3 formatted=5 | CURRENT
         # The log ends at second 60, and a node counts as running if it was seen less than 30 seconds before.
-        D; voters 1 2; noop 50                   | 12; 3 0-31                       | RETIRED
-        D; voters 1 2; noop 50                   | 12; 3 0-32                       | CURRENT
+        D; voters 1 2; noop 90                   | 12; 3 0-71                       | RETIRED
+        D; voters 1 2; noop 90                   | 12; 3 0-72                       | CURRENT
         D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:30         | RETIRED
         D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:31         | CURRENT
         # Only its own settings list controller 3, and no election has left it out since.
@@ -77,9 +79,9 @@ class StandingsTest {
             Standings.retirements(present.history(), present.logs()));
     }
 
-    /** The removal is written at second 10, and the next record at second 11. */
+    /** The removal is written at second 10, the next record at second 11, and the last one at second 15. */
     @ParameterizedTest
-    @CsvSource({"3: 11 follows 1, true", "3: 12 follows 1, false"})
+    @CsvSource({"3: 13 follows 1, true", "3: 14 follows 1, false"})
     void onlyLinesAfterARecentRemovalShowThatAControllerStillRuns(String lines, boolean retired) throws Exception {
         Generation present = WrittenLineage.of(folder, "D; voters 1 2; noop 5", "12", lines).present();
         assertEquals(retired, Standings.retirements(present.history(), present.logs()).containsKey(3));

@@ -9,6 +9,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import kraftaudit.audit.Severity;
 import kraftaudit.reader.batch.Sorted;
+import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
@@ -181,8 +182,8 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     }
 
     /**
-     * Whether a text log does not show the present: the node's own metadata log goes on after it, or it names no cluster and
-     * every metadata log begins after it.
+     * Whether a text log does not show the present: the node's own metadata log goes on after it, its controller registered
+     * again, or it names no cluster and every metadata log begins after it.
      */
     public static boolean isOutdated(CaptureHistory cluster, NodeLog log) {
         LogTime last = log.last();
@@ -193,7 +194,9 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         List<EpochSpan> all = cluster.copies().stream().flatMap(copy -> copy.epochs().stream()).toList();
         boolean beforeCluster = log.clusterId().isEmpty() && !all.isEmpty()
             && all.stream().allMatch(epoch -> epoch.firstTimestamp() > end);
-        return last.isKnown() && (beforeCluster || own.stream().anyMatch(epoch -> epoch.lastTimestamp() > end));
+        boolean startedAgain = cluster.main().stream().flatMap(main -> main.state().events().only(Event.RegisterController.class))
+            .anyMatch(again -> log.nodeId().equals(OptionalInt.of(again.controllerId())) && again.at().timestamp() > end);
+        return last.isKnown() && (beforeCluster || startedAgain || own.stream().anyMatch(epoch -> epoch.lastTimestamp() > end));
     }
 
     /** The line that says most about it; empty if no line states it, as for processes that vanished. */
