@@ -141,7 +141,7 @@ public final class BreakWords {
         Stream<String> ended = own.endedBy().stream().map(end -> "This is the log from before " + name(end) + end.fork()
             .map(fork -> ", which undid everything from offset " + Names.number(fork.offset()) + " on.").orElse("."));
         Stream<String> uncopied = Generations.undoneWithoutCopy(generation, time).stream()
-            .filter(event -> event.holders().isEmpty())
+            .filter(event -> Generations.lostTail(event, generation.cluster()).isEmpty())
             .map(event -> "No copy has the records that were lost in " + name(event) + ", so this answer leaves them out.");
         Stream<String> doubt = generation.lineage().doubt().filter(event -> own.endedBy().isEmpty()).stream()
             .map(event -> "Because of " + name(event) + ", the files do not show for certain which log is in use now.");

@@ -4,13 +4,16 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
@@ -117,6 +120,21 @@ public final class Generations {
             .filter(event -> event.basis() == Break.Basis.TEXT_LOG && event.kind().isSuccession())
             .filter(event -> time.overlaps(new Interval(event.fork().map(Break.Fork::keptTime).orElse(-1L), event.time())))
             .toList();
+    }
+
+    /** The records that a restore undid, if only a text log shows that they were committed, and some copy has them. */
+    public static Optional<Branch> lostTail(Break event, CaptureHistory history) {
+        OptionalLong fork = event.fork().stream().mapToLong(Break.Fork::offset).findFirst();
+        return history.branches().stream().filter(branch -> !branch.isMain() && branch.forkOffset().equals(fork))
+            .max(Comparator.comparingLong(branch -> branch.held().endOffset()));
+    }
+
+    /** Whether an earlier copy ends in a {@link #lostTail}. The quorum can have used its epochs again. */
+    public static boolean isOfUndoneTime(CopyHistory copy, Analysis analysis) {
+        String name = copy.id().name();
+        return !analysis.cluster().series().isCurrent(name) && of(analysis).breaks().stream()
+            .filter(event -> event.kind() == Break.Kind.RESTORE && event.basis() == Break.Basis.TEXT_LOG)
+            .flatMap(event -> lostTail(event, analysis.cluster()).stream()).anyMatch(tail -> tail.holders().contains(name));
     }
 
     /** Whether a restore took away the records of a time. What the log has in their place says nothing about that time. */

@@ -68,8 +68,8 @@ public record ClusterEnd(List<NodeEnd> nodes, Optional<Term> term, boolean mayHa
                 current, lacksLeader, QuorumSigns.withOtherDisk(analysis), otherSide(analysis.cluster()),
                 QuorumSigns.beyondOwnLog(analysis), cutShort(analysis.cluster()), analysis.absences().terms());
             return new ClusterEnd(nodes.all().stream().map(id -> ends.of(histories.node(id), histories.chronicle(),
-                analysis.replicas().states().signs(id).filter(copy -> !analysis.absences().isRenewed(id)),
-                phases.getOrDefault(id, Broker.Phase.UNREGISTERED), since.getOrDefault(id, -1L))).toList(), term, !lacksLeader);
+                analysis.replicas().states().signs(id), phases.getOrDefault(id, Broker.Phase.UNREGISTERED),
+                since.getOrDefault(id, -1L))).toList(), term, !lacksLeader);
         };
         ClusterEnd led = given.apply(false);
         boolean hasTooFew = !led.voters().isEmpty() && led.spareVoters() < 0;

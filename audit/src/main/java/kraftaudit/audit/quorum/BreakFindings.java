@@ -105,7 +105,9 @@ public final class BreakFindings {
             return assessment.needs(Action.of(type, "Copy all controllers again, with their server.log from that "
                 + "time, and repeat the audit with the old and the new copies."));
         }
-        if (assessment.urgency() == Urgency.OVER || !event.kind().isSuccession()) {
+        boolean hasOwnAdvice = Generations.family(analysis).flatMap(one -> Generations.replacing(one).stream())
+            .anyMatch(event::equals);
+        if (assessment.urgency() == Urgency.OVER || !event.kind().isSuccession() || hasOwnAdvice) {
             return assessment;
         }
         if (isHeldByMember(event, analysis)) {
@@ -113,7 +115,7 @@ public final class BreakFindings {
                     + "you copied."))
                 .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""));
         }
-        if (event.basis() == Break.Basis.TEXT_LOG) {
+        if (event.basis() == Break.Basis.TEXT_LOG && Generations.lostTail(event, analysis.cluster()).isEmpty()) {
             return assessment.needs(Action.of(Action.Type.CHECK, "Add the brokers' log directories and any earlier copies to the "
                 + "audit. They may still have the lost records."));
         }
@@ -139,7 +141,8 @@ public final class BreakFindings {
         Stream<Integer> unknown = analysis.generations().stream()
             .filter(one -> Generations.of(one).endedBy().equals(Optional.of(event)))
             .flatMap(lost -> Nodes.of(lost).brokers().stream())
-            .filter(id -> !nodes.brokers().contains(id) && !event.holders().contains(id));
+            .filter(id -> !nodes.brokers().contains(id) && Generations.family(analysis).skip(1)
+                .allMatch(other -> other.cluster().series().of(id).isEmpty()));
         return Stream.concat(down, unknown).filter(id -> event.kind().isSuccession() && !nodes.examined().contains(id)).toList();
     }
 

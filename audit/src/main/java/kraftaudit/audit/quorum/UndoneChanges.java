@@ -67,6 +67,9 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
         if (event.basis() == Break.Basis.EARLIER_COPIES || event.doubt() == Break.Doubt.NOT_STARTED) {
             return history.main();
         }
+        if (event.basis() == Break.Basis.TEXT_LOG) {
+            return Generations.lostTail(event, history);
+        }
         return history.series().current().stream()
             .filter(copy -> event.isUnfinished() && event.holders().contains(copy.id().nodeId().orElse(-1)))
             .max(Comparator.comparingLong(CopyHistory::endOffset))

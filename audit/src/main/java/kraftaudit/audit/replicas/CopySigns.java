@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
@@ -25,6 +26,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.NodeSigns.Sign;
 import kraftaudit.replay.nodes.NodeStates;
@@ -62,7 +64,8 @@ final class CopySigns {
             phases.put(broker.nodeId(), Broker.of(end, broker).phase());
         }));
         List<Integer> voters = cluster.main().flatMap(Branch::lastVoters).map(set -> List.copyOf(set.ids())).orElse(List.of());
-        List<NodeSigns> signs = nodes.stream()
+        Set<Integer> renewed = Standings.renewals(cluster, logs).keySet();
+        List<NodeSigns> signs = nodes.stream().filter(node -> node.node().hasFolders() || !renewed.contains(node.id()))
             .map(node -> of(node, cluster, Optional.ofNullable(registrations.get(node.id())), logs, lostWrites)).toList();
         return new NodeStates(signs, voters, phases, cluster.options().stoppedNodes(), allStopped, cluster.options().running());
     }

@@ -24,6 +24,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
@@ -128,6 +129,9 @@ final class EpochRules {
             }
         }
         for (CopyHistory copy : input.cluster().copies()) {
+            if (Generations.isOfUndoneTime(copy, input.analysis())) {
+                continue;
+            }
             copy.scan().quorumState().ifPresent(
                 reading -> reading.value().filter(s -> s.leaderId().isPresent()).ifPresent(state ->
                 byEpoch.computeIfAbsent(state.leaderEpoch(), e -> new ArrayList<>()).add(new Naming(state.leaderId().getAsInt(),

@@ -24,18 +24,18 @@ class UnfinishedBreaksTest {
     private static final String RECOVERED = "wipe-then-recovery";
     private static final String FOLLOWS = "wipe-broker-follows";
 
-    private static Ran run(String command, String capture, String folders) {
+    static Ran run(String command, String capture, String folders) {
         return Ran.run(Stream.concat(Stream.of(command.split(" ")),
             Stream.of(folders.split(" ")).map(folder -> folder.contains("/") ? folder : capture + "/" + folder)
                 .map(CollectedBesideDisksTest::history)).toArray(String[]::new));
     }
 
-    private static List<String> steps(Ran audit) throws Exception {
+    static List<String> steps(Ran audit) throws Exception {
         return audit.json().path("plan").valueStream().map(step -> step.path("action").asText() + " " + step.path("nodes"))
             .toList();
     }
 
-    private static void assertSays(String expected, Ran ran) {
+    static void assertSays(String expected, Ran ran) {
         assertTrue(ran.flat().contains(expected), ran.out());
     }
 
@@ -73,7 +73,7 @@ class UnfinishedBreaksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"before during", "during collected"})
+    @ValueSource(strings = {"before during", "during collected", "during collected standalone-beside-earlier/before/node3"})
     void anEarlierCopyDoesNotChangeTheRepairOfAStandaloneController(String folders) throws Exception {
         assertSays("Controller 3 was formatted with --standalone", run("audit", STANDALONE, folders));
         assertEquals(steps(run("audit --format json", STANDALONE, "during")),

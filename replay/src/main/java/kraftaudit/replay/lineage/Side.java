@@ -20,6 +20,7 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.order.CopyDates;
 
 /** Copies whose committed records fit into one log. */
@@ -121,6 +122,26 @@ final class Side {
             .flatMap(span -> span.leaderChange().stream()).flatMap(election -> election.grantingVoters().stream())
             .map(VoterKey::id);
         return Stream.concat(holders, electors).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * The nodes that have run on its records from an offset on, each with the last time that shows it. A controller registers
+     * once it has loaded the log, and a broker that has registered is unfenced once it has caught up.
+     */
+    Map<Integer, Long> followersFrom(long offset) {
+        Map<Integer, Long> seen = new HashMap<>();
+        for (LogState.Sourced record : furthest.copy().state().events().from(offset)) {
+            Event event = record.event();
+            if (event instanceof Event.RegisterController controller) {
+                seen.put(controller.controllerId(), event.at().timestamp());
+            } else if (event instanceof Event.LeaderChange election) {
+                seen.put(election.leaderId(), event.at().timestamp());
+            } else if (event instanceof Event.BrokerRegistrationChange change && change.fenced() < 0
+                && change.brokerEpoch() >= offset) {
+                seen.put(change.brokerId(), event.at().timestamp());
+            }
+        }
+        return seen;
     }
 
     /** The controllers that voted for the leader whose epoch begins at an offset; empty if none begins there. */

@@ -108,7 +108,9 @@ public final class SortedCopies {
                 copies.stream().filter(copy -> own.contains(copy.id())).forEach(setAside::add);
                 pair.get().shared().stream().filter(log -> replaced.values().stream().allMatch(two -> two.keeps(log)))
                     .map(CommittedLog::copy).forEach(setAside::remove);
-                pair.filter(two -> event.kind().isSuccession()).ifPresent(two -> replaced.put(side, two));
+            }
+            if (event.kind().isSuccession() && event.basis() != Break.Basis.UNORDERED_COPIES) {
+                replaced.put(side, pair.get());
             }
             found.add(0, new Found(event, ended));
             if (event.kind().isSuccession() || ended.isEmpty()) {

@@ -93,17 +93,31 @@ public final class Standings {
     }
 
     /**
-     * When each voter was last added, if all its files are from before that. It had caught up by then, so those files do not
-     * show how it is now.
+     * When each dedicated controller was last added with a new disk or started again, if all its files are from before that.
+     * Those files do not show how it is now.
      */
     public static Map<Integer, Long> renewals(CaptureHistory history, TextLogs logs) {
-        Map<Integer, Long> added = new TreeMap<>();
-        history.main().ifPresent(main -> additions(main.state()).forEach((voter, time) -> added.put(voter.id(), time)));
-        added.keySet().removeIf(node -> !history.series().of(node).stream().allMatch(copy -> isOfFormerDisk(history, copy))
+        Map<Integer, Long> renewed = new TreeMap<>();
+        history.main().map(Branch::state).ifPresent(log -> {
+            additions(log).forEach((voter, time) -> renewed.put(voter.id(), time));
+            renewed.keySet().removeIf(id -> !history.series().of(id).stream().allMatch(copy -> isOfFormerDisk(history, copy)));
+            log.events().only(Event.RegisterController.class).filter(start -> followsCopies(start, history, logs))
+                .forEach(start -> renewed.merge(start.controllerId(), start.at().timestamp(), Math::max));
+        });
+        renewed.keySet().removeIf(node -> history.options().wasStopped(node)
             || history.others().stream().anyMatch(other -> other.id().nodeId().equals(OptionalInt.of(node)))
-            || logs.ofNode(node).stream().anyMatch(log -> log.last().utc().orElse(Long.MAX_VALUE) >= added.get(node))
-            || history.options().wasStopped(node) || isBroker(history, node));
-        return added;
+            || logs.ofNode(node).stream().anyMatch(log -> log.last().utc().orElse(Long.MAX_VALUE) >= renewed.get(node))
+            || isBroker(history, node));
+        return renewed;
+    }
+
+    /** A restored disk also lacks the record, so a note of {@code collect} or a text log has to date the copy. */
+    private static boolean followsCopies(Event.RegisterController start, CaptureHistory history, TextLogs logs) {
+        List<CopyHistory> own = history.series().of(start.controllerId());
+        boolean hasTextLog = !logs.ofNode(start.controllerId()).isEmpty();
+        return !own.isEmpty() && own.stream().allMatch(copy -> !copy.held().isEmpty()
+            && copy.held().endOffset() <= start.at().offset()
+            && CopyDates.of(copy).noted().map(noted -> noted.toEpochMilli() < start.at().timestamp()).orElse(hasTextLog));
     }
 
     /** When a log added each voter whose node had no vote before, in that order. */
@@ -149,7 +163,7 @@ public final class Standings {
             .anyMatch(copy -> copy.held().endOffset() >= removal && CopyDates.lastWritten(copy).orElse(0) > recent);
         boolean seenRunning = history.options().runningNodes().contains(node) || own.stream()
             .flatMap(copy -> CopyDates.of(copy).notes().stream()).anyMatch(notes -> notes.kafka() == CopyNotes.Kafka.RUNNING
-                && notes.from().toEpochMilli() > end - STILL_FETCHING_MS);
+                && notes.from().toEpochMilli() > recent);
         return fetches || seenRunning ? Optional.empty() : without;
     }
 

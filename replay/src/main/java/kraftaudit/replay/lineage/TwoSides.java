@@ -1,25 +1,17 @@
 package kraftaudit.replay.lineage;
 
 import java.time.Instant;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.order.CopyOrder;
 
-/** Compares a side with a later one that contradicts it, and decides whether the earlier one has ended. */
+/** For a side that a later one contradicts, decides whether it has ended, and which of its copies still count. */
 final class TwoSides {
     private static final long SECOND = 1000;
 
@@ -29,10 +21,7 @@ final class TwoSides {
     private final boolean leadsToPresent;
     /** The copies of the earlier side that do not fit into the later log. */
     private final List<CommittedLog> abandoned;
-    private final OptionalLong divergence;
-    /** The first epoch, or part of one, that the later side wrote after the earlier one had ended. */
-    private final Optional<EpochSpan> resumed;
-    private final Optional<EpochSpan> kept;
+    private final Parting parting;
     private final Break.Kind kind;
 
     /** @param wasReplaced whether a further restore or wipe has ended the later side */
@@ -42,121 +31,17 @@ final class TwoSides {
         this.order = order;
         leadsToPresent = wasReplaced || later.logs().stream().anyMatch(log -> order.isCurrent(log.copy().id().name()));
         abandoned = earlier.logs().stream().filter(log -> later.against(log) != CommittedLog.Contradiction.NONE).toList();
-        divergence = abandoned.stream().flatMap(log -> later.logs().stream().filter(log::overlaps).map(log::divergence))
-            .flatMapToLong(OptionalLong::stream).min();
-        boolean isReformatted = isReformatted();
-        resumed = later.spans().filter(span -> isReformatted || span.firstTimestamp() > earlier.lastTime())
-            .min(Comparator.comparingLong(EpochSpan::startOffset));
-        kept = later.spans().filter(span -> span.startOffset() < resumedAt()).max(Comparator.comparingLong(EpochSpan::endOffset));
-        Signs signs = isReformatted ? new Signs(Signs.Timing.IN_TURN, true, false, false, commonPast())
-            : new Signs(timing(), haveSameControllers(), haveOtherAddresses(), areSecondDisks(), commonPast());
-        kind = signs.kind();
-    }
-
-    private Signs.Timing timing() {
-        if (isInterlude()) {
-            return Signs.Timing.RECOVERED;
-        }
-        return wroteAtOnce() ? Signs.Timing.AT_ONCE : Signs.Timing.IN_TURN;
-    }
-
-    private boolean areSecondDisks() {
-        Set<Integer> nodes = later.logs().stream().flatMap(log -> log.copy().id().nodeId().stream().boxed())
-            .collect(Collectors.toSet());
-        return earlier.logs().stream().map(log -> log.copy().id())
-            .allMatch(copy -> order.isCurrent(copy.name()) && nodes.contains(copy.nodeId().orElse(-1)));
-    }
-
-    /** If only observers have kept the earlier log, it has ended, even if its last leader wrote on or the hosts are new. */
-    private boolean isReformatted() {
-        return beginsAfter(later, earlier) && UnrelatedLogs.of(earlier.furthest().history(), later.furthest().history())
-            .filter(logs -> !logs.reformattedVoters().isEmpty()).isPresent();
-    }
-
-    /** Whether one side began a log of its own, at offset 0, when the other one already existed. */
-    private static boolean beginsAfter(Side side, Side other) {
-        return side.spans().filter(span -> span.startOffset() == 0).findFirst()
-            .filter(first -> other.spans().anyMatch(span -> span.firstTimestamp() < first.firstTimestamp())).isPresent();
+        parting = new Parting(earlier, later, abandoned, order);
+        kind = parting.kind();
     }
 
     boolean contradict() {
         return !abandoned.isEmpty();
     }
 
-    private long resumedAt() {
-        return resumed.map(EpochSpan::startOffset).orElse(Long.MAX_VALUE);
-    }
-
-    /** After a restore, all that the later side wrote before it resumed is the past of the earlier side. */
-    private boolean wroteAtOnce() {
-        if (resumed.isEmpty() || divergence.orElse(Long.MAX_VALUE) < resumedAt()) {
-            return true;
-        }
-        // A clock that was set back makes the later side look like the earlier one.
-        if (earlier.spans().anyMatch(span -> span.lastTimestamp() >= resumed.get().firstTimestamp())) {
-            return true;
-        }
-        if (kept.isEmpty()) {
-            return false;
-        }
-        long keptTime = kept.get().lastTimestamp();
-        boolean goesOnInOneEpoch = resumed.get().epoch() == kept.get().epoch();
-        boolean precedesOwnPast = earlier.spans()
-            .anyMatch(span -> span.startOffset() >= resumedAt() && span.firstTimestamp() < keptTime);
-        return keptTime > earlier.lastTime() || goesOnInOneEpoch || precedesOwnPast;
-    }
-
-    /** If they wrote at once, the nodes of the earlier side may only have joined the later one afterwards. */
-    private boolean haveSameControllers() {
-        if (isInterlude()) {
-            return leavesNoMajority(earlier.nodesFrom(divergence.orElseThrow()), later.furthest().votersAt(resumedAt()));
-        }
-        if (wroteAtOnce()) {
-            boolean isCopiedTwice = earlier.logs().stream().anyMatch(one -> later.logs().stream()
-                .anyMatch(other -> one.copy().id().nodeId().equals(other.copy().id().nodeId())));
-            return isCopiedTwice && leavesNoMajority(earlier.nodesFrom(divergence.orElse(0)), later.furthest().voters())
-                && leavesNoMajority(later.nodesFrom(divergence.orElse(0)), earlier.furthest().voters());
-        }
-        // A leader with an outdated list of voters can be elected without any controller of the other side.
-        Set<Integer> goingOn = later.nodesFrom(resumedAt());
-        List<Integer> electors = resumedAt() == 0 ? List.of() : earlier.electorsAt(resumedAt());
-        boolean electedApart = !electors.isEmpty() && Collections.disjoint(electors, goingOn);
-        return !electedApart && leavesNoMajority(goingOn, earlier.furthest().voters());
-    }
-
-    /** Whether the later log stood still while the earlier side went its own way, and was then recovered. */
-    private boolean isInterlude() {
-        return isRecovery() && divergence.orElse(Long.MAX_VALUE) < resumedAt()
-            && kept.filter(span -> span.lastTimestamp() < firstOwn(earlier)).isPresent();
-    }
-
-    private static boolean leavesNoMajority(Set<Integer> taken, Set<Integer> voters) {
-        return voters.stream().filter(id -> !taken.contains(id)).count() <= voters.size() / 2;
-    }
-
-    private boolean haveOtherAddresses() {
-        Map<Integer, List<Endpoint>> before = earlier.addresses();
-        Map<Integer, List<Endpoint>> after = later.addresses();
-        List<Integer> both = later.nodesFrom(resumedAt()).stream().filter(before::containsKey).filter(after::containsKey)
-            .toList();
-        return !isRecovery() && !both.isEmpty() && both.stream().noneMatch(id -> before.get(id).equals(after.get(id)));
-    }
-
-    private boolean isRecovery() {
-        return resumed.filter(span -> span.startIsHere() && span.leaderChange().isEmpty()).isPresent();
-    }
-
-    private Signs.CommonPast commonPast() {
-        if (resumedAt() == 0) {
-            return Signs.CommonPast.EXCLUDED;
-        }
-        return kept.filter(span -> span.endOffset() == resumedAt()).isPresent() ? Signs.CommonPast.SHOWN
-            : Signs.CommonPast.UNKNOWN;
-    }
-
     /** The earlier side, without the copies that have only the common past and a failed election after the restore. */
     List<CopyHistory> ofEarlierLog() {
-        Predicate<CommittedLog> wroteAfterRestore = log -> kind == Break.Kind.RESTORE && log.end() <= resumedAt()
+        Predicate<CommittedLog> wroteAfterRestore = log -> kind == Break.Kind.RESTORE && log.end() <= parting.resumedAt()
             && CopyDates.lastWritten(log.copy()).orElseThrow() > earlier.lastTime();
         return earlier.logs().stream().filter(log -> log == earlier.furthest() || !wroteAfterRestore.test(log))
             .map(CommittedLog::copy).toList();
@@ -174,7 +59,7 @@ final class TwoSides {
     }
 
     private long commonEnd() {
-        return fork().map(Break.Fork::offset).orElse(0L);
+        return parting.fork().map(Break.Fork::offset).orElse(0L);
     }
 
     private boolean isAbandoned(CommittedLog log) {
@@ -184,11 +69,17 @@ final class TwoSides {
     /** What {@code collect} saw before the log went back says nothing about the node afterwards, nor does its former disk. */
     private boolean isCurrent(CommittedLog log) {
         boolean isOutdated = kind.isSuccession() && CopyDates.of(log.copy()).noted()
-            .filter(noted -> noted.toEpochMilli() < resumed.orElseThrow().firstTimestamp()).isPresent();
+            .filter(noted -> noted.toEpochMilli() < parting.resumedTime()).isPresent();
         boolean isCopiedAgain = kind.isSuccession() && log.copy().id().nodeId().isPresent() && later.logs().stream()
-            .anyMatch(one -> one.copy().id().nodeId().equals(log.copy().id().nodeId()) && one.held().endOffset() > resumedAt()
-                && order.isCurrent(one.copy().id().name()));
-        return order.isCurrent(log.copy().id().name()) && !isOutdated && !isCopiedAgain && later.newDiskAfter(log).isEmpty();
+            .anyMatch(one -> one.copy().id().nodeId().equals(log.copy().id().nodeId())
+                && one.held().endOffset() > parting.resumedAt() && order.isCurrent(one.copy().id().name()));
+        return order.isCurrent(log.copy().id().name()) && !isOutdated && !isCopiedAgain && !hasMovedOn(log);
+    }
+
+    /** A node that has split off can follow the other log on top of its own records, so only a new disk ends that. */
+    private boolean hasMovedOn(CommittedLog log) {
+        boolean wasReplaced = kind.isSuccession() || kind == Break.Kind.INTERLUDE;
+        return wasReplaced && parting.hasFollowedSince(log) || later.newDiskAfter(log).isPresent();
     }
 
     /** A controller that was retired, or whose addition was undone, is no longer part of the cluster. */
@@ -217,19 +108,23 @@ final class TwoSides {
 
     /** A log that began anew beside one that is still in use is the second one. Otherwise it is the one that ended first. */
     private List<Integer> splitOff() {
-        boolean beganAnew = divergence.orElse(0) == 0 && beginsAfter(later, earlier) || resumedAt() == 0;
+        boolean beganAnew = parting.offset() == 0 && Parting.beginsAfter(later, earlier) || parting.resumedAt() == 0;
         if (beganAnew && abandoned.stream().anyMatch(this::isCurrent)) {
             return controllersFrom(0, later);
         }
-        return controllersFrom(divergence.orElse(0), earlier);
+        return controllersFrom(parting.offset(), earlier);
     }
 
     private static List<Integer> controllersFrom(long offset, Side side) {
         return side.nodesFrom(offset).stream().filter(side.furthest().voters()::contains).toList();
     }
 
-    /** By when all controllers of a side that split off are shown on the other one. */
+    /** By when all controllers of a side that split off are shown on the other one, or a recovered log had a leader. */
     private long rejoined() {
+        if (kind == Break.Kind.INTERLUDE) {
+            return later.spans().filter(span -> span.startOffset() > parting.resumedAt())
+                .mapToLong(EpochSpan::firstTimestamp).min().orElse(Long.MAX_VALUE);
+        }
         return splitOff().stream().mapToLong(this::rejoined).max().orElse(Long.MAX_VALUE);
     }
 
@@ -245,35 +140,22 @@ final class TwoSides {
     Break toBreak() {
         Break.Basis basis = basis();
         boolean byRecords = abandoned.stream().anyMatch(log -> later.against(log) == CommittedLog.Contradiction.RECORDS);
-        List<Integer> nodes = kind.isSuccession() ? controllersFrom(resumedAt(), later) : splitOff();
-        List<Integer> holders = abandoned.stream().filter(this::isCurrent).filter(log -> isMember(log) || !earlier.hasRetired(log))
+        List<Integer> nodes = kind.isSuccession() ? controllersFrom(parting.resumedAt(), later) : splitOff();
+        List<Integer> holders = abandoned.stream().filter(this::isCurrent)
+            .filter(log -> isMember(log) || !earlier.hasRetired(log))
             .flatMap(log -> log.copy().id().nodeId().stream().boxed()).distinct().sorted().toList();
-        return new Break(kind, byRecords ? Break.Doubt.NONE : Break.Doubt.WRONG_CLOCK, basis, during(basis), fork(),
+        return new Break(kind, byRecords ? Break.Doubt.NONE : Break.Doubt.WRONG_CLOCK, basis, during(basis), parting.fork(),
             earlier.furthest().end(), nodes, holders,
             List.of(earlier.furthest().copy().id().name(), later.furthest().copy().id().name()));
     }
 
-    private Optional<Break.Fork> fork() {
-        if (!kind.isSuccession()) {
-            return divergence.stream().mapToObj(offset -> new Break.Fork(offset, -1, false)).findFirst();
-        }
-        return kind == Break.Kind.RESTORE_OR_WIPE ? Optional.empty()
-            : Optional.of(new Break.Fork(resumedAt(), kept.map(EpochSpan::lastTimestamp).orElse(-1L), isRecovery()));
-    }
-
     private Interval during(Break.Basis basis) {
         if (kind.isSuccession()) {
-            long seen = resumed.orElseThrow().firstTimestamp();
-            return new Interval(fork().isPresent() ? seen : Math.min(seen, earlier.lastTime() + SECOND), seen);
+            long seen = parting.resumedTime();
+            return new Interval(parting.fork().isPresent() ? seen : Math.min(seen, earlier.lastTime() + SECOND), seen);
         }
         // A side that splits off begins with an election. Without that record, it is as old as its first one.
-        long began = Math.max(firstOwn(earlier), firstOwn(later));
+        long began = Math.max(parting.firstOwn(earlier), parting.firstOwn(later));
         return new Interval(began, basis == Break.Basis.EARLIER_COPIES ? Math.max(began, rejoined()) : Long.MAX_VALUE);
-    }
-
-    private long firstOwn(Side side) {
-        long first = side.spans().filter(span -> span.endOffset() > divergence.orElse(0)).mapToLong(EpochSpan::firstTimestamp)
-            .min().orElse(0);
-        return wroteAtOnce() ? Math.min(first, earlier.lastTime()) : first;
     }
 }

@@ -73,9 +73,10 @@ public record UnrelatedLogs(CaptureHistory one, CaptureHistory other) {
         List<Integer> nodes = new ArrayList<>();
         for (CopyHistory later : other.series().current()) {
             List<CopyHistory> own = one.series().of(later.id().nodeId().orElse(-1));
-            boolean areEarlier = own.stream()
-                .allMatch(copy -> CopyDates.lastWritten(copy).orElse(began) < began && order.areOfTwoTimes(copy, later));
-            if (!own.isEmpty() && areEarlier) {
+            boolean endBefore = own.stream().allMatch(copy -> CopyDates.lastWritten(copy).orElse(began) < began);
+            boolean isOneMachine = other.series().of(later.id().nodeId().orElse(-1)).stream()
+                .anyMatch(anew -> own.stream().anyMatch(copy -> order.areOfTwoTimes(copy, anew)));
+            if (endBefore && isOneMachine) {
                 nodes.add(later.id().nodeId().orElseThrow());
             }
         }

@@ -33,7 +33,7 @@ public final class Absences {
     private final Map<Integer, Sighting> sightings;
     /** When each retired controller was removed from the voters. */
     private final Map<Integer, Long> retired;
-    /** When each voter was added whose files are all from before that. */
+    /** When each controller came back whose files are all from before that. */
     private final Map<Integer, Long> renewed;
     private final Contacts contacts;
     private final Stalls stalls;
@@ -73,7 +73,7 @@ public final class Absences {
             retired, renewed);
     }
 
-    /** An absence ends when its node is added to the voters, or removed for good. One that begins after a removal is none. */
+    /** An absence ends when its node is renewed, or removed for good. One that begins after a removal is none. */
     private Stream<Absence> untilOver(Absence absence) {
         if (absence.lasts() && precedesRenewal(absence)) {
             return Stream.of(absence.until(OptionalLong.of(renewed.get(absence.node()))));
@@ -94,7 +94,7 @@ public final class Absences {
         return retired.containsKey(node);
     }
 
-    /** Whether a voter was added after the end of all its files. */
+    /** Whether a controller was added or started again after the end of all its files. */
     public boolean isRenewed(int node) {
         return renewed.containsKey(node);
     }

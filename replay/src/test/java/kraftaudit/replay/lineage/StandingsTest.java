@@ -59,8 +59,8 @@ class StandingsTest {
         # The log ends at second 60, and a node counts as running if it was seen less than 30 seconds before.
         D; voters 1 2; noop 90                   | 12; 3 0-71                       | RETIRED
         D; voters 1 2; noop 90                   | 12; 3 0-72                       | CURRENT
-        D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:30         | RETIRED
-        D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:31         | CURRENT
+        D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:35         | RETIRED
+        D; voters 1 2; noop 50                   | 12; 3 0-10 notes=held:36         | CURRENT
         # Only its own settings list controller 3, and no election has left it out since.
         static 1 2; lead 1; noop 50 / static 1 2 3 | 12; 3 a 0-10 state=1:1         | CURRENT
         """)

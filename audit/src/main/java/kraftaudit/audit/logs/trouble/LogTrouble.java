@@ -182,7 +182,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     }
 
     /**
-     * Whether a text log does not show the present: the node's own metadata log goes on after it, its controller registered
+     * Whether a text log does not show the present: the node's own metadata log goes on after it, the node registered
      * again, or it names no cluster and every metadata log begins after it.
      */
     public static boolean isOutdated(CaptureHistory cluster, NodeLog log) {
@@ -194,9 +194,15 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         List<EpochSpan> all = cluster.copies().stream().flatMap(copy -> copy.epochs().stream()).toList();
         boolean beforeCluster = log.clusterId().isEmpty() && !all.isEmpty()
             && all.stream().allMatch(epoch -> epoch.firstTimestamp() > end);
-        boolean startedAgain = cluster.main().stream().flatMap(main -> main.state().events().only(Event.RegisterController.class))
-            .anyMatch(again -> log.nodeId().equals(OptionalInt.of(again.controllerId())) && again.at().timestamp() > end);
+        boolean startedAgain = log.nodeId().stream().anyMatch(node -> registeredAfter(end, node, cluster));
         return last.isKnown() && (beforeCluster || startedAgain || own.stream().anyMatch(epoch -> epoch.lastTimestamp() > end));
+    }
+
+    private static boolean registeredAfter(long time, int node, CaptureHistory cluster) {
+        return cluster.main().stream().map(main -> main.state().events()).flatMap(events -> Stream.<Event>concat(
+                events.only(Event.RegisterController.class).filter(controller -> controller.controllerId() == node),
+                events.only(Event.RegisterBroker.class).filter(broker -> broker.brokerId() == node)))
+            .anyMatch(registration -> registration.at().timestamp() > time);
     }
 
     /** The line that says most about it; empty if no line states it, as for processes that vanished. */

@@ -1,0 +1,85 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Real clusters of which some node was last copied before a break or a repair. See each truth.md. */
+class OutdatedCopiesTest {
+    private static final String TWICE = "restore-then-wipe";
+
+    private static Ran run(String command, String capture, String folders) {
+        return Ran.run(Stream.concat(Stream.of(command.split(" ")), Stream.of(folders.split(" "))
+            .map(folder -> folder.startsWith("/") ? folder.substring(1) : capture + "/" + folder)
+            .map(CollectedBesideDisksTest::history)).toArray(String[]::new));
+    }
+
+    /** A folder that begins with a slash is of another capture. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        restore-before-start | after/node1 after/node2 before/node3                                   | 1, 2, 3 | 2
+        restore-before-start | after/node2 after/node3 before                                         | 1, 2, 3 | 2
+        restore-before-start | collected-after before                                                 | 1, 2, 3 | 2
+        restore-before-start | collected-after/e2 collected-after/e3 collected-after/e4               | 1, 2, 3 | 2
+        restore-before-start | after/node2 after/node3 restored                                       | 1, 2, 3 | 2
+        standalone-repaired  | repaired/node1 repaired/node2 /standalone-beside-earlier/during        | 1, 2, 3 | 1
+        standalone-repaired  | repaired/node1 repaired/node2 /standalone-beside-earlier/collected/e3  | 1, 2, 3 | 1
+        wipe-recovered       | recovered/node1 recovered/node2 /wipe-then-recovery/wiped              | 1, 2, 3 | 1
+        restore-then-wipe    | replaced                                                               | 1, 2, 4 | 4
+        restore-then-wipe    | collected                                                              | 1, 2, 4 | 1
+        """)
+    void aHealthyQuorumIsLeftAlone(String capture, String folders, String voters, int leader) throws Exception {
+        Ran audit = run("audit --format json", capture, folders);
+        List<String> urgencies = audit.json().path("diagnoses").findValuesAsText("urgency");
+        assertFalse(urgencies.contains("ACT_NOW") || urgencies.contains("DOWN"), urgencies::toString);
+        List<String> steps = UnfinishedBreaksTest.steps(audit);
+        assertTrue(steps.stream().noneMatch(step -> step.matches("(STOP|START|REMOVE|FORMAT|RECOVER).*")), steps::toString);
+        assertTrue(run("voters", capture, folders).out().startsWith("Committed voters: " + voters + " (proven"));
+        UnfinishedBreaksTest.assertSays("LeaderId: " + leader, run("describe", capture, folders));
+    }
+
+    @Test
+    void aBrokerThatHasNotJoinedTheNewLogIsHeld() throws Exception {
+        assertEquals("HOLD [9]", UnfinishedBreaksTest.steps(run("audit --format json", TWICE, "collected")).get(0));
+    }
+
+    @Test
+    void theLeadersLastHighWatermarkShowsThatAnUndoneChangeWasCommitted() {
+        UnfinishedBreaksTest.assertSays("these committed changes: removed controller 2", run("audit", TWICE, "restored"));
+        assertTrue(run("check", TWICE, "restored").out().startsWith("FAIL"));
+    }
+
+    /** Nodes that are killed do not log their last high watermark. */
+    @Test
+    void aChangeThatAMajorityHadIsNotCalledLost(@TempDir Path folder) throws IOException {
+        Path restored = Path.of(CollectedBesideDisksTest.history(TWICE + "/restored"));
+        List<String> arguments = new ArrayList<>(List.of("voters", "--changes", "--format=csv"));
+        for (String node : List.of("node1", "node2", "node4")) {
+            List<String> lines = Files.readAllLines(restored.resolve(node + "/logs/server.log"));
+            lines.removeIf(line -> line.matches(".2027-01-02 10:(21:5[89]|22:0[0-3]).*"));
+            arguments.add(Files.write(Files.createDirectory(folder.resolve(node)).resolve("server.log"), lines).toString());
+            arguments.add(restored.resolve(node + "/data").toString());
+        }
+        Ran ran = Ran.run(arguments.toArray(String[]::new));
+        UnfinishedBreaksTest.assertSays("a majority of the new voters had it", ran);
+        assertFalse(ran.out().contains("LOST"), ran.out());
+    }
+
+    @Test
+    void anEpochThatARestoreUsedAgainIsNoSplit() {
+        Ran ran = run("audit", TWICE, "restored collected/e2/2027-01/node2/2027-01-02T102206Z-truncated");
+        assertTrue(ran.out().startsWith("LOST"), ran.out());
+        UnfinishedBreaksTest.assertSays("topic undone created", ran);
+    }
+}
