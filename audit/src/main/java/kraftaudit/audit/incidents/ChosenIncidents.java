@@ -93,8 +93,10 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         return Collections.unmodifiableMap(breaks);
     }
 
+    /** The restarts for a restore or a wipe are the same event. A fault during a split keeps its own entry. */
     boolean isToldAsBreak(Incident incident) {
-        return breaks.keySet().stream().anyMatch(event -> BreakIncidents.isReturnFrom(event, incident));
+        return breaks.keySet().stream().filter(event -> event.kind().isSuccession())
+            .anyMatch(event -> BreakIncidents.isReturnFrom(event, incident));
     }
 
     private static long truncatedChanges(Analysis period) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.replay.WrittenCopies;
@@ -73,11 +74,19 @@ class UnfinishedBreaksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"before during", "during collected", "during collected standalone-beside-earlier/before/node3"})
+    @ValueSource(strings = {"before during", "during collected"})
     void anEarlierCopyDoesNotChangeTheRepairOfAStandaloneController(String folders) throws Exception {
         assertSays("Controller 3 was formatted with --standalone", run("audit", STANDALONE, folders));
         assertEquals(steps(run("audit --format json", STANDALONE, "during")),
             steps(run("audit --format json", STANDALONE, folders)));
+    }
+
+    /** The collected folder shows that both disks were in one machine. The plan then also checks that this one has caught up. */
+    @Test
+    void aSingleEarlierCopyIsNoSecondMachine() throws Exception {
+        List<String> repair = steps(run("audit --format json", STANDALONE, "during"));
+        List<String> all = steps(run("audit --format json", STANDALONE, "during collected " + STANDALONE + "/before/node3"));
+        assertEquals(0, Collections.indexOfSubList(all, repair), all::toString);
     }
 
     @Test
