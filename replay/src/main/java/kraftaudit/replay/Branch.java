@@ -127,7 +127,7 @@ public final class Branch {
         return staticVoters;
     }
 
-    /** Whether this is the branch that proofs and epochs favour. */
+    /** Whether this is the branch that proofs and epochs favour, or that has replaced it in a restore. */
     public boolean isMain() {
         return forkOffset.isEmpty();
     }

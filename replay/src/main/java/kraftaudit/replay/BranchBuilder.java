@@ -56,6 +56,15 @@ final class BranchBuilder {
         return with(half, withSpans(half));
     }
 
+    static CaptureHistory withMain(CaptureHistory history, String copy) {
+        if (!history.conflict() || history.main().orElseThrow().copies().contains(copy)) {
+            return history;
+        }
+        CaptureHistory half = with(history, history.branches().stream().map(branch -> branch.with(branch.loggedLists()))
+            .sorted(Comparator.comparing(branch -> !branch.copies().contains(copy))).toList());
+        return with(half, withSpans(half));
+    }
+
     private static CaptureHistory with(CaptureHistory history, List<Branch> branches) {
         return new CaptureHistory(history.clusterIds(), history.copies(), branches, history.others(), history.conflict(),
             history.tiedByIdOnly(), history.options());

@@ -85,9 +85,20 @@ public final class Replay {
 
     /** Replays the copies of one cluster with other options. Reuses everything that does not depend on them. */
     public static CaptureHistory again(CaptureHistory history, ReplayOptions options) {
-        return withLoggedLists(BranchBuilder.history(history.clusterIds(), history.copies(), history.others(),
-            history.tiedByIdOnly(), options, BranchFinder.of(history), List.of()),
+        CaptureHistory replayed = BranchBuilder.history(history.clusterIds(), history.copies(), history.others(),
+            history.tiedByIdOnly(), options, BranchFinder.of(history), List.of());
+        Optional<String> inUse = history.main().filter(main -> history.conflict())
+            .flatMap(main -> main.copies().stream().findFirst());
+        return withLoggedLists(inUse.map(copy -> withMain(replayed, copy)).orElse(replayed),
             history.main().map(Branch::loggedLists).orElse(Map.of()));
+    }
+
+    /**
+     * Makes the branch of a copy the main one, if the proofs conflict. After a restore, the log in use can have lower epochs than
+     * the one that it replaced. No proof changes.
+     */
+    public static CaptureHistory withMain(CaptureHistory history, String copy) {
+        return BranchBuilder.withMain(history, copy);
     }
 
     /** The same history with the static voters that its leaders wrote to their text logs, by epoch. */

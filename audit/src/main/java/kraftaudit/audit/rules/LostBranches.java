@@ -41,6 +41,9 @@ import kraftaudit.replay.health.Incident;
 
 /** Assessments for findings about branches that the quorum lost, or that split from it. */
 final class LostBranches {
+    private static final String LATER_OR_EARLIER = "Choose the history to keep. The first command goes on with the later log, "
+        + "and the second goes back to the earlier one.";
+
     private LostBranches() {
     }
 
@@ -75,14 +78,19 @@ final class LostBranches {
     /** Kafka compares only offsets and epochs, so it takes the two branches for one and cannot bring them together. */
     private static Assessment ledTwice(Analysis analysis, Branch branch) {
         Branch main = analysis.cluster().main().orElseThrow();
-        return Assessment.of(Urgency.ACT_NOW, Shared.SPLIT, "The metadata log has two histories, one on "
+        Assessment told = Assessment.of(Urgency.ACT_NOW, Shared.SPLIT, "The metadata log has two histories, one on "
             + Copies.owners(analysis, main.holders().subList(0, 1)) + " and one on "
-            + Copies.owners(analysis, branch.holders().subList(0, 1)) + ".").as(Assessment.Role.CAUSE_OF_ALL)
+            + Copies.owners(analysis, branch.holders().subList(0, 1)) + ".")
             .because("From offset " + branch.forkOffset().orElseThrow() + " on, they hold different records in the same epoch.")
             .because("Each "
-                + "history can have committed changes that the other lacks, and Kafka cannot tell them apart.")
+                + "history can have committed changes that the other lacks, and Kafka cannot tell them apart.");
+        return holdAndChoose(told, choose(analysis, branch, "Choose the history to keep."));
+    }
+
+    private static Assessment holdAndChoose(Assessment told, Action choice) {
+        return told.as(Assessment.Role.CAUSE_OF_ALL)
             .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that you copied."))
-            .needs(choose(analysis, branch, "Choose the history to keep."));
+            .needs(choice);
     }
 
     /** The commands come in the order main branch, other branch. */
@@ -132,16 +140,21 @@ final class LostBranches {
         if (leftover.isPresent()) {
             return leftover.get();
         }
+        Optional<Assessment> succession = Split.succession(analysis).map(event -> BreakFindings.about(event, Urgency.ACT_NOW)
+            .because(UndoneChanges.sentences(event, analysis)).because(BreakFindings.stillHeld(event))
+            .joining(List.of(Shared.SPLIT)));
         if (forksWithinEpoch(analysis, branch)) {
-            return ledTwice(analysis, branch);
+            return succession.map(told -> holdAndChoose(told, choose(analysis, branch, LATER_OR_EARLIER)))
+                .orElseGet(() -> ledTwice(analysis, branch));
         }
-        Split.Side weaker = minorityLeader(split, split.main()).isPresent() ? split.main() : split.other();
+        boolean isMainBehind = succession.isPresent()
+            && split.main().branch().held().lastEpoch().orElse(0) < branch.held().lastEpoch().orElse(0);
+        Split.Side weaker = isMainBehind || minorityLeader(split, split.main()).isPresent() ? split.main() : split.other();
         List<Integer> controllers = Stream.of(split.main(), split.other()).flatMap(side -> side.controllers().stream()).toList();
         RootCause cause = incident(analysis, branch, Incident.Type.SPLIT).map(RootCause::of).orElse(Shared.SPLIT);
-        Assessment assessment = Split.succession(analysis).map(event -> BreakFindings.about(event, Urgency.ACT_NOW)
-                .because(UndoneChanges.sentences(event, analysis)).because(BreakFindings.stillHeld(event))
-                .joining(List.of(cause)))
-            .orElseGet(() -> twoQuorums(split, weaker, cause).about(controllers));
+        String sides = "Choose one side. To keep the metadata of " + split.main().name() + ", use the first command. To keep "
+            + "the metadata of " + split.other().name() + ", use the second.";
+        Assessment assessment = succession.orElseGet(() -> twoQuorums(split, weaker, cause).about(controllers));
         if (!weaker.controllers().isEmpty()) {
             assessment = assessment.needs(Action.of(Action.Type.STOP, weaker.controllers(), "Stop Kafka now. If the two sides "
                 + "reconnect, one of them discards its records or crashes."));
@@ -151,8 +164,7 @@ final class LostBranches {
             .needs(Action.of(Action.Type.CHECK, controllers, "If Kafka has run since you copied these files, copy the log "
                 + "directory again and repeat the audit."))
             .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))
-            .needs(choose(analysis, branch, "Choose one side. To keep the metadata of " + split.main().name() + ", use the "
-                + "first command. To keep the metadata of " + split.other().name() + ", use the second."));
+            .needs(choose(analysis, branch, succession.isPresent() ? LATER_OR_EARLIER : sides));
     }
 
     private static String howItWon(MinorityLeader leader) {

@@ -119,7 +119,12 @@ public final class SortedCopies {
         }
         List<CaptureHistory> left = setAside.isEmpty() ? family
             : replace(family, copies.stream().filter(copy -> !setAside.contains(copy)).toList());
-        breaks.put(inUse(left, found).copies().get(0).id().name(), found);
+        CaptureHistory inUse = inUse(left, found);
+        breaks.put(inUse.copies().get(0).id().name(), found);
+        if (found.stream().map(Found::event).anyMatch(Break::isUnfinished)) {
+            String newest = sides.get(sides.size() - 1).furthest().copy().id().name();
+            present.replaceAll(history -> history == inUse ? Replay.withMain(history, newest) : history);
+        }
     }
 
     /** The history that lists the breaks: the one that has replaced the others, or else the one with the most nodes. */

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Replay;
+import kraftaudit.replay.ReplayOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +69,17 @@ class OutdatedNodesTest {
             "123 a in=day1; 123 b in=day2; 123 c in=day3; " + node + " a 0-12 in=day3", "");
         assertEquals(List.of("", holders), lineage.breaks().stream().map(one -> WrittenLineage.digits(one.holders())).toList());
         assertEquals(histories, WrittenLineage.sort(folder).present().size());
+    }
+
+    @Test
+    void theRestoredLogIsThePresentEvenIfAnObserverHasHigherEpochs() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, "D / lead 2 epoch 7; noop 5 / wait 100; lead 3; noop 5", "5 a; 123 b", "");
+        WrittenLineage.assertFacts("RESTORE holders=5 settled", lineage);
+        CaptureHistory present = lineage.present().history();
+        assertEquals(Optional.of(lineage.breaks().get(0)), lineage.behindConflict(present));
+        for (CaptureHistory history : List.of(present, Replay.again(present, ReplayOptions.NONE))) {
+            assertEquals(OptionalInt.of(2), history.main().orElseThrow().held().lastEpoch());
+        }
     }
 
     @Test
