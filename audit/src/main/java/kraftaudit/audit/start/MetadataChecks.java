@@ -19,6 +19,7 @@ import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.crash.AssumedRecovery;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.state.Origin;
 
 /** N07: messages on disk whose topics the metadata never had. */
@@ -76,7 +77,7 @@ final class MetadataChecks {
         Set<String> today = analysis.replicas().outlooks().stream().filter(outlook -> outlook.partition().isPresent())
             .map(Outlook::name).collect(Collectors.toSet());
         boolean namesakes = coming && !most && unknown.stream().allMatch(one -> today.contains(one.partition()));
-        Action[] fix = namesakes ? new Action[] {save(node, unknown, "that have an unknown topic id")} : KEEP;
+        Action[] fix = namesakes ? new Action[] {save(node, unknown, "that have an unknown topic id")} : keep(analysis);
         Problem problem = Problem.of("N07", effect, node, folders.plus(", because " + cause), fix).affecting(unknown);
         String name = Nodes.of(analysis).name(List.of(node.id()));
         String summary = coming ? "Do not start " + name + ": " + folders.withPronoun() + "."
@@ -84,6 +85,14 @@ final class MetadataChecks {
                 + "to *-stray");
         String why = IncidentWords.sentence(cause);
         return Optional.of(problem.assessed(one -> one.saying(summary).because(why)));
+    }
+
+    /** Nobody has to look for the old log if a copied node has it. */
+    private static Action[] keep(Analysis analysis) {
+        return analysis.lineage().breaks().stream().filter(Break::isUnfinished).flatMap(event -> event.holders().stream())
+            .flatMap(holder -> analysis.cluster().series().of(holder).stream()).reduce((earlier, later) -> later)
+            .map(old -> new Action[] {KEEP[0], Action.of(Type.CHECK, "The old metadata log is in the copy " + old.id().name()
+                + ". With that copy as --from, `kraft-audit recover --plan` shows how to bring the topics back.")}).orElse(KEEP);
     }
 
     private static Action save(BrokerCopy node, List<Replica> folders, String which) {
