@@ -57,12 +57,31 @@ final class BranchBuilder {
     }
 
     static CaptureHistory withMain(CaptureHistory history, String copy) {
-        if (!history.conflict() || history.main().orElseThrow().copies().contains(copy)) {
+        List<Branch> branches = new ArrayList<>(history.branches());
+        branches.sort(Comparator.comparing(branch -> !branch.copies().contains(copy)));
+        // If an epoch was used again, the epochs and offsets of all proofs can fit into one log.
+        boolean conflict = history.conflict() || branches.stream().anyMatch(other -> other.held()
+            .divergence(branches.get(0).held()).stream().anyMatch(fork -> fork < other.provenEnd()));
+        if (!conflict) {
             return history;
         }
-        CaptureHistory half = with(history, history.branches().stream().map(branch -> branch.with(branch.loggedLists()))
-            .sorted(Comparator.comparing(branch -> !branch.copies().contains(copy))).toList());
+        branches.replaceAll(branch -> byItself(branch, history));
+        CaptureHistory half = new CaptureHistory(history.clusterIds(), history.copies(), branches, history.others(), true,
+            history.tiedByIdOnly(), history.options());
         return with(half, withSpans(half));
+    }
+
+    /** With only the proofs of its own copies. One from another generation can name an epoch that this branch has too. */
+    private static Branch byItself(Branch branch, CaptureHistory all) {
+        List<CopyHistory> own = all.copies().stream().filter(copy -> branch.copies().contains(copy.id().name())).toList();
+        if (own.isEmpty()) {
+            return branch.with(branch.loggedLists());
+        }
+        Branch alone = history(all.clusterIds(), own, List.of(), List.of(), all.options(),
+            BranchFinder.of(own, branch.parts().get(0).clusterIdKey()), List.of()).main().orElseThrow();
+        return new Branch(branch.held(), branch.state(), branch.copies(), branch.copies(), OptionalLong.empty(), false,
+            alone.proofs(), List.of(), branch.staticVoters(), alone.contradictions(), branch.parts(), branch.series(),
+            branch.loggedLists());
     }
 
     private static CaptureHistory with(CaptureHistory history, List<Branch> branches) {

@@ -88,14 +88,15 @@ public final class Replay {
         CaptureHistory replayed = BranchBuilder.history(history.clusterIds(), history.copies(), history.others(),
             history.tiedByIdOnly(), options, BranchFinder.of(history), List.of());
         Optional<String> inUse = history.main().filter(main -> history.conflict())
-            .flatMap(main -> main.copies().stream().findFirst());
+            .flatMap(main -> main.copies().stream().findFirst())
+            .filter(copy -> !replayed.conflict() || !replayed.main().orElseThrow().copies().contains(copy));
         return withLoggedLists(inUse.map(copy -> withMain(replayed, copy)).orElse(replayed),
             history.main().map(Branch::loggedLists).orElse(Map.of()));
     }
 
     /**
      * Makes the branch of a copy the main one, if the proofs conflict. After a restore, the log in use can have lower epochs than
-     * the one that it replaced. No proof changes.
+     * the one that it replaced. Each branch keeps only what its own copies prove.
      */
     public static CaptureHistory withMain(CaptureHistory history, String copy) {
         return BranchBuilder.withMain(history, copy);
