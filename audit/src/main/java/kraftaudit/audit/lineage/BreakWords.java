@@ -60,7 +60,7 @@ public final class BreakWords {
             case RESTORE_OR_WIPE -> "the log went back";
             case SPLIT -> controllers(event) + " led a second log" + end(event);
             case CLONE -> "two logs of the same controllers";
-            case INTERLUDE -> "another log was in use until the recovery";
+            case INTERLUDE -> "another log was in use" + end(event);
             case LEFTOVER -> "an unrelated log began at offset 0";
         };
     }
@@ -100,7 +100,7 @@ public final class BreakWords {
             case CLONE -> "the copies show two different metadata logs of " + controllers(event)
                 + ", as when a second cluster is started from a backup";
             case INTERLUDE -> "after a " + noun(event) + when(event) + ", " + controllers(event)
-                + " used another metadata log, until a recovery brought back the earlier one";
+                + " used another metadata log, until the earlier one was brought back";
             case LEFTOVER -> "the metadata log in " + event.sources().get(0)
                 + " is left over from an earlier setup with the same cluster id";
         };
@@ -128,7 +128,7 @@ public final class BreakWords {
         Generation own = Generations.of(generation);
         if (own.isSideOfSplit()) {
             Break event = own.endedBy().orElseThrow();
-            return event.kind() == Break.Kind.INTERLUDE ? ", between " + name(event) + " and the recovery"
+            return event.kind() == Break.Kind.INTERLUDE ? ", the log that began with " + name(event)
                 : ", the second log of " + controllers(event);
         }
         return own.endedBy().map(end -> ", before " + name(end))

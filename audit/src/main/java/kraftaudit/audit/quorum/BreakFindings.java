@@ -116,8 +116,10 @@ public final class BreakFindings {
                 .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""));
         }
         if (event.basis() == Break.Basis.TEXT_LOG && Generations.lostTail(event, analysis.cluster()).isEmpty()) {
-            return assessment.needs(Action.of(Action.Type.CHECK, "Add the brokers' log directories and any earlier copies to the "
-                + "audit. They may still have the lost records."));
+            Nodes nodes = Nodes.of(analysis);
+            boolean hasBrokers = !nodes.brokers().isEmpty() && nodes.examined().containsAll(nodes.brokers());
+            return assessment.needs(Action.of(Action.Type.CHECK, "Add " + (hasBrokers ? "" : "the brokers' log directories and ")
+                + "any earlier copies to the audit. They may still have the lost records."));
         }
         String since = event.fork().filter(fork -> fork.keptTime() > 0)
             .map(fork -> "--since " + Instant.ofEpochMilli(fork.keptTime() + 1) + " ").orElse("");

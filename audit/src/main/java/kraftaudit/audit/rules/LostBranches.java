@@ -38,11 +38,12 @@ import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
 
 /** Assessments for findings about branches that the quorum lost, or that split from it. */
 final class LostBranches {
-    private static final String LATER_OR_EARLIER = "Choose the history to keep. The first command goes on with the later log, "
-        + "and the second goes back to the earlier one.";
+    private static final String COPY_AGAIN = "If Kafka has run since you copied these files, copy the log directory again and "
+        + "repeat the audit.";
 
     private LostBranches() {
     }
@@ -140,31 +141,49 @@ final class LostBranches {
         if (leftover.isPresent()) {
             return leftover.get();
         }
-        Optional<Assessment> succession = Split.succession(analysis).map(event -> BreakFindings.about(event, Urgency.ACT_NOW)
-            .because(UndoneChanges.sentences(event, analysis)).because(BreakFindings.stillHeld(event))
-            .joining(List.of(Shared.SPLIT)));
-        if (forksWithinEpoch(analysis, branch)) {
-            return succession.map(told -> holdAndChoose(told, choose(analysis, branch, LATER_OR_EARLIER)))
-                .orElseGet(() -> ledTwice(analysis, branch));
+        Optional<Break> succession = Split.succession(analysis);
+        if (succession.isPresent()) {
+            return afterBreak(succession.get(), analysis, split);
         }
-        boolean isMainBehind = succession.isPresent()
-            && split.main().branch().held().lastEpoch().orElse(0) < branch.held().lastEpoch().orElse(0);
-        Split.Side weaker = isMainBehind || minorityLeader(split, split.main()).isPresent() ? split.main() : split.other();
+        if (forksWithinEpoch(analysis, branch)) {
+            return ledTwice(analysis, branch);
+        }
+        Split.Side weaker = minorityLeader(split, split.main()).isPresent() ? split.main() : split.other();
         List<Integer> controllers = Stream.of(split.main(), split.other()).flatMap(side -> side.controllers().stream()).toList();
         RootCause cause = incident(analysis, branch, Incident.Type.SPLIT).map(RootCause::of).orElse(Shared.SPLIT);
-        String sides = "Choose one side. To keep the metadata of " + split.main().name() + ", use the first command. To keep "
-            + "the metadata of " + split.other().name() + ", use the second.";
-        Assessment assessment = succession.orElseGet(() -> twoQuorums(split, weaker, cause).about(controllers));
+        Assessment assessment = twoQuorums(split, weaker, cause).about(controllers);
         if (!weaker.controllers().isEmpty()) {
             assessment = assessment.needs(Action.of(Action.Type.STOP, weaker.controllers(), "Stop Kafka now. If the two sides "
                 + "reconnect, one of them discards its records or crashes."));
         }
         return assessment.needs(Action.of(Action.Type.HOLD,
                 "Do not start any node that is down, and keep all the files that you copied."))
-            .needs(Action.of(Action.Type.CHECK, controllers, "If Kafka has run since you copied these files, copy the log "
-                + "directory again and repeat the audit."))
+            .needs(Action.of(Action.Type.CHECK, controllers, COPY_AGAIN))
             .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))
-            .needs(choose(analysis, branch, succession.isPresent() ? LATER_OR_EARLIER : sides));
+            .needs(choose(analysis, branch, "Choose one side. To keep the metadata of " + split.main().name() + ", use the "
+                + "first command. To keep the metadata of " + split.other().name() + ", use the second."));
+    }
+
+    /** A node with a higher epoch ignores the restored quorum, and keeps its log only until that quorum reaches its epoch. */
+    private static Assessment afterBreak(Break event, Analysis analysis, Split split) {
+        Assessment told = BreakFindings.about(event, Urgency.ACT_NOW).because(UndoneChanges.sentences(event, analysis))
+            .because(BreakFindings.stillHeld(event));
+        Branch earlier = split.other().branch();
+        boolean isAhead = split.main().branch().held().lastEpoch().orElse(0) < earlier.held().lastEpoch().orElse(0);
+        if (event.holders().stream().noneMatch(node -> isSeenAfter(event.time(), node, analysis))) {
+            told = told.needs(Action.of(Action.Type.CHECK, event.holders(), COPY_AGAIN));
+        } else if (isAhead && analysis.lineage().doubt().isEmpty()) {
+            told = told.needs(Action.of(Action.Type.STOP, split.main().controllers(), "Stop Kafka now. Once this quorum reaches "
+                + "the epoch of the earlier log, a node that has that log discards its records or crashes."));
+        }
+        return holdAndChoose(told.needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", "")),
+            choose(analysis, earlier, "Choose the history to keep. The first command goes on with the later log, and the second "
+                + "goes back to the earlier one."));
+    }
+
+    private static boolean isSeenAfter(long time, int node, Analysis analysis) {
+        return analysis.replicas().states().signs(node).filter(copy -> copy.lastNote() > time).isPresent()
+            || analysis.textLogs().ofNode(node).stream().anyMatch(log -> log.last().utc().orElse(time) > time);
     }
 
     private static String howItWon(MinorityLeader leader) {

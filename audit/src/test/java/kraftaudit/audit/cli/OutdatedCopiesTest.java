@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.replay.WrittenCopies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,5 +82,27 @@ class OutdatedCopiesTest {
         Ran ran = run("audit", TWICE, "restored collected/e2/2027-01/node2/2027-01-02T102206Z-truncated");
         assertTrue(ran.out().startsWith("LOST"), ran.out());
         UnfinishedBreaksTest.assertSays("topic undone created", ran);
+    }
+
+    /** Without the text logs, only the broker's folder shows that the topic was committed. */
+    @Test
+    void aPartitionFolderShowsThatALostTopicWasCommitted() {
+        String disks = "after/node1/data after/node2/data after/node3/data after/node9/data";
+        Ran ran = run("incidents", "restore-in-quiet-epoch", disks);
+        UnfinishedBreaksTest.assertSays("these committed changes: topic undone created.", ran);
+        UnfinishedBreaksTest.assertSays("undone-0 shows it", ran);
+        UnfinishedBreaksTest.assertSays("The old metadata log is in the copy node9",
+            run("audit", "restore-in-quiet-epoch", disks));
+    }
+
+    /** Observer 5 has kept a log with a higher epoch. Only a copy from after the restore shows that it still has it. */
+    @ParameterizedTest
+    @CsvSource({"5 a notes=held:120, true", "5 a, false"})
+    void theRestoredQuorumIsOnlyStoppedOnCurrentEvidence(String observer, boolean stops, @TempDir Path folder) throws Exception {
+        WrittenCopies.write(folder, "lead 1 + kraft 1 + voters 1 2 3; mv 21 / lead 2 epoch 7; noop 5 / wait 100; lead 3; noop 5",
+            observer + "; 123 b");
+        Ran audit = Ran.run("audit", "--format=json", folder.toString());
+        assertEquals(1, audit.json().path("diagnoses").size(), audit.out());
+        assertEquals(stops, UnfinishedBreaksTest.steps(audit).contains("STOP [1,2,3]"), audit.out());
     }
 }

@@ -37,7 +37,7 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
         SPLIT,
         /** Both sides have the same controllers, and neither is shown to follow the other. */
         CLONE,
-        /** A restore or a wipe that was reversed: a recovery brought back the log from before it. */
+        /** A restore or a wipe that was reversed: a recovery or a backup brought back the log from before it. */
         INTERLUDE,
         /** Nodes of the later log have a second directory, with the unrelated log of an earlier setup. */
         LEFTOVER;
@@ -67,7 +67,7 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
         CURRENT_COPIES,
         /** Nodes were copied on both sides, and nothing shows which side is in use. They are replayed together. */
         UNORDERED_COPIES,
-        /** Only a text log shows the other side. */
+        /** Only a text log, or the folder of a lost topic, shows that the other side was committed. */
         TEXT_LOG
     }
 

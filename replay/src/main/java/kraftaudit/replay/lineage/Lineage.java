@@ -61,7 +61,7 @@ public record Lineage(List<Generation> generations) {
 
     private boolean hidesPresent(Break event) {
         CaptureHistory now = present().history();
-        if (isHeldOnlyByObservers(event)) {
+        if (event.isUnfinished() && cannotComeBack(event, now)) {
             return false;
         }
         boolean hasEarlierLog = hasHolder(event, now);
@@ -74,12 +74,14 @@ public record Lineage(List<Generation> generations) {
         };
     }
 
-    /** An observer cannot bring its log back, so the voters' log is the one in use. */
-    private boolean isHeldOnlyByObservers(Break event) {
-        Optional<Branch> later = present().history().main()
-            .filter(main -> main.copies().contains(event.sources().get(event.sources().size() - 1)));
-        return event.isUnfinished() && later.flatMap(Branch::lastVoters)
-            .filter(voters -> event.holders().stream().noneMatch(voters::hasId)).isPresent();
+    /** Only a voter can bring the earlier log back, and only until the later log has a higher epoch. */
+    private static boolean cannotComeBack(Break event, CaptureHistory now) {
+        Branch main = now.main().orElseThrow();
+        if (!main.copies().contains(event.sources().get(event.sources().size() - 1)) || main.lastVoters().isEmpty()) {
+            return false;
+        }
+        return event.holders().stream().filter(main.lastVoters().get()::hasId).flatMap(node -> now.series().of(node).stream())
+            .allMatch(copy -> copy.held().lastEpoch().orElse(0) < main.held().lastEpoch().orElse(0));
     }
 
     private static boolean hasHolder(Break event, CaptureHistory history) {

@@ -19,7 +19,7 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.traces.RaftMessage;
 
-/** Finds the breaks whose other side is in no copy, by comparing the text logs with one metadata log. */
+/** Finds the breaks that no two metadata logs prove, by comparing one with the text logs and the partition folders. */
 final class LoggedBreaks {
     /** A leader logs its election and writes its record at once, by the same clock. */
     static final long AT_ONCE_MS = 5000;
@@ -37,11 +37,11 @@ final class LoggedBreaks {
         main = history.main().orElseThrow();
         places = new LogPlaces(history);
         main.state().events().only(Event.LeaderChange.class).forEach(one -> elections.put(one.at().epoch(), one));
-        splits = new LoggedSplits(history, places, elections);
+        splits = new LoggedSplits(main, places, elections);
     }
 
     static List<Break> of(CaptureHistory history, TextLogs logs) {
-        if (logs.nodes().isEmpty() || history.main().isEmpty()) {
+        if (logs.nodes().isEmpty() && history.branches().size() == 1 || history.main().isEmpty()) {
             return List.of();
         }
         LoggedBreaks finder = new LoggedBreaks(history);
@@ -52,8 +52,9 @@ final class LoggedBreaks {
         Stream<Break> ofRegressions = logs.nodes().stream().flatMap(node -> Regression.in(node).stream())
             .flatMap(one -> finder.explain(one).stream());
         Stream<Break> ofChanges = logs.nodes().stream().flatMap(node -> finder.forgottenChanges(node).stream());
+        Stream<Break> ofTopics = history.branches().stream().skip(1).flatMap(tail -> finder.lostTopic(tail).stream());
         List<Break> distinct = new ArrayList<>();
-        Stream.of(ofCommits, ofLeaders, ofRegressions, ofChanges).flatMap(found -> found)
+        Stream.of(ofCommits, ofLeaders, ofRegressions, ofChanges, ofTopics).flatMap(found -> found)
             .sorted(Comparator.comparing(Break::doubt).thenComparingLong(one -> -one.reached()))
             .forEachOrdered(one -> {
                 if (distinct.stream().noneMatch(known -> finder.areSame(known, one) || wasUndoneBy(known, one))) {
@@ -87,6 +88,13 @@ final class LoggedBreaks {
             .filter(next -> next.at().offset() < commit.highWatermark() && commit.time() < next.at().timestamp())
             .filter(next -> !splits.isOfOtherQuorum(node, commit, next))
             .flatMap(next -> restore(firstSince(commit.time(), next), commit.highWatermark(), commit.line()));
+    }
+
+    private Optional<Break> lostTopic(Branch tail) {
+        return elections.values().stream().filter(next -> tail.forkOffset().equals(OptionalLong.of(next.at().offset())))
+            .findFirst().flatMap(next -> CreatedTopic.lastOn(tail, history)
+                .filter(topic -> topic.at().timestamp() < next.at().timestamp())
+                .flatMap(topic -> restore(next, topic.at().offset() + 1, "the partition folder " + topic.folder())));
     }
 
     /** A restored quorum can use the epoch of that time again, so it may have gone back several elections earlier. */
@@ -127,15 +135,20 @@ final class LoggedBreaks {
     }
 
     private Optional<Break> restore(Event.LeaderChange election, long reached, NodeLog.RaftLine line) {
+        return restore(election, reached, line.line().toString());
+    }
+
+    private Optional<Break> restore(Event.LeaderChange election, long reached, String source) {
         long offset = election.at().offset();
         if (history.conflict() || offset >= main.provenEnd()) {
             return Optional.empty();
         }
         List<Integer> voters = election.grantingVoters().stream().map(VoterKey::id).sorted().toList();
-        boolean byRecovery = splits.recoveries().anyMatch(span -> span.endOffset() == offset);
+        boolean byRecovery = history.copies().stream().flatMap(copy -> copy.epochs().stream())
+            .anyMatch(span -> span.endOffset() == offset && span.startIsHere() && span.leaderChange().isEmpty());
         return Optional.of(new Break(offset == 0 ? Break.Kind.WIPE : Break.Kind.RESTORE, Break.Doubt.NONE, Break.Basis.TEXT_LOG,
             Interval.at(election.at().timestamp()), Optional.of(new Break.Fork(offset, places.timeOf(offset - 1), byRecovery)),
-            reached, voters, holdersOfTail(offset), List.of(line.line().toString())));
+            reached, voters, holdersOfTail(offset), List.of(source)));
     }
 
     /** The nodes whose current copies go on from an offset with other records than the log. */

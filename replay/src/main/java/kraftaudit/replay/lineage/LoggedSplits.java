@@ -7,11 +7,9 @@ import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.traces.RaftMessage;
 import kraftaudit.replay.traces.StaticList;
@@ -21,14 +19,12 @@ final class LoggedSplits {
     /** A log begins with a LeaderChange record, and in a dynamic quorum with its kraft.version and its voters. */
     private static final int FIRST_BATCH = 3;
 
-    private final CaptureHistory history;
     private final Branch main;
     private final LogPlaces places;
     private final Map<Integer, Event.LeaderChange> elections;
 
-    LoggedSplits(CaptureHistory history, LogPlaces places, Map<Integer, Event.LeaderChange> elections) {
-        this.history = history;
-        main = history.main().orElseThrow();
+    LoggedSplits(Branch main, LogPlaces places, Map<Integer, Event.LeaderChange> elections) {
+        this.main = main;
         this.places = places;
         this.elections = elections;
     }
@@ -71,7 +67,7 @@ final class LoggedSplits {
             && spansAt(election.at().offset()).anyMatch(span -> span.source() == VoterSource.STATIC);
     }
 
-    /** If the same voters elected this leader while the copied log waited for its recovery, they were wiped or restored. */
+    /** If the same voters elected this leader while the copied log stood still, they were wiped or restored. */
     Break begunBy(NodeLog node, NodeLog.RaftLine election) {
         Break split = split(node, election, Break.Doubt.NONE);
         long then = places.offsetAt(split.time());
@@ -80,19 +76,14 @@ final class LoggedSplits {
             .flatMap(line -> line.message() instanceof RaftMessage.Led led ? Stream.of(led.voters()) : Stream.empty())
             .filter(listed -> spansAt(then).flatMap(span -> span.voters().stream())
                 .anyMatch(voters -> !StaticList.canElectApart(voters.ids(), listed))).findFirst();
-        if (sameVoters.isEmpty() || recoveries().noneMatch(span -> span.startOffset() == then)) {
+        boolean stoodStill = !main.held().epochAt(then - 1).equals(main.held().epochAt(then));
+        if (sameVoters.isEmpty() || !stoodStill || !split.during().hasEnd()) {
             return split;
         }
         Optional<Break.Fork> fork = nextCommit(node, election).filter(first -> first.endOffset() <= FIRST_BATCH)
             .map(first -> new Break.Fork(0, -1, false));
         return new Break(Break.Kind.INTERLUDE, split.doubt(), split.basis(), split.during(), fork, 0, sameVoters.get(), List.of(),
             split.sources());
-    }
-
-    /** The epochs that {@code recover} wrote, which have no election. */
-    Stream<EpochSpan> recoveries() {
-        return history.copies().stream().flatMap(copy -> copy.epochs().stream())
-            .filter(span -> span.startIsHere() && span.leaderChange().isEmpty());
     }
 
     private Stream<VoterSpan> spansAt(long highWatermark) {

@@ -38,7 +38,9 @@ final class Parting {
         boolean isReformatted = isReformatted();
         resumed = later.spans().filter(span -> isReformatted || span.firstTimestamp() > earlier.lastTime())
             .min(Comparator.comparingLong(EpochSpan::startOffset));
-        kept = later.spans().filter(span -> span.startOffset() < resumedAt()).max(Comparator.comparingLong(EpochSpan::endOffset));
+        // An earlier copy can have a longer, unproven tail in the last epoch that was kept.
+        kept = later.spans().filter(span -> span.startOffset() < resumedAt()).max(Comparator
+            .comparing((EpochSpan span) -> span.endOffset() == resumedAt()).thenComparingLong(EpochSpan::endOffset));
         followers = later.followersFrom(resumedAt());
         Signs signs = isReformatted ? new Signs(Signs.Timing.IN_TURN, true, false, false, commonPast())
             : new Signs(timing(), haveSameControllers(), haveOtherAddresses(), areSecondDisks(), commonPast());
@@ -128,10 +130,10 @@ final class Parting {
         return !electedApart && leavesNoMajority(seen, earlier.furthest().voters());
     }
 
-    /** Whether the later log stood still while the earlier side went its own way, and was then recovered. */
+    /** Whether the later log stood still while the earlier side went its own way, and was then recovered or restored. */
     private boolean isInterlude() {
-        return isRecovery() && divergence.orElse(Long.MAX_VALUE) < resumedAt()
-            && kept.filter(span -> span.lastTimestamp() < firstOwn(earlier)).isPresent();
+        return divergence.orElse(Long.MAX_VALUE) < resumedAt() && commonPast() == Signs.CommonPast.SHOWN
+            && kept.orElseThrow().lastTimestamp() < firstOwn(earlier) && !haveOtherAddresses();
     }
 
     private static boolean leavesNoMajority(Set<Integer> taken, Set<Integer> voters) {

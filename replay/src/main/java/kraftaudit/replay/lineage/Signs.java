@@ -12,7 +12,7 @@ record Signs(Timing timing, boolean sameControllers, boolean otherAddresses, boo
         /** The later side wrote its first own record after the earlier one had ended. */
         IN_TURN,
         AT_ONCE,
-        /** The later side stood still while the earlier one wrote, and was then recovered. */
+        /** The later side stood still while the earlier one wrote, and was then brought back. */
         RECOVERED
     }
     enum CommonPast { SHOWN, EXCLUDED, UNKNOWN }

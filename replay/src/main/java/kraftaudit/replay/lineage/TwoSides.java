@@ -119,10 +119,10 @@ final class TwoSides {
         return side.nodesFrom(offset).stream().filter(side.furthest().voters()::contains).toList();
     }
 
-    /** By when all controllers of a side that split off are shown on the other one, or a recovered log had a leader. */
+    /** By when all controllers of a side that split off are shown on the other one, or the log had a leader again. */
     private long rejoined() {
         if (kind == Break.Kind.INTERLUDE) {
-            return later.spans().filter(span -> span.startOffset() > parting.resumedAt())
+            return later.spans().filter(span -> span.startOffset() >= parting.resumedAt() && span.leaderChange().isPresent())
                 .mapToLong(EpochSpan::firstTimestamp).min().orElse(Long.MAX_VALUE);
         }
         return splitOff().stream().mapToLong(this::rejoined).max().orElse(Long.MAX_VALUE);
@@ -144,7 +144,9 @@ final class TwoSides {
         List<Integer> holders = abandoned.stream().filter(this::isCurrent)
             .filter(log -> isMember(log) || !earlier.hasRetired(log))
             .flatMap(log -> log.copy().id().nodeId().stream().boxed()).distinct().sorted().toList();
-        return new Break(kind, byRecords ? Break.Doubt.NONE : Break.Doubt.WRONG_CLOCK, basis, during(basis), parting.fork(),
+        // While a node is still on the log of an interlude, two logs are in use.
+        Break.Kind now = kind == Break.Kind.INTERLUDE && basis != Break.Basis.EARLIER_COPIES ? Break.Kind.SPLIT : kind;
+        return new Break(now, byRecords ? Break.Doubt.NONE : Break.Doubt.WRONG_CLOCK, basis, during(basis), parting.fork(),
             earlier.furthest().end(), nodes, holders,
             List.of(earlier.furthest().copy().id().name(), later.furthest().copy().id().name()));
     }

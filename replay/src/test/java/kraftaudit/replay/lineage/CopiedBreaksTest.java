@@ -45,11 +45,11 @@ class CopiedBreaksTest {
         5; 123 a in=day1; 123 b in=day2      | RESTORE copies=4
         123 a in=day1; 2 b in=day2           | RESTORE nodes=123
         123 a in=2023-11-15; 123 b in=2023-11-14 | RESTORE UNORDERED_COPIES open
-        3 a cp=15:1; 12 b                    | RESTORE CURRENT_COPIES holders=3 open
+        3 a cp=15:1; 12 b                    | RESTORE CURRENT_COPIES holders=3 settled
         5 a cp=15:1; 123 b                   | RESTORE CURRENT_COPIES holders=5 settled
         3 a cp=15:1 notes=held:30; 12 b      | RESTORE EARLIER_COPIES holders= settled copies=2
         3 a cp=15:1 notes=free:200; 12 b     | RESTORE CURRENT_COPIES holders=3
-        123 a in=day1; 3 a in=day2; 12 b in=day2 | RESTORE EARLIER_COPIES holders=3 open copies=3
+        123 a in=day1; 3 a in=day2; 12 b in=day2 | RESTORE EARLIER_COPIES holders=3 settled copies=3
         123 a in=day1; 123 b 12-16 cp=12:2 in=day2 | RESTORE_OR_WIPE NONE 20..112
         1 a 15-20 cp=15:1; 2 a; 3 b          | RESTORE fork=10 reached=20
         1 a; 2 a 15-20 cp=15:1; 3 b          | RESTORE fork=10 reached=20
@@ -157,7 +157,7 @@ class CopiedBreaksTest {
         D / noop 10 / noop 4; wait 99; lead 2; noop / wait 199; lead 3; noop         | 0-14 | fork=14 fork=10 copies=3
         D / noop 10 / noop 4; wait 99; lead 2; noop / wait 199; lead 3; noop         | 0-10 | fork=14 fork=10 copies=4
         D / noop 10 / wait 99; lead 2; noop 5 / wait 99; lead 2; noop; wait 99; lead 3; noop | 0-10 | fork=10 fork=12 copies=4
-        D / noop 10 / wait 99; lead 2; noop 5 / noop 4; wait 199; lead 3; noop       | 0-10 | 109..109
+        D / noop 10 / wait 99; lead 2; noop 5 / noop 4; wait 199; lead 3; noop       | 0-10 | 109..213
         """)
     void anOldCopyStaysInThePresentOnlyIfEveryRestoreKeptIt(String logs, String held, String expected) throws Exception {
         WrittenLineage.assertFacts("breaks=2 " + expected,

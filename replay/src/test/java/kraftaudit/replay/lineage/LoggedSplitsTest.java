@@ -27,19 +27,22 @@ class LoggedSplitsTest {
         WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "D; wait 100; lead 2; noop 50", "123", lines));
     }
 
-    /** The copied log stands still from second 9 to 110, and then goes on with a recovery or with an election. */
+    /** The copied log stands still from second 9 to 110, and then goes on with a recovery, an election or the same leader. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         epoch 9; noop; lead 1         | 50 list 1 123, 51 commit 3 1 | INTERLUDE cause=WIPE nodes=123
         epoch 9; noop; lead 1         | 50 list 1 123, 51 commit 4 1 | INTERLUDE cause=RESTORE_OR_WIPE
         epoch 9; noop; lead 1         | 50 list 1 2, 51 commit 3 1   | SPLIT nodes=2
         epoch 9; noop; lead 1         | 51 commit 3 1, 60 list 1 123 | SPLIT
-        lead 1                        | 50 list 1 123, 51 commit 3 1 | SPLIT
-        lead 1; epoch 9; noop; lead 1 | 50 list 1 123, 51 commit 3 1 | SPLIT
+        lead 1                        | 50 list 1 123, 51 commit 3 1 | INTERLUDE
+        noop                          | 50 list 1 123, 51 commit 3 1 | SPLIT
         """)
     void aRecoveryReversesAWipe(String then, String lines, String expected) throws Exception {
-        WrittenLineage.assertFacts(expected,
-            WrittenLineage.of(folder, "D; wait 100; " + then + "; noop 5", "123", "2: 5 list 1 2, 50 leads 1, " + lines));
+        String log = "D; wait 100; " + then + "; noop 9";
+        String led = "2: 5 list 1 2, 50 leads 1, " + lines;
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder.resolve("back"), log, "123",
+            led + ", 113 start, 114 follows 1, 115 follows 2, 116 follows 10"));
+        WrittenLineage.assertFacts("SPLIT 50..", WrittenLineage.of(folder.resolve("away"), log, "123", led));
     }
 
     /** Only the voters 1, 2 and 3 elect the next leader, at offset 10. */

@@ -2,10 +2,12 @@ package kraftaudit.replay.lineage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
@@ -22,7 +24,7 @@ class OutdatedNodesTest {
     /** A restore goes back to offset 10 at second 110. Only controllers 1 and 2 were copied after it. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        noop                                  | 3                | holders=3 open
+        noop                                  | 3                | holders=3 settled
         controller 3                          | 3                | holders= settled
         lead 3                                | 3                | holders= settled
         controller 3                          | 3 notes=free:110 | holders=
@@ -80,6 +82,53 @@ class OutdatedNodesTest {
         for (CaptureHistory history : List.of(present, Replay.again(present, ReplayOptions.NONE))) {
             assertEquals(OptionalInt.of(2), history.main().orElseThrow().held().lastEpoch());
         }
+    }
+
+    /** The later log is in epoch 3. */
+    @ParameterizedTest
+    @CsvSource({"2, settled", "3, open", "4, open"})
+    void aVoterCanBringItsLogBackUntilTheLaterOneHasAHigherEpoch(int epoch, String expected) throws Exception {
+        WrittenLineage.assertFacts("RESTORE holders=3 " + expected, WrittenLineage.of(folder,
+            "D / noop; lead 2 epoch " + epoch + "; noop 5 / wait 100; lead 1 epoch 3; noop 9", "3 a; 12 b", ""));
+    }
+
+    /** Both logs have an epoch 2, so what the earlier one proves about offset 30 seems to fit the later one. */
+    @Test
+    void noProofCrossesARestore() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, "D / noop 20; lead 3; noop; lead 1; noop / wait 100; lead 2; noop 5",
+            "5 a; 123 b", "");
+        WrittenLineage.assertFacts("RESTORE holders=5 settled", lineage);
+        assertEquals(16, lineage.present().history().provenEnd());
+    }
+
+    @Test
+    void aWipeIsNotOverWhileAControllerHasItsLog() throws Exception {
+        WrittenLineage.assertFacts("SPLIT holders=3", WrittenLineage.of(folder, "/ wait 100; D / D; wait 200; lead 2; noop 5",
+            "123 a in=day1; 3 a in=day2; 12 b in=day2", ""));
+    }
+
+    /** The topic is at offset 11 of a tail that controller 3 has kept. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        wait 100; lead 2; noop | orders | RESTORE TEXT_LOG fork=10 reached=12 holders=3
+        wait 100; lead 2; noop | other  | breaks=0
+        wait 1; lead 2; noop   | orders | breaks=0
+        wait 100; lead 2       | orders | breaks=0
+        """)
+    void aBrokerOnlyCreatesTheFolderOfACommittedTopic(String then, String topic, String expected) throws Exception {
+        Path partition = Files.createDirectories(folder.resolve("node3/" + topic + "-0"));
+        Files.writeString(partition.resolve("partition.metadata"),
+            "version: 0\ntopic_id: " + new DirectoryId(7, topic.hashCode() & 0xffffL | 0x10000));
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "D / noop; topic orders; noop / " + then, "3 a; 2 b", ""));
+    }
+
+    /** The backup of offset 10 is restored at second 210, after a wipe at second 100. */
+    @ParameterizedTest
+    @CsvSource({"123, breaks=2 RESTORE fork=10", "1, breaks=1"})
+    void aBackupEndsAWipe(String copiedBefore, String expected) throws Exception {
+        WrittenLineage.assertFacts("INTERLUDE cause=WIPE 100..210 settled " + expected,
+            WrittenLineage.of(folder, "/ D; noop 5 / wait 100; D / D; wait 200; lead 2; noop 5",
+                copiedBefore + " a in=day1; 123 b in=day2; 123 c in=day3", ""));
     }
 
     @Test

@@ -99,7 +99,7 @@ class UnrelatedLogsTest {
         / D / lead 1 + kraft 1 + voters 1 2; mv 21; noop 20         | 5 a; 12 b  | SPLIT
         / D; wait 200; epoch 9; noop; lead 1; noop / wait 100; D | 123 b in=day1; 123 a in=day2 | INTERLUDE cause=WIPE settled
         / D; wait 200; epoch 9; noop; lead 1; noop / wait 9; D   | 123 b in=day1; 123 a in=day2 | CLONE open
-        / D; wait 200; lead 1; noop / wait 100; D                | 123 b in=day1; 123 a in=day2 | CLONE open
+        / D; wait 200; lead 1; noop / wait 100; D                | 123 b in=day1; 123 a in=day2 | INTERLUDE settled
         / D; noop 95 / wait 100; D                                  | 3 a; 12 b  | SPLIT
         / D; controller 1 / wait 100; D; controller 1 port 9        | 5 a; 123 b | WIPE holders=5
         / D; noop 95 / wait 100; lead 1 + kraft 1 + voters 1; noop 9 | 23 a; 1 b | SPLIT nodes=1 copies=2
