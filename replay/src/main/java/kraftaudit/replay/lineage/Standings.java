@@ -159,15 +159,15 @@ public final class Standings {
         long end = history.series().current().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max()
             .orElse(0);
         long recent = recentFrom(without.get().record().map(Cause::timestamp).orElse(0L), end);
-        boolean fetches = !isSeenStopped(history, node) && own.stream()
-            .anyMatch(copy -> copy.held().endOffset() >= removal && CopyDates.lastWritten(copy).orElse(0) > recent);
+        boolean fetches = !isSeenStopped(history, node) && own.stream().anyMatch(copy -> copy.held().endOffset() > removal
+            && CopyDates.lastWritten(copy).orElse(0) > end - STILL_FETCHING_MS);
         boolean seenRunning = history.options().runningNodes().contains(node) || own.stream()
             .flatMap(copy -> CopyDates.of(copy).notes().stream()).anyMatch(notes -> notes.kafka() == CopyNotes.Kafka.RUNNING
                 && notes.from().toEpochMilli() > recent);
         return fetches || seenRunning ? Optional.empty() : without;
     }
 
-    /** A node also runs for a moment after its removal, so a sign of life has to be nearer to the end than to that. */
+    /** A process also lives for a moment after its removal, so a sign of it has to be nearer to the end than to that. */
     private static long recentFrom(long removed, long end) {
         return Math.max(end - STILL_FETCHING_MS, removed + (end - removed) / 2);
     }

@@ -27,8 +27,8 @@ class StandingsTest {
         D; noop 50                               | 3 0-10 in=day1; 123 in=day2      | EARLIER
         D; voters 1 2; noop 50                   | 12; 3 0-10                       | RETIRED
         D; voters 1 2; noop 5                    | 12; 3 0-10                       | RETIRED
-        D; voters 1 2; noop 5                    | 12; 3 0-13                       | RETIRED
-        D; voters 1 2; noop 5                    | 12; 3 0-14                       | CURRENT
+        D; voters 1 2; noop 5                    | 12; 3 0-11                       | RETIRED
+        D; voters 1 2; noop 5                    | 12; 3 0-12                       | CURRENT
         D; voters 1 2; noop 5                    | 12; 3 0-14 notes=free:15         | RETIRED
         D; voters 1 2; noop 50                   | 12; 3 0-20                       | RETIRED
         D; voters 1 2; noop 50                   | 123                              | CURRENT
