@@ -57,6 +57,11 @@ final class GuideBuilder {
 
     private List<Part> before() {
         List<Part> before = new ArrayList<>(firstThought());
+        if (recovery.loss().conflict() || !recovery.circumstances().abandoned().isEmpty()) {
+            before.add(words("If the controllers were running when you copied them, do not begin with these steps: the script "
+                + "refuses a log that has grown since. Stop the controllers, copy them again, and repeat `recover` with the new "
+                + "copies."));
+        }
         before.add(words("A recovery repairs the cluster by editing Kafka's metadata log. " + RepairSteps.TRIED));
         before.add(words("Set these variables on each node. `KAFKA` is where Kafka is installed. `CONFIG` is the path of "
             + "server.properties, exactly as in the node's start command. `OLD` is a new folder for backups, outside the log "
