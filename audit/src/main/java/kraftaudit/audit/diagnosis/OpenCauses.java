@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
-import kraftaudit.audit.quorum.BreakFindings;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.members.Ids;
@@ -44,7 +44,7 @@ final class OpenCauses {
         boolean isIncident = urgency == Urgency.OVER ? group.incident().isPresent()
             : urgency.isPressing() && group.isOneIncident();
         return isIncident && group.actions().isEmpty() && !group.blame().kind().isShown()
-            && group.findings().stream().noneMatch(BreakFindings::isAboutBreak);
+            && group.findings().stream().noneMatch(finding -> RuleId.R03.is(finding.ruleId()));
     }
 
     /** The nodes whose logs may have the cause. */
