@@ -71,8 +71,9 @@ class SameAsCommandsTest {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             List<Explorer> clusters = load(archives, path, false);
             boolean hasPast = clusters.stream().anyMatch(cluster -> cluster.analysis().generations().size() > 1);
-            List<Explorer> all = hasPast ? load(archives, path, true) : clusters;
-            // The window shows the common past of two generations in both, and the commands list it once.
+            List<Explorer> all = (hasPast ? load(archives, path, true) : clusters).stream()
+                .filter(cluster -> !Generations.repeatsEarlier(cluster.analysis())).toList();
+            // The window shows a common past in each history that has it, and the commands list it once.
             Function<Stream<String>, List<String>> listed = marks -> (hasPast ? marks.distinct() : marks).sorted().toList();
             assertEquals(rows("voters", "--changes", "--format", "csv", path)
                     .map(row -> String.join(" ", row[5], millis(row[1]), row[2], row[9])).sorted().toList(),

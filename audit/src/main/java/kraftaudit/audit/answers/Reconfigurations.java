@@ -58,7 +58,7 @@ public final class Reconfigurations {
     /** Worked out once for each analysis. */
     public static Reconfigurations of(Analysis analysis) {
         return analysis.derived(Reconfigurations.class,
-            self -> of(self.cluster(), self.textLogs(), Generations.of(self).breaks()));
+            self -> of(self.cluster(), self.textLogs(), Generations.breaksWithin(self)));
     }
 
     public static Reconfigurations of(CaptureHistory cluster, TextLogs logs) {

@@ -35,7 +35,7 @@ record ChosenGenerations(CaptureInput capture, Moment moment, List<String> notes
             }
             OptionalLong time = moment.time(present.cluster());
             if (time.isPresent() || moment.equals(Moment.END)) {
-                Analysis then = Generations.analysisOf(present.lineage().at(time.orElse(Long.MAX_VALUE)), present);
+                Analysis then = Generations.analysisOf(present.lineage().inUseAt(time.orElse(Long.MAX_VALUE)), present);
                 chosen.add(then);
                 notes.addAll(BreakWords.notes(then, Interval.at(time.orElse(Long.MAX_VALUE))));
                 fixed = then == present ? fixed : new Moment.Time(Instant.ofEpochMilli(time.getAsLong()), moment.unit());
@@ -63,10 +63,14 @@ record ChosenGenerations(CaptureInput capture, Moment moment, List<String> notes
     }
 
     private static Optional<String> repetition(long highWatermark, Break event, Analysis present) {
-        if (!event.kind().isSuccession() || highWatermark <= event.fork().map(Break.Fork::offset).orElse(0L)) {
+        if (!event.cause().isSuccession() || highWatermark <= event.fork().map(Break.Fork::offset).orElse(0L)) {
             return Optional.empty();
         }
         String asked = "High watermark " + Names.number(highWatermark);
+        if (event.kind() == Break.Kind.INTERLUDE) {
+            return Optional.of(asked + (highWatermark <= event.reached() ? " occurred" : " may have occurred") + " twice: also "
+                + "in the log that began with " + BreakWords.name(event) + ". A time for --at chooses one of them.");
+        }
         if (highWatermark > Describe.highest(present.cluster())) {
             return Optional.of(asked + " is beyond the log that the cluster has had since " + BreakWords.name(event) + ".");
         }

@@ -82,6 +82,9 @@ final class BreakRulings {
             // The lost records were written during what this log shows as one long high watermark.
             case RESTORE -> Extent.of(fork, fork);
             case WIPE -> Extent.of(Long.MIN_VALUE, -1);
+            // This log stood still during it, so only the time tells it from the periods beside it.
+            case INTERLUDE -> new Extent(log.at(event.during().first()).first(), log.at(event.during().last()).last(),
+                event.during());
             default -> Extent.of(fork > 0 ? fork : log.at(event.during().first()).first(),
                 event.during().hasEnd() ? log.at(event.during().last()).last() : Long.MAX_VALUE);
         };

@@ -60,7 +60,8 @@ public final class BreakWords {
             case RESTORE_OR_WIPE -> "the log went back";
             case SPLIT -> controllers(event) + " led a second log" + end(event);
             case CLONE -> "two logs of the same controllers";
-            case INTERLUDE -> "another log was in use" + end(event);
+            case INTERLUDE -> "another log was in use" + event.fork().filter(fork -> fork.offset() > 0)
+                .map(fork -> ", from offset " + Names.number(fork.offset()) + " on,").orElse("") + end(event);
             case LEFTOVER -> "an unrelated log began at offset 0";
         };
     }
@@ -138,14 +139,21 @@ public final class BreakWords {
     /** For a view of one generation during a time: which of its records were lost later, and which lost ones it lacks. */
     public static List<String> notes(Analysis generation, Interval time) {
         Generation own = Generations.of(generation);
-        Stream<String> ended = own.endedBy().stream().map(end -> "This is the log from before " + name(end) + end.fork()
-            .map(fork -> ", which undid everything from offset " + Names.number(fork.offset()) + " on.").orElse("."));
+        Stream<String> ended = own.endedBy().stream().map(BreakWords::howItEnded);
         Stream<String> uncopied = Generations.undoneWithoutCopy(generation, time).stream()
             .filter(event -> Generations.lostTail(event, generation.cluster()).isEmpty())
             .map(event -> "No copy has the records that were lost in " + name(event) + ", so this answer leaves them out.");
         Stream<String> doubt = generation.lineage().doubt().filter(event -> own.endedBy().isEmpty()).stream()
             .map(event -> "Because of " + name(event) + ", the files do not show for certain which log is in use now.");
         return Stream.of(ended, uncopied, doubt).flatMap(Function.identity()).toList();
+    }
+
+    private static String howItEnded(Break end) {
+        if (end.kind() == Break.Kind.INTERLUDE) {
+            return "This log began with " + name(end) + ", and was given up.";
+        }
+        return "This is the log from before " + name(end) + end.fork()
+            .map(fork -> ", which undid everything from offset " + Names.number(fork.offset()) + " on.").orElse(".");
     }
 
     /** For the commands that choose a log to recover from, and leave out the earlier generations. */

@@ -139,7 +139,10 @@ public final class Generations {
 
     /** Whether a restore took away the records of a time. What the log has in their place says nothing about that time. */
     public static boolean isUndone(Analysis analysis, long time) {
-        return undoneWithoutCopy(analysis, Interval.at(time)).stream().anyMatch(event -> event.kind() == Break.Kind.RESTORE);
+        boolean isInterlude = of(analysis).breaks().stream()
+            .anyMatch(event -> event.kind() == Break.Kind.INTERLUDE && event.during().overlaps(Interval.at(time)));
+        return isInterlude
+            || undoneWithoutCopy(analysis, Interval.at(time)).stream().anyMatch(event -> event.kind() == Break.Kind.RESTORE);
     }
 
     /**
@@ -173,6 +176,12 @@ public final class Generations {
         return family(analysis).flatMap(one -> one.lineage().present().breaks().stream())
             .filter(event -> event.kind() == Break.Kind.SPLIT && event.isCertain() && event.time() <= first)
             .filter(event -> event.sources().stream().anyMatch(name -> analysis.cluster().copy(name).isPresent())).findFirst();
+    }
+
+    /** The breaks that can have undone what a history's text logs show. The history in use lists those of a replaced one. */
+    public static List<Break> breaksWithin(Analysis analysis) {
+        return replacing(analysis).isEmpty() ? of(analysis).breaks()
+            : family(analysis).flatMap(one -> one.lineage().breaks().stream()).toList();
     }
 
     /** A history, and the unrelated ones with its cluster id. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
@@ -87,11 +88,15 @@ final class MetadataChecks {
         return Optional.of(problem.assessed(one -> one.saying(summary).because(why)));
     }
 
-    /** Nobody has to look for the old log if a copied node has it. */
+    /** Nobody has to look for the old log if a copy has it. */
     private static Action[] keep(Analysis analysis) {
-        return analysis.lineage().breaks().stream().filter(Break::isUnfinished).flatMap(event -> event.holders().stream())
-            .flatMap(holder -> analysis.cluster().series().of(holder).stream()).reduce((earlier, later) -> later)
-            .map(old -> new Action[] {KEEP[0], Action.of(Type.CHECK, "The old metadata log is in the copy " + old.id().name()
+        Stream<String> earlier = analysis.lineage().earlier().stream().filter(one -> !one.isSideOfSplit())
+            .map(one -> one.endedBy().orElseThrow().sources().get(0));
+        Stream<String> kept = analysis.lineage().breaks().stream().filter(Break::isUnfinished)
+            .flatMap(event -> event.holders().stream()).flatMap(holder -> analysis.cluster().series().of(holder).stream())
+            .map(copy -> copy.id().name());
+        return Stream.concat(earlier, kept).reduce((first, last) -> last)
+            .map(old -> new Action[] {KEEP[0], Action.of(Type.CHECK, "The old metadata log is in the copy " + old
                 + ". With that copy as --from, `kraft-audit recover --plan` shows how to bring the topics back.")}).orElse(KEEP);
     }
 

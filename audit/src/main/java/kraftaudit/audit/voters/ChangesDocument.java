@@ -31,7 +31,8 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
 
     public static ChangesDocument of(List<QuorumTable> tables) {
         return new ChangesDocument(Documents.SCHEMA_VERSION,
-            tables.stream().flatMap(table -> table.parts().stream())
+            tables.stream().filter(table -> tables.size() == 1 || !Generations.repeatsEarlier(table.cluster().analysis()))
+                .flatMap(table -> table.parts().stream())
                 .flatMap(part -> part.changes().stream().map(one -> row(part, one))).toList(),
             tables.stream().flatMap(table -> table.blindSpot().stream()).distinct().toList(),
             tables.stream().flatMap(table -> CoverageSentences.all(table).stream()).distinct().toList());

@@ -140,4 +140,10 @@ public record Lineage(List<Generation> generations) {
     public Generation at(long time) {
         return parts().stream().filter(part -> part.time().last() >= time).findFirst().orElseThrow().generation();
     }
+
+    /** The same, but during an interlude the log that was given up afterwards. */
+    public Generation inUseAt(long time) {
+        return earlier().stream().filter(one -> one.endedBy().filter(event -> event.kind() == Break.Kind.INTERLUDE
+            && event.during().first() <= time && time < event.during().last()).isPresent()).findFirst().orElseGet(() -> at(time));
+    }
 }

@@ -79,7 +79,7 @@ final class TwoSides {
     /** A node that has split off can follow the other log on top of its own records, so only a new disk ends that. */
     private boolean hasMovedOn(CommittedLog log) {
         boolean wasReplaced = kind.isSuccession() || kind == Break.Kind.INTERLUDE;
-        return wasReplaced && parting.hasFollowedSince(log) || later.newDiskAfter(log).isPresent();
+        return wasReplaced && leadsToPresent && parting.hasFollowedSince(log) || later.newDiskAfter(log).isPresent();
     }
 
     /** A controller that was retired, or whose addition was undone, is no longer part of the cluster. */
