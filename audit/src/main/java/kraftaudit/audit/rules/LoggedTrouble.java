@@ -128,6 +128,11 @@ final class LoggedTrouble {
             broken(verdict, Severity.NOTE, trouble, List.of());
             return;
         }
+        if (input.analysis().recovery().isPresent() && trouble.cause().filter(error -> error.is("SECOND_QUORUM")).isPresent()) {
+            // A recovery leaves only one metadata log.
+            broken(verdict, Severity.NOTE, trouble, List.of());
+            return;
+        }
         Optional<Assessment> startedTwice = SecondProcess.of(trouble, input.analysis());
         if (startedTwice.isPresent()) {
             broken(verdict, Severity.IRREGULAR, trouble, List.of(startedTwice.get()));

@@ -133,4 +133,12 @@ class OutdatedCopiesTest {
         assertEquals(List.of("COMMITTED", "COMMITTED", "COMMITTED"), run("voters --changes --format csv", TWICE,
             "collected restored").csv().stream().map(row -> row.get("outcome")).toList());
     }
+
+    /** Broker 9 halted because it heard of a second leader in its epoch. */
+    @Test
+    void aRecoveryDoesNotSendTheOperatorBackToTheAudit() {
+        Ran ran = run("recover --from=node8 --voters 1,2,3 --plan", "wipe-then-recovery", "wiped");
+        UnfinishedBreaksTest.assertSays("They start from the log of node8", ran);
+        assertFalse(ran.flat().contains("Change nothing yet"), ran.out());
+    }
 }
