@@ -9,6 +9,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.WipedMetadata;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Outlook;
@@ -78,7 +79,8 @@ final class MetadataChecks {
         Set<String> today = analysis.replicas().outlooks().stream().filter(outlook -> outlook.partition().isPresent())
             .map(Outlook::name).collect(Collectors.toSet());
         boolean namesakes = coming && !most && unknown.stream().allMatch(one -> today.contains(one.partition()));
-        Action[] fix = namesakes ? new Action[] {save(node, unknown, "that have an unknown topic id")} : keep(analysis);
+        Action[] fix = namesakes ? new Action[] {save(node, unknown, "that have an unknown topic id")}
+            : keep(analysis, unknown);
         Problem problem = Problem.of("N07", effect, node, folders.plus(", because " + cause), fix).affecting(unknown);
         String name = Nodes.of(analysis).name(List.of(node.id()));
         String summary = coming ? "Do not start " + name + ": " + folders.withPronoun() + "."
@@ -89,9 +91,11 @@ final class MetadataChecks {
     }
 
     /** Nobody has to look for the old log if a copy has it. */
-    private static Action[] keep(Analysis analysis) {
-        Stream<String> earlier = analysis.lineage().earlier().stream().filter(one -> !one.isSideOfSplit())
-            .map(one -> one.endedBy().orElseThrow().sources().get(0));
+    private static Action[] keep(Analysis analysis, List<Replica> unknown) {
+        Stream<String> earlier = analysis.generations().stream()
+            .filter(lost -> unknown.stream().allMatch(one -> lost.end()
+                .flatMap(end -> end.topicWithId(one.folder().orElseThrow().topicId().orElseThrow())).isPresent()))
+            .flatMap(lost -> Generations.of(lost).endedBy().stream()).map(end -> end.sources().get(0));
         Stream<String> kept = analysis.lineage().breaks().stream().filter(Break::isUnfinished)
             .flatMap(event -> event.holders().stream()).flatMap(holder -> analysis.cluster().series().of(holder).stream())
             .map(copy -> copy.id().name());
