@@ -29,6 +29,7 @@ import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Item;
@@ -72,7 +73,7 @@ class SameAsCommandsTest {
             List<Explorer> clusters = load(archives, path, false);
             boolean hasPast = clusters.stream().anyMatch(cluster -> cluster.analysis().generations().size() > 1);
             List<Explorer> all = (hasPast ? load(archives, path, true) : clusters).stream()
-                .filter(cluster -> !Generations.repeatsEarlier(cluster.analysis())).toList();
+                .filter(cluster -> !SecondLogs.repeatsEarlier(cluster.analysis())).toList();
             // The window shows a common past in each history that has it, and the commands list it once.
             Function<Stream<String>, List<String>> listed = marks -> (hasPast ? marks.distinct() : marks).sorted().toList();
             assertEquals(rows("voters", "--changes", "--format", "csv", path)

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.BreakWords;
-import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -69,7 +69,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         if (lineage.present().history() != analysis.cluster() || ids.isEmpty()) {
             return this;
         }
-        Optional<Break> replacing = Generations.replacing(analysis);
+        Optional<Break> replacing = SecondLogs.replacing(analysis);
         if (replacing.isPresent()) {
             return new CommittedVoters(ids, "only until " + BreakWords.name(replacing.get()));
         }

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.BreakWords;
-import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.audit.watermarks.Standing;
@@ -58,7 +58,7 @@ public final class Describe {
         CaptureHistory history = analysis.cluster();
         List<Description> answers = now(history);
         CommittedVoters voters = CommittedVoters.ofPresent(analysis);
-        Optional<Break> replacing = Generations.replacing(analysis);
+        Optional<Break> replacing = SecondLogs.replacing(analysis);
         if (analysis.lineage().doubt().isEmpty() && analysis.lineage().behindConflict(history).isPresent()) {
             return answers.subList(0, 1);
         }

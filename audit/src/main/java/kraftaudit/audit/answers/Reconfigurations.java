@@ -21,6 +21,7 @@ import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.reconfiguration.BlindSpot;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -58,7 +59,7 @@ public final class Reconfigurations {
     /** Worked out once for each analysis. */
     public static Reconfigurations of(Analysis analysis) {
         return analysis.derived(Reconfigurations.class,
-            self -> of(self.cluster(), self.textLogs(), Generations.breaksWithin(self)));
+            self -> of(self.cluster(), self.textLogs(), SecondLogs.breaksWithin(self)));
     }
 
     public static Reconfigurations of(CaptureHistory cluster, TextLogs logs) {

@@ -9,6 +9,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.meaning.Control;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
@@ -65,8 +66,8 @@ final class BreakRulings {
 
     /** Unrelated logs do not affect the time before the first of them began beside the cluster's own, or replaced it. */
     static Optional<Extent> ofSecondLog(Analysis analysis) {
-        List<Break> departures = Generations.family(analysis).flatMap(one -> Generations.departure(one).stream()).toList();
-        if (departures.size() != Generations.family(analysis).count() - 1) {
+        List<Break> departures = SecondLogs.family(analysis).flatMap(one -> SecondLogs.departure(one).stream()).toList();
+        if (departures.size() != SecondLogs.family(analysis).count() - 1) {
             return Optional.empty();
         }
         return departures.stream().map(event -> event.during().first()).min(Long::compare)

@@ -16,6 +16,7 @@ import kraftaudit.audit.answers.CommittedVoters;
 import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.meaning.Control;
 import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.quorum.Extent;
@@ -117,7 +118,7 @@ public final class ComplianceCheck {
         Optional<String> caveat = check.changes.caveat(parts.get(parts.size() - 1).period());
         ClusterVerdict verdict = new VerdictWords(rulings, check.controls)
             .verdict(WholeHistory.of(report, whole), request, caveat, periods);
-        boolean beginsLater = Generations.departure(analysis).filter(event -> period.time().last() < event.during().first())
+        boolean beginsLater = SecondLogs.departure(analysis).filter(event -> period.time().last() < event.during().first())
             .isPresent();
         return beginsLater ? verdict.beginningLater() : verdict;
     }

@@ -14,10 +14,8 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
-import kraftaudit.replay.lineage.UnrelatedLogs;
 import kraftaudit.replay.nodes.Interval;
 
 /** A capture lists only the present of each cluster. The views that are about history get the earlier generations here. */
@@ -143,50 +141,5 @@ public final class Generations {
             .anyMatch(event -> event.kind() == Break.Kind.INTERLUDE && event.during().overlaps(Interval.at(time)));
         return isInterlude
             || undoneWithoutCopy(analysis, Interval.at(time)).stream().anyMatch(event -> event.kind() == Break.Kind.RESTORE);
-    }
-
-    /**
-     * The restore or wipe after which only the nodes of this history have kept the earlier log. The history that is in use lists
-     * all breaks of its cluster id.
-     */
-    public static Optional<Break> replacing(Analysis analysis) {
-        return family(analysis).flatMap(one -> one.lineage().breaks().stream()).filter(Break::isUnfinished)
-            .filter(event -> !analysis.lineage().breaks().contains(event) && event.basis() != Break.Basis.TEXT_LOG)
-            .filter(event -> analysis.cluster().copy(event.sources().get(1)).isEmpty()
-                && event.holders().stream().anyMatch(node -> !analysis.cluster().series().of(node).isEmpty()))
-            .reduce((earlier, later) -> later);
-    }
-
-    /** Whether a history is only a node that has kept the log of an earlier generation, which has that copy too. */
-    public static boolean repeatsEarlier(Analysis analysis) {
-        return replacing(analysis).filter(event -> event.basis() == Break.Basis.EARLIER_COPIES).isPresent();
-    }
-
-    /**
-     * The break with which a history became a second one: its controllers began it beside the cluster's log, or it
-     * {@link #repeatsEarlier}. The history in use answers for all the time before that.
-     */
-    public static Optional<Break> departure(Analysis analysis) {
-        if (repeatsEarlier(analysis)) {
-            return replacing(analysis);
-        }
-        // A node that went on with the cluster's log has older records at higher offsets.
-        long first = analysis.cluster().copies().stream().flatMap(copy -> copy.epochs().stream())
-            .min(Comparator.comparingLong(EpochSpan::startOffset)).map(EpochSpan::firstTimestamp).orElse(-1L);
-        return family(analysis).flatMap(one -> one.lineage().present().breaks().stream())
-            .filter(event -> event.kind() == Break.Kind.SPLIT && event.isCertain() && event.time() <= first)
-            .filter(event -> event.sources().stream().anyMatch(name -> analysis.cluster().copy(name).isPresent())).findFirst();
-    }
-
-    /** The breaks that can have undone what a history's text logs show. The history in use lists those of a replaced one. */
-    public static List<Break> breaksWithin(Analysis analysis) {
-        return replacing(analysis).isEmpty() ? of(analysis).breaks()
-            : family(analysis).flatMap(one -> one.lineage().breaks().stream()).toList();
-    }
-
-    /** A history, and the unrelated ones with its cluster id. */
-    public static Stream<Analysis> family(Analysis analysis) {
-        return Stream.concat(Stream.of(analysis), analysis.neighbours().stream()
-            .filter(other -> UnrelatedLogs.of(analysis.cluster(), other.cluster()).isPresent()));
     }
 }

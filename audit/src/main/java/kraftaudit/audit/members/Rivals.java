@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
-import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.replay.state.Origin;
 
 /**
@@ -17,7 +17,7 @@ import kraftaudit.replay.state.Origin;
  */
 record Rivals(Analysis kept, List<Analysis> foreign) {
     static Rivals of(Analysis analysis) {
-        List<Analysis> all = Generations.family(analysis).toList();
+        List<Analysis> all = SecondLogs.family(analysis).toList();
         Rivals alone = new Rivals(analysis, List.of());
         if (all.size() == 1) {
             return alone;

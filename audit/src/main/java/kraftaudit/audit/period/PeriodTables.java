@@ -21,6 +21,7 @@ import kraftaudit.audit.changes.StateAt;
 import kraftaudit.audit.changes.StateRow;
 import kraftaudit.audit.changes.Tables;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.LogsDocument;
 import kraftaudit.audit.quorum.GenerationPeriod;
@@ -196,7 +197,7 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
             return acrossGenerations();
         }
         Collections.reverse(shares);
-        shares.removeIf(share -> Generations.repeatsEarlier(share.analysis()));
+        shares.removeIf(share -> SecondLogs.repeatsEarlier(share.analysis()));
         return new PeriodTables(Generations.only(capture, shares.stream().map(PeriodAccount::analysis).toList()), shares,
             authorizer, csvRaw);
     }

@@ -18,6 +18,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.lineage.BreakIncidents;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
@@ -105,7 +106,7 @@ public final class BreakFindings {
             return assessment.needs(Action.of(type, "Copy all controllers again, with their server.log from that "
                 + "time, and repeat the audit with the old and the new copies."));
         }
-        boolean hasOwnAdvice = Generations.family(analysis).flatMap(one -> Generations.replacing(one).stream())
+        boolean hasOwnAdvice = SecondLogs.family(analysis).flatMap(one -> SecondLogs.replacing(one).stream())
             .anyMatch(event::equals);
         if (assessment.urgency() == Urgency.OVER || !event.kind().isSuccession() || hasOwnAdvice) {
             return assessment;
@@ -143,7 +144,7 @@ public final class BreakFindings {
         Stream<Integer> unknown = analysis.generations().stream()
             .filter(one -> Generations.of(one).endedBy().equals(Optional.of(event)))
             .flatMap(lost -> Nodes.of(lost).brokers().stream())
-            .filter(id -> !nodes.brokers().contains(id) && Generations.family(analysis).skip(1)
+            .filter(id -> !nodes.brokers().contains(id) && SecondLogs.family(analysis).skip(1)
                 .allMatch(other -> other.cluster().series().of(id).isEmpty()));
         return Stream.concat(down, unknown).filter(id -> event.kind().isSuccession() && !nodes.examined().contains(id)).toList();
     }

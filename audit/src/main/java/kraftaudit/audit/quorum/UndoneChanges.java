@@ -16,6 +16,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
@@ -47,7 +48,7 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
         List<Reconfiguration> voters = Reconfigurations.of(lost).all().stream()
             .filter(change -> change.outcome() == Reconfiguration.Outcome.COMMITTED)
             .filter(change -> Reconfigurations.undoing(change, lost).equals(Optional.of(event))).toList();
-        Optional<Journal> journal = Generations.family(lost).filter(one -> event.fork().isPresent())
+        Optional<Journal> journal = SecondLogs.family(lost).filter(one -> event.fork().isPresent())
             .flatMap(one -> lostBranch(event, one.cluster()).flatMap(one::journalOf).stream()).findFirst();
         if (journal.isEmpty()) {
             return new UndoneChanges(voters, Optional.empty(), List.of());

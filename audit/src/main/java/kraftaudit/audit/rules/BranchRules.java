@@ -27,7 +27,7 @@ import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.lineage.BreakWords;
-import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.BreakFindings;
 import kraftaudit.audit.quorum.Split;
@@ -127,7 +127,7 @@ final class BranchRules {
     }
 
     private static Optional<Assessment> wiped(Analysis analysis) {
-        return Generations.family(analysis).flatMap(one -> Generations.replacing(one).stream()).findFirst()
+        return SecondLogs.family(analysis).flatMap(one -> SecondLogs.replacing(one).stream()).findFirst()
             .map(wipe -> BreakFindings.about(wipe, Urgency.AT_RISK)
             .because(BreakFindings.stillHeld(wipe))
             .needs(Action.of(Action.Type.HOLD, "Do not start any node, and do not restart any broker: a new quorum overwrites "

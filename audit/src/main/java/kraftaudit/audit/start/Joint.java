@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
@@ -43,7 +43,7 @@ public record Joint(CopyHistory copy, long offset, CaptureHistory first, Capture
 
     /** The nodes whose metadata logs were given, but belong to another history of this cluster. */
     public static List<Integer> inOtherHistories(Analysis analysis) {
-        return Generations.family(analysis).filter(other -> other != analysis).map(Analysis::cluster)
+        return SecondLogs.family(analysis).filter(other -> other != analysis).map(Analysis::cluster)
             .flatMap(other -> other.copies().stream()).flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
     }
 

@@ -19,7 +19,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
-import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Fate;
 import kraftaudit.audit.settings.BorrowedDirectory;
@@ -187,7 +187,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
             left.add(Unexamined.SOME_SETTINGS);
         }
         boolean disputed = analysis.cluster().conflict() || analysis.cluster().clusterIds().size() > 1
-            || Generations.family(analysis).count() > 1;
+            || SecondLogs.family(analysis).count() > 1;
         boolean lacksLog = analysis.last().offset() < 0 && !QuorumChecks.isNewCluster(analysis);
         if (disputed || lacksLog || node.node().disks().get(0).meta().isEmpty()
             || Migration.hasZooKeeper(node.node()) || copy.filter(NextStart::isDamaged).isPresent()) {

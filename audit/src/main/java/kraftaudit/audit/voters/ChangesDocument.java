@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.report.Cells;
@@ -31,7 +32,7 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
 
     public static ChangesDocument of(List<QuorumTable> tables) {
         return new ChangesDocument(Documents.SCHEMA_VERSION,
-            tables.stream().filter(table -> tables.size() == 1 || !Generations.repeatsEarlier(table.cluster().analysis()))
+            tables.stream().filter(table -> tables.size() == 1 || !SecondLogs.repeatsEarlier(table.cluster().analysis()))
                 .flatMap(table -> table.parts().stream())
                 .flatMap(part -> part.changes().stream().map(one -> row(part, one))).toList(),
             tables.stream().flatMap(table -> table.blindSpot().stream()).distinct().toList(),

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.identity.DirectoryId;
@@ -18,7 +19,6 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.reader.batch.Batches;
 
 /**
  * A topic of a lost tail that has a partition folder. A broker only acts on committed records, so the tail was committed up to
