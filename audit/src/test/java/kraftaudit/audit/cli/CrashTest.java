@@ -146,7 +146,7 @@ class CrashTest {
     @Test
     void aRestoredControllerIsNotRecommended() {
         String capture = Captures.folder("controller-restored").toString();
-        assertInOrder(Ran.run("audit", capture).flat(), "The metadata log has two histories", "From offset 66 on",
+        assertInOrder(Ran.run("audit", capture).flat(), "the log went back to offset 66", "topic payments created",
             "--from=node2");
         assertInOrder(Ran.run("compare", capture).flat(), "2 branches", "DIVERGED at offset 66", "Branch of node2", "payments");
         assertInOrder(Ran.run("recover", "--voters", "1", "--plan", capture).flat(), "LOST: the copies have two histories",

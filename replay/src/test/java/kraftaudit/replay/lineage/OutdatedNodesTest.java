@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
@@ -169,5 +170,27 @@ class OutdatedNodesTest {
     void aLeadersHighWatermarkNeverFalls(String lines, String expected) throws Exception {
         WrittenLineage.assertFacts(expected,
             WrittenLineage.of(folder, "D; wait 100; lead 2; noop 50", "123 30-61 cp=30:2", lines));
+    }
+
+    @Test
+    void theLogOfAnInterludeAnswersOnlyForItsOwnTime() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, "/ wait 100; D / D; wait 200; lead 2; controller 3; noop 5",
+            "123 a in=day1; 3 a in=day2; 12 b in=day2", "");
+        assertEquals(List.of(false, true, true, false), Stream.of(99, 100, 209, 210)
+            .map(second -> lineage.inUseAt(WrittenLineage.time(second)).isSideOfSplit()).toList());
+    }
+
+    @Test
+    void oneControllerAloneMakesNoInterlude() throws Exception {
+        WrittenLineage.assertFacts("SPLIT cause=SPLIT", WrittenLineage.of(folder,
+            "/ wait 100; lead 3 + kraft 1 + voters 3'; noop / D; wait 200; lead 2; noop", "3 a in=day1; 123 b in=day2", ""));
+    }
+
+    @Test
+    void aSecondDirectoryIsLeftOverFromAnEarlierSetup() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, "/ S / wait 100; static 1; lead 1 epoch 3; noop 5",
+            "1 a cp=9:1 disk=1:2 in=old; 1 b", "");
+        WrittenLineage.assertFacts("LEFTOVER open", lineage);
+        assertEquals(lineage.doubt(), lineage.behindConflict(lineage.present().history()));
     }
 }

@@ -30,6 +30,7 @@ class StandingsTest {
         D; voters 1 2; noop 5                    | 12; 3 0-11                       | RETIRED
         D; voters 1 2; noop 5                    | 12; 3 0-12                       | CURRENT
         D; voters 1 2; noop 5                    | 12; 3 0-14 notes=free:15         | RETIRED
+        D; voters 1 2; noop 5                    | 12; 3 0-12 notes=held:11         | CURRENT
         D; voters 1 2; noop 50                   | 12; 3 0-20                       | RETIRED
         D; voters 1 2; noop 50                   | 123                              | CURRENT
         D; voters 1 2; noop 50                   | 1; 3 0-10                        | CURRENT
