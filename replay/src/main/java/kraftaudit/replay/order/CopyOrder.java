@@ -182,7 +182,9 @@ public final class CopyOrder {
             && captureOf(latest).size() > captureOf(furthest).size();
         return Comparator.<CopyDates, String>comparing(one -> dated ? one.stamp().orElseThrow() : "")
             .thenComparing(one -> wentBack && one == latest)
-            .thenComparing(one -> Collections.max(captureOf(one), byProgress), byProgress).thenComparing(byProgress);
+            .thenComparing(one -> Collections.max(captureOf(one), byProgress), byProgress).thenComparing(byProgress)
+            // Of two copies of the same state, only the one with notes shows whether Kafka was running.
+            .thenComparing(one -> one.noted().orElse(Instant.MIN));
     }
 
     private List<CopyDates> captureOf(CopyDates one) {
