@@ -20,6 +20,8 @@ import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.AssumedRecovery;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.state.Origin;
@@ -92,16 +94,23 @@ final class MetadataChecks {
 
     /** Nobody has to look for the old log if a copy has it. */
     private static Action[] keep(Analysis analysis, List<Replica> unknown) {
+        List<DirectoryId> topics = unknown.stream().map(one -> one.folder().orElseThrow().topicId().orElseThrow()).toList();
         Stream<String> earlier = analysis.generations().stream()
-            .filter(lost -> unknown.stream().allMatch(one -> lost.end()
-                .flatMap(end -> end.topicWithId(one.folder().orElseThrow().topicId().orElseThrow())).isPresent()))
+            .filter(lost -> topics.stream().allMatch(topic -> lost.end().flatMap(end -> end.topicWithId(topic)).isPresent()))
             .flatMap(lost -> Generations.of(lost).endedBy().stream()).map(end -> end.sources().get(0));
         Stream<String> kept = analysis.lineage().breaks().stream().filter(Break::isUnfinished)
             .flatMap(event -> event.holders().stream()).flatMap(holder -> analysis.cluster().series().of(holder).stream())
-            .map(copy -> copy.id().name());
+            .filter(copy -> idsIn(copy, analysis).containsAll(topics)).map(copy -> copy.id().name());
         return Stream.concat(earlier, kept).reduce((first, last) -> last)
             .map(old -> new Action[] {KEEP[0], Action.of(Type.CHECK, "The old metadata log is in the copy " + old
                 + ". With that copy as --from, `kraft-audit recover --plan` shows how to bring the topics back.")}).orElse(KEEP);
+    }
+
+    /** The ids that the changes in the log of a copy name. */
+    private static List<DirectoryId> idsIn(CopyHistory copy, Analysis analysis) {
+        return analysis.cluster().branches().stream().filter(branch -> branch.copies().contains(copy.id().name()))
+            .flatMap(branch -> analysis.journalOf(branch).stream()).flatMap(journal -> journal.changes().stream())
+            .filter(change -> change.at().offset() < copy.endOffset()).flatMap(change -> change.entity().id().stream()).toList();
     }
 
     private static Action save(BrokerCopy node, List<Replica> folders, String which) {
