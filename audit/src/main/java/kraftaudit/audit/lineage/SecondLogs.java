@@ -23,7 +23,7 @@ public final class SecondLogs {
         return family(analysis).flatMap(one -> one.lineage().breaks().stream()).filter(Break::isUnfinished)
             .filter(event -> !analysis.lineage().breaks().contains(event) && event.basis() != Break.Basis.TEXT_LOG)
             .filter(event -> analysis.cluster().copy(event.sources().get(1)).isEmpty()
-                && event.holders().stream().anyMatch(node -> !analysis.cluster().series().of(node).isEmpty()))
+                && event.hasHolderIn(analysis.cluster()))
             .reduce((earlier, later) -> later);
     }
 

@@ -174,6 +174,6 @@ public final class NodeTable {
                 + needed(voters.size())
                 + membership.missing());
         }
-        return Optional.of(membership.strength());
+        return Optional.of(hasEarlierLog ? "on the later of the two metadata logs" : membership.strength());
     }
 }

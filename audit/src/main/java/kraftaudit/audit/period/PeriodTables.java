@@ -192,9 +192,10 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
 
     /** Each generation once, the newest first, because it begins with the break that is its worst incident. */
     public PeriodTables forIncidents() throws IOException {
-        List<PeriodAccount> shares = new ArrayList<>(acrossGenerations().accounts);
+        PeriodTables across = acrossGenerations();
+        List<PeriodAccount> shares = new ArrayList<>(across.accounts);
         if (shares.size() == accounts.size()) {
-            return acrossGenerations();
+            return across;
         }
         Collections.reverse(shares);
         shares.removeIf(share -> SecondLogs.repeatsEarlier(share.analysis()));

@@ -56,9 +56,8 @@ public final class BreakFindings {
         }
     }
 
-    /** The copy of a controller whose addition was undone is not among those of the present. */
     private static boolean isHeldByMember(Break event, Analysis analysis) {
-        return event.isUnfinished() && event.holders().stream().anyMatch(node -> !analysis.cluster().series().of(node).isEmpty());
+        return event.isUnfinished() && event.hasHolderIn(analysis.cluster());
     }
 
     public static boolean isAboutBreak(Finding finding) {
@@ -68,8 +67,13 @@ public final class BreakFindings {
     /** For a rule that sees the copies on both sides of a break. Its assessment joins the diagnosis of the break. */
     @SuppressWarnings("exports")
     public static Assessment about(Break event, Urgency urgency) {
-        return Assessment.of(urgency, RootCause.own(BreakFindings.class, event), BreakWords.sentence(event))
+        return Assessment.of(urgency, rootOf(event), BreakWords.sentence(event))
             .as(Assessment.Role.CAUSE).at(event.time()).about(event.nodes());
+    }
+
+    @SuppressWarnings("exports")
+    public static RootCause rootOf(Break event) {
+        return RootCause.own(BreakFindings.class, event);
     }
 
     private static Assessment assess(Break event, Analysis analysis, boolean hidesPresent) {

@@ -2,6 +2,7 @@ package kraftaudit.replay.lineage;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.nodes.Interval;
 
 /**
@@ -94,6 +95,16 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
     /** Whether it is a restore or a wipe after which a node still has the earlier log. */
     public boolean isUnfinished() {
         return kind.isSuccession() && isCertain() && !holders.isEmpty() && basis != Basis.UNORDERED_COPIES;
+    }
+
+    /** Whether a node has kept an earlier log beside the later one, although no quorum has split. */
+    boolean leavesEarlierLog() {
+        return isUnfinished() || kind == Kind.LEFTOVER;
+    }
+
+    /** Whether a history has a copy of a holder. The present has none of a controller whose addition was undone. */
+    public boolean hasHolderIn(CaptureHistory history) {
+        return holders.stream().anyMatch(node -> !history.series().of(node).isEmpty());
     }
 
     /** When a split began, or when the later log is first seen; -1 if that is unknown. */

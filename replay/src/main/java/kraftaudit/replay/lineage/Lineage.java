@@ -64,7 +64,7 @@ public record Lineage(List<Generation> generations) {
         if (event.isUnfinished() && cannotComeBack(event, now)) {
             return false;
         }
-        boolean hasEarlierLog = hasHolder(event, now);
+        boolean hasEarlierLog = event.hasHolderIn(now);
         return switch (event.basis()) {
             case UNORDERED_COPIES -> true;
             case CURRENT_COPIES -> !event.isCertain() || event.kind().mayBeTwoClusters()
@@ -84,10 +84,6 @@ public record Lineage(List<Generation> generations) {
             .allMatch(copy -> copy.held().lastEpoch().orElse(0) < main.held().lastEpoch().orElse(0));
     }
 
-    private static boolean hasHolder(Break event, CaptureHistory history) {
-        return event.holders().stream().anyMatch(node -> !history.series().of(node).isEmpty());
-    }
-
     /**
      * The break that explains the conflict in a history: a node has kept an earlier log, and no quorum has split.
      * The node's copy stays in the present, because the advice about its next start needs it.
@@ -98,8 +94,8 @@ public record Lineage(List<Generation> generations) {
         if (history != present().history() || !history.conflict() || rivals != 1) {
             return Optional.empty();
         }
-        return breaks().stream().filter(event -> event.isUnfinished() || event.kind() == Break.Kind.LEFTOVER)
-            .filter(event -> hasHolder(event, history) && doubt().orElse(event).equals(event)).reduce((earlier, later) -> later);
+        return breaks().stream().filter(event -> event.leavesEarlierLog() && event.hasHolderIn(history))
+            .filter(event -> doubt().orElse(event).equals(event)).reduce((earlier, later) -> later);
     }
 
     /**

@@ -54,9 +54,12 @@ final class LoggedSplits {
         }
         boolean isApart = spansAt(places.offsetAt(line.time().millis())).filter(span -> span.source() == VoterSource.STATIC)
             .flatMap(span -> span.voters().stream()).anyMatch(voters -> StaticList.canElectApart(voters.ids(), led.voters()));
+        if (!isApart) {
+            return Optional.empty();
+        }
         boolean committedNothing = nextCommit(node, line)
             .filter(commit -> commit.epoch() > led.epoch() && elections.containsKey(commit.epoch())).isPresent();
-        return isApart && !committedNothing ? Optional.of(split(node, line, Break.Doubt.ONLY_ONE_NODE)) : Optional.empty();
+        return committedNothing ? Optional.empty() : Optional.of(split(node, line, Break.Doubt.ONLY_ONE_NODE));
     }
 
     /** Whether static voters could commit something without any voter of an election, so that none of those had to go back. */

@@ -104,10 +104,9 @@ final class Parting {
             return false;
         }
         long keptTime = kept.get().lastTimestamp();
-        boolean goesOnInOneEpoch = resumed.get().epoch() == kept.get().epoch();
         boolean precedesOwnPast = earlier.spans()
             .anyMatch(span -> span.startOffset() >= resumedAt() && span.firstTimestamp() < keptTime);
-        return keptTime > earlier.lastTime() || goesOnInOneEpoch || precedesOwnPast;
+        return keptTime > earlier.lastTime() || goesOnInOneEpoch() || precedesOwnPast;
     }
 
     /** If they wrote at once, the nodes of the earlier side may only have joined the later one afterwards. */
@@ -133,7 +132,12 @@ final class Parting {
     /** Whether the later log stood still while the earlier side went its own way, and was then recovered or restored. */
     private boolean isInterlude() {
         return divergence.orElse(Long.MAX_VALUE) < resumedAt() && commonPast() == Signs.CommonPast.SHOWN
-            && kept.orElseThrow().lastTimestamp() < firstOwn(earlier) && !haveOtherAddresses();
+            && kept.orElseThrow().lastTimestamp() < firstOwn(earlier) && !goesOnInOneEpoch() && !haveOtherAddresses();
+    }
+
+    /** A log that was brought back needs an election. Without one, its leader has been running all the time. */
+    private boolean goesOnInOneEpoch() {
+        return resumed.orElseThrow().epoch() == kept.orElseThrow().epoch();
     }
 
     private static boolean leavesNoMajority(Set<Integer> taken, Set<Integer> voters) {

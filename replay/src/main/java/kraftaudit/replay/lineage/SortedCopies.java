@@ -121,7 +121,7 @@ public final class SortedCopies {
             : replace(family, copies.stream().filter(copy -> !setAside.contains(copy)).toList());
         CaptureHistory inUse = inUse(left, found);
         breaks.put(inUse.copies().get(0).id().name(), found);
-        if (found.stream().map(Found::event).anyMatch(Break::isUnfinished)) {
+        if (found.stream().map(Found::event).anyMatch(Break::leavesEarlierLog)) {
             String newest = sides.get(sides.size() - 1).furthest().copy().id().name();
             present.replaceAll(history -> history == inUse ? Replay.withMain(history, newest) : history);
         }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
@@ -102,6 +103,18 @@ class OutdatedNodesTest {
         assertEquals(16, lineage.present().history().provenEnd());
     }
 
+    /** Both logs have an epoch 2 with offset 19. On the later one, only the leader has that record. */
+    @ParameterizedTest
+    @CsvSource({"1, 234", "5, 123"})
+    void aSecondReplayProvesNoMoreAcrossARestore(int observer, String voters) throws Exception {
+        CaptureHistory present = WrittenLineage.of(folder, "lead 2 + kraft 1 + voters " + String.join(" ", voters.split(""))
+            + "; mv 21; noop 6 / lead 3; noop 12 / wait 100; lead 2; noop 20",
+            observer + " a cp=20:2; 2 b; " + voters.replace("2", "") + " b 0-14", "").present().history();
+        assertEquals(14, present.provenEnd());
+        assertEquals(present.branches().stream().map(Branch::provenEnd).toList(),
+            Replay.again(present, ReplayOptions.NONE).branches().stream().map(Branch::provenEnd).toList());
+    }
+
     @Test
     void aWipeIsNotOverWhileAControllerHasItsLog() throws Exception {
         WrittenLineage.assertFacts("SPLIT holders=3", WrittenLineage.of(folder, "/ wait 100; D / D; wait 200; lead 2; noop 5",
@@ -187,9 +200,17 @@ class OutdatedNodesTest {
     }
 
     @Test
-    void aSecondDirectoryIsLeftOverFromAnEarlierSetup() throws Exception {
+    void aLeaderThatOnlyPausedWasNotBroughtBack() throws Exception {
+        WrittenLineage.assertFacts("CLONE", WrittenLineage.of(folder, "D / wait 100; lead 2; noop 5 / noop 3; wait 200; noop 9",
+            "123 a in=day1; 123 b 0-13 in=day2; 123 b 13-22 cp=13:1 in=day3", ""));
+    }
+
+    /** Without the checkpoint, the epochs and offsets of all proofs would fit into one log. */
+    @ParameterizedTest
+    @CsvSource({"cp=9:1 disk=1:2", "disk=1:2"})
+    void aSecondDirectoryIsLeftOverFromAnEarlierSetup(String files) throws Exception {
         Lineage lineage = WrittenLineage.of(folder, "/ S / wait 100; static 1; lead 1 epoch 3; noop 5",
-            "1 a cp=9:1 disk=1:2 in=old; 1 b", "");
+            "1 a " + files + " in=old; 1 b", "");
         WrittenLineage.assertFacts("LEFTOVER open", lineage);
         assertEquals(lineage.doubt(), lineage.behindConflict(lineage.present().history()));
     }
