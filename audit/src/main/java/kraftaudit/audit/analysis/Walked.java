@@ -167,12 +167,13 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
             Origin first = episode.from();
             return event.isCertain() && event.undid(first.offset(), first.timestamp()) && first.offset() < event.reached();
         }
-        if (event.kind() != Break.Kind.RESTORE || event.fork().orElseThrow().byRecovery()) {
+        boolean isRestore = event.kind() == Break.Kind.RESTORE && !event.fork().orElseThrow().byRecovery();
+        if (!isRestore && event.kind() != Break.Kind.INTERLUDE) {
             return false;
         }
-        long sinceRestore = episode.ended().orElse(episode.began()).time() - event.time();
-        boolean isAtRestore = sinceRestore >= 0 && sinceRestore <= Absences.SLACK_MS;
-        return isAtRestore && (episode.type() == Episode.Type.CONTROLLER_RESTART
-            || episode.type() == Episode.Type.NO_QUORUM_LEADER && episode.began().time() < event.time());
+        long ended = episode.ended().orElse(episode.began()).time();
+        boolean endsWithIt = ended >= event.time() && ended - Absences.SLACK_MS <= event.during().last();
+        return endsWithIt && (episode.type() == Episode.Type.CONTROLLER_RESTART
+            || episode.type() == Episode.Type.NO_QUORUM_LEADER && episode.began().time() < event.during().last());
     }
 }

@@ -32,6 +32,7 @@ import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.state.Change;
 
@@ -95,8 +96,17 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     /** The restarts for a restore or a wipe are the same event. A fault during a split keeps its own entry. */
     boolean isToldAsBreak(Incident incident) {
-        return breaks.keySet().stream().filter(event -> event.kind().isSuccession())
+        return breaks.keySet().stream().filter(event -> event.cause().isSuccession())
             .anyMatch(event -> BreakIncidents.isReturnFrom(event, incident));
+    }
+
+    /** What the incidents that are told as a break show beyond the stops for it, such as a broker that halted. */
+    List<String> faultsIn(Break event) {
+        return AbsenceWords.clauses(incidents.stream()
+            .filter(incident -> isToldAsBreak(incident) && BreakIncidents.isReturnFrom(event, incident))
+            .flatMap(incident -> incident.absences().stream())
+            .filter(absence -> absence.cause() != CauseKind.STOPPED && (absence.isStated() || absence.cause().isShown()))
+            .toList());
     }
 
     private static long truncatedChanges(Analysis period) {

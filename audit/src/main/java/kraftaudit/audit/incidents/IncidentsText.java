@@ -54,6 +54,10 @@ public final class IncidentsText {
                 String log = event.getKey().kind().isSuccession() ? "the earlier log" : "one of the two logs";
                 fact(page, "Ongoing", log + " is still on " + Names.nodes("node", event.getKey().holders()));
             }
+            chosen.faultsIn(event.getKey()).forEach(fault -> fact(page, "Fault", fault));
+            if (event.getKey().kind() == Break.Kind.INTERLUDE) {
+                fact(page, "Not counted", "the outages while the other log was in use");
+            }
             fact(page, "Evidence", BreakWords.evidence(event.getKey()));
         }
         for (Incident incident : incidents) {

@@ -3,6 +3,7 @@ package kraftaudit.audit.lineage;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Interval;
 
@@ -23,6 +24,11 @@ public final class BreakIncidents {
     private static boolean isPartOf(Break event, Absence absence) {
         long ended = absence.ending().map(end -> end.at().millis()).orElse(absence.from());
         boolean tookPart = event.nodes().contains(absence.node());
+        if (event.kind() == Break.Kind.INTERLUDE) {
+            // Every node had to leave the earlier log for it, and had to start again to return to that log.
+            boolean leftForIt = tookPart || absence.cause() == CauseKind.STOPPED || ended >= event.time() - Absences.SLACK_MS;
+            return event.isCertain() && leftForIt && ended <= event.during().last();
+        }
         if (!event.kind().isSuccession()) {
             return tookPart && event.isCertain() && event.during().hasEnd() && event.during().overlaps(Interval.at(ended));
         }

@@ -101,7 +101,8 @@ public final class BreakWords {
             case CLONE -> "the copies show two different metadata logs of " + controllers(event)
                 + ", as when a second cluster is started from a backup";
             case INTERLUDE -> "after a " + noun(event) + when(event) + ", " + controllers(event)
-                + " used another metadata log, until the earlier one was brought back";
+                + " used another metadata log, until the earlier one was brought back at "
+                + TimeWords.second(event.during().last(), event.time());
             case LEFTOVER -> "the metadata log in " + event.sources().get(0)
                 + " is left over from an earlier setup with the same cluster id";
         };

@@ -34,6 +34,7 @@ import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
+import kraftaudit.audit.quorum.BreakFindings;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.catalogue.Catalogue;
 import kraftaudit.replay.catalogue.Listing;
@@ -46,6 +47,7 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.Remedy;
@@ -128,9 +130,10 @@ final class LoggedTrouble {
             broken(verdict, Severity.NOTE, trouble, List.of());
             return;
         }
-        if (input.analysis().recovery().isPresent() && trouble.cause().filter(error -> error.is("SECOND_QUORUM")).isPresent()) {
-            // A recovery leaves only one metadata log.
-            broken(verdict, Severity.NOTE, trouble, List.of());
+        Optional<Break> behind = sameEvent.breakBehind(trouble).filter(any -> trouble.isOvercome());
+        if (behind.isPresent()) {
+            Assessment halt = stated(trouble, Urgency.OVER, List.of(BreakFindings.rootOf(behind.get())));
+            broken(verdict, trouble.severity(), trouble, List.of(halt.as(Role.CONSEQUENCE)));
             return;
         }
         Optional<Assessment> startedTwice = SecondProcess.of(trouble, input.analysis());

@@ -27,6 +27,7 @@ import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
@@ -34,6 +35,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Meaning;
@@ -139,10 +141,25 @@ final class SameEvent {
         return ClusterEnd.of(analysis).voters().stream().anyMatch(end -> end.id() == node && List.of(votes).contains(end.vote()));
     }
 
-    /** Whether a node failed on its metadata log, and has since been formatted again. No process has used the new one. */
+    /** The restore or wipe after which a node halted, because its metadata log was no longer that of the quorum. */
+    Optional<Break> breakBehind(LogTrouble trouble) {
+        Optional<Ending> halt = trouble.endings().stream().findFirst()
+            .filter(first -> first.at().utc().isPresent() && first.cause().filter(SameEvent::isAboutOtherLog).isPresent());
+        return halt.flatMap(first -> analysis.lineage().breaks().stream()
+            .filter(event -> event.during().first() - Absences.SLACK_MS <= first.at().millis())
+            .reduce((earlier, later) -> later)).filter(event -> event.isCertain() && event.cause().isSuccession());
+    }
+
+    private static boolean isAboutOtherLog(LogEvent error) {
+        return error.known().flatMap(KnownMessage::rule).filter(Subject.LINEAGE::includes).isPresent();
+    }
+
+    /** Whether a node failed on a metadata log that a recovery replaces, or that has been formatted again and not used since. */
     boolean isOfFormerLog(LogTrouble trouble) {
-        boolean isOfLog = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule)
-            .filter(Subject.LINEAGE::includes).isPresent();
+        boolean isOfLog = trouble.cause().filter(SameEvent::isAboutOtherLog).isPresent();
+        if (isOfLog && analysis.recovery().isPresent()) {
+            return true;
+        }
         List<CopyHistory> own = analysis.cluster().series().current().stream()
             .filter(copy -> trouble.node().nodeId().isPresent() && copy.id().nodeId().equals(trouble.node().nodeId())).toList();
         return trouble.kind() == LogTrouble.Kind.DOWN && isOfLog && !own.isEmpty() && own.stream().allMatch(SameEvent::isUnused);

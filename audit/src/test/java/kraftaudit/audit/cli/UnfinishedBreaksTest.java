@@ -192,6 +192,26 @@ class UnfinishedBreaksTest {
         assertSays("After a wipe at 2027-01-02 07:21:36Z, controllers 1, 2 and 3", run("incidents", RECOVERED, folders));
     }
 
+    /** Both brokers halted when they met the new quorum, each with another exception. That quorum had a leader. */
+    @Test
+    void theHaltsAfterAWipeArePartOfIt() {
+        Ran audit = run("audit", "wipe-recovered", "recovered");
+        assertTrue(audit.flat().startsWith("OVER After a wipe"), audit.out());
+        assertFalse(audit.flat().contains("On broker"), audit.out());
+        Ran incidents = run("incidents", "wipe-recovered", "recovered");
+        assertSays("1 incident.", incidents);
+        assertSays("nodes 8 and 9 halted", incidents);
+        assertFalse(run("incidents --format csv", "wipe-recovered", "recovered").flat().contains("no working leader"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, b", "b, a"})
+    void aPlainCopyOfTheSameStateDoesNotHideThatNodesAreDown(String archived, String plain, @TempDir Path folder) {
+        WrittenCopies.write(folder, "lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6",
+            "123 notes=free:200 in=" + archived + "; 123 in=" + plain);
+        assertSays("Controllers 1, 2 and 3 down", Ran.run("audit", folder.toString()));
+    }
+
     /** No election or snapshot falls into the undone time. The leader logged its high watermark when it was stopped. */
     @ParameterizedTest
     @ValueSource(strings = {"after", "before after"})
