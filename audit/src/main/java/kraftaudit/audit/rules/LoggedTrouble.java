@@ -277,6 +277,11 @@ final class LoggedTrouble {
                 : assessment.needs(advice(cause(trouble), urgency, assessment.nodes()));
         }
         boolean hasExited = urgency == Urgency.DOWN && trouble.kind() == Kind.DOWN;
+        if (hasExited && SameEvent.isAboutOtherLog(cause(trouble))) {
+            // A new process does not know its high watermark, so it truncates what the last one refused to.
+            return assessment.needs(Action.of(Action.Type.HOLD, assessment.nodes(), "Do not start Kafka before you have saved "
+                + "the node's log directories. At its next start, it can discard committed metadata."));
+        }
         return hasExited ? assessment.needs(Action.start(assessment.nodes())) : assessment;
     }
 

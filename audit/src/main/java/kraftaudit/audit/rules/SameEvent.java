@@ -150,7 +150,7 @@ final class SameEvent {
             .reduce((earlier, later) -> later)).filter(event -> event.isCertain() && event.cause().isSuccession());
     }
 
-    private static boolean isAboutOtherLog(LogEvent error) {
+    static boolean isAboutOtherLog(LogEvent error) {
         return error.known().flatMap(KnownMessage::rule).filter(Subject.LINEAGE::includes).isPresent();
     }
 
