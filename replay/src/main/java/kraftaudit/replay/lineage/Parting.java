@@ -19,6 +19,7 @@ import kraftaudit.replay.order.CopyOrder;
 final class Parting {
     private final Side earlier;
     private final Side later;
+    private final List<CommittedLog> abandoned;
     private final CopyOrder order;
     private final OptionalLong divergence;
     /** The first epoch, or part of one, that the later side wrote after the earlier one had ended. */
@@ -32,6 +33,7 @@ final class Parting {
     Parting(Side earlier, Side later, List<CommittedLog> abandoned, CopyOrder order) {
         this.earlier = earlier;
         this.later = later;
+        this.abandoned = abandoned;
         this.order = order;
         divergence = abandoned.stream().flatMap(log -> later.logs().stream().filter(log::overlaps).map(log::divergence))
             .flatMapToLong(OptionalLong::stream).min();
@@ -125,7 +127,9 @@ final class Parting {
         List<Integer> electors = resumedAt() == 0 ? List.of() : earlier.electorsAt(resumedAt());
         boolean electedApart = !electors.isEmpty() && Collections.disjoint(electors, goingOn);
         Set<Integer> seen = new HashSet<>(goingOn);
-        followers.keySet().stream().filter(node -> earlier.logsOf(node).allMatch(this::hasFollowedSince)).forEach(seen::add);
+        Set<Integer> staying = abandoned.stream().filter(log -> !hasFollowedSince(log))
+            .flatMap(log -> log.copy().id().nodeId().stream().boxed()).collect(Collectors.toSet());
+        followers.keySet().stream().filter(node -> !staying.contains(node)).forEach(seen::add);
         return !electedApart && leavesNoMajority(seen, earlier.furthest().voters());
     }
 
