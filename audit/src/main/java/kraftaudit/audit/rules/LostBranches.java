@@ -1,5 +1,6 @@
 package kraftaudit.audit.rules;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -152,8 +153,9 @@ final class LostBranches {
         List<Integer> controllers = Stream.of(split.main(), split.other()).flatMap(side -> side.controllers().stream()).toList();
         RootCause cause = incident(analysis, branch, Incident.Type.SPLIT).map(RootCause::of).orElse(Shared.SPLIT);
         Assessment assessment = twoQuorums(split, weaker, cause).about(controllers);
-        if (!weaker.controllers().isEmpty()) {
-            assessment = assessment.needs(Action.of(Action.Type.STOP, weaker.controllers(), "Stop Kafka now. If the two sides "
+        List<Integer> toStop = weaker.controllers().stream().filter(id -> !hasLeft(weaker, id, analysis.cluster())).toList();
+        if (!toStop.isEmpty()) {
+            assessment = assessment.needs(Action.of(Action.Type.STOP, toStop, "Stop Kafka now. If the two sides "
                 + "reconnect, one of them discards its records or crashes."));
         }
         return assessment.needs(Action.of(Action.Type.HOLD,
@@ -162,6 +164,13 @@ final class LostBranches {
             .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))
             .needs(choose(analysis, branch, "Choose one side. To keep the metadata of " + split.main().name() + ", use the "
                 + "first command. To keep the metadata of " + split.other().name() + ", use the second."));
+    }
+
+    /** Whether only earlier copies show a node on a side, and its current ones have another log. */
+    private static boolean hasLeft(Split.Side side, int node, CaptureHistory cluster) {
+        List<String> current = cluster.series().of(node).stream().map(copy -> copy.id().name())
+            .filter(cluster.series()::isCurrent).toList();
+        return !current.isEmpty() && Collections.disjoint(current, side.branch().copies());
     }
 
     /** A node with a higher epoch ignores the restored quorum, and keeps its log only until that quorum reaches its epoch. */

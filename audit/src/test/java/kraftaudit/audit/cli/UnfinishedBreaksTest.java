@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.replay.WrittenCopies;
+import kraftaudit.written.Captures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -210,6 +212,29 @@ class UnfinishedBreaksTest {
         WrittenCopies.write(folder, "lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6",
             "123 notes=free:200 in=" + archived + "; 123 in=" + plain);
         assertSays("Controllers 1, 2 and 3 down", Ran.run("audit", folder.toString()));
+    }
+
+    /** Controllers 2 and 3 refused to truncate their logs below their high watermark. */
+    @Test
+    void aNodeThatHaltedToKeepItsLogIsNotStarted() throws Exception {
+        Path capture = Captures.unpacked(Path.of("src/test/verdicts/alone-series.tar.xz"));
+        assertEquals(List.of("HOLD [2,3]", "CHECK [2,3]"), steps(Ran.run("audit", "--format=json", capture.toString())));
+    }
+
+    /** Controllers 1 and 2 split off, and 2 has rejoined the others since. */
+    @Test
+    void aControllerThatHasRejoinedIsNotStopped(@TempDir Path folder) throws Exception {
+        WrittenCopies.write(folder, "static 1 2 3 4 5; lead 3; mv 21; noop 8 / static 1 2; lead 1; noop 5 / "
+            + "lead 4 epoch 5 by 3 4 5; noop 30", "12 a in=day1; 1 a in=day2; 2345 b in=day2");
+        assertEquals(List.of("STOP [1]"), steps(Ran.run("audit", "--format=json", folder.toString())).stream()
+            .filter(step -> step.startsWith("STOP")).toList());
+    }
+
+    /** The archive of controller 1 has only the common past, so it does not show that the node has kept the earlier log. */
+    @Test
+    void anArchiveOfTheBackupDoesNotTurnARestoreIntoASplit() {
+        assertSays("RESTORED", run("voters", RESTORE, Stream.of("after/node2", "after/node3", "before/node1", "archived",
+            "collected-before").map(copy -> RESTORE + "/" + copy).collect(Collectors.joining(" "))));
     }
 
     /** No election or snapshot falls into the undone time. The leader logged its high watermark when it was stopped. */
