@@ -1,0 +1,104 @@
+package kraftaudit.replay.lineage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.WrittenCopies;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which log is the present while some node still has another one. See {@link WrittenLineage} for the notation. */
+class KeptLogsTest {
+    @TempDir
+    Path folder;
+
+    /** Continuation b is the log in use. The last column says whether a restore alone explains the conflict. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        D / lead 2; noop 5 / wait 100; lead 3; noop 9                              | 5 a; 123 b      | true
+        D / lead 2; noop 5 / wait 100; lead 3; noop 9 / noop 2                     | 5 a; 123 b; 6 c | true
+        D / lead 2; noop 5 / wait 100; lead 3; noop 9 / wait 50; lead 1; noop 5    | 5 a; 123 b; 6 c | false
+        S / static 1; lead 1; noop 5 / lead 3 by 2 3; noop 9                       | 1 a; 23 b       | false
+        """)
+    void onlyOneKeptLogIsNoSplit(String logs, String copies, boolean isExplained) throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, logs, copies, "");
+        assertTrue(lineage.present().history().conflict());
+        assertEquals(isExplained, lineage.behindConflict(lineage.present().history()).isPresent());
+    }
+
+    /** The first restore undid the addition of controller 4, which is no longer part of the cluster. */
+    @Test
+    void aRestoreThatIsOverDoesNotExplainALaterSplit() throws Exception {
+        String restored = "wait 100; lead 2; noop 5; ";
+        Lineage lineage = WrittenLineage.of(folder, "D / voters 1 2 3 4; noop 5 / " + restored + "lead 1 by 1 2; noop 9 / "
+            + restored + "lead 3 by 3; voters 3; noop 3", "123 a in=day1; 4 a in=day2; 12 b in=day2; 3 c in=day2", "");
+        WrittenLineage.assertFacts("breaks=2 RESTORE SPLIT holders=4", lineage);
+        assertEquals(Optional.empty(), lineage.behindConflict(lineage.present().history()));
+    }
+
+    @Test
+    void theNewLogIsThePresentWhileAVoterHasAnUnrelatedOne() throws Exception {
+        WrittenLineage.assertFacts("WIPE holders=3 settled", WrittenLineage.of(folder, "/ D / wait 100; D", "3 a; 12 b", ""));
+    }
+
+    /** The voters were 1, 2 and 3 when the log stood still, whoever was elected afterwards. */
+    @Test
+    void anInterludeIsJudgedByTheVotersFromBeforeIt() throws Exception {
+        WrittenLineage.assertFacts("INTERLUDE", WrittenLineage.of(folder,
+            "/ wait 100; S / S; wait 200; static 1 2 3 4 5 6 7; lead 2; noop 5", "123 a in=day1; 123 b in=day2", ""));
+    }
+
+    /** Both topics are in a tail that controller 3 has kept, at offsets 11 and 13. */
+    @ParameterizedTest
+    @CsvSource({"first, second", "second, first"})
+    void theNewestTopicWithAFolderShowsHowFarTheLogWasCommitted(String older, String newer) throws Exception {
+        for (String topic : List.of(older, newer)) {
+            Files.writeString(Files.createDirectories(folder.resolve("node3/" + topic + "-0")).resolve("partition.metadata"),
+                "version: 0\ntopic_id: " + new DirectoryId(7, topic.hashCode() & 0xffffL | 0x10000));
+        }
+        WrittenLineage.assertFacts("RESTORE reached=14", WrittenLineage.of(folder,
+            "D / noop; topic " + older + "; noop; topic " + newer + "; noop / wait 100; lead 2; noop", "3 a; 2 b", ""));
+    }
+
+    /** A plain copy of controller 3 has a record from after its registration on the later log, so it has gone back since. */
+    @Test
+    void aCopyThatEndsAfterARegistrationIsCurrent() throws Exception {
+        WrittenLineage.assertFacts("RESTORE holders=3", WrittenLineage.of(folder,
+            "D / noop 9; wait 102; lead 3 / wait 100; lead 2; controller 3; noop 30", "3 a cp=15:1; 12 b", ""));
+    }
+
+    /** Controller 3 gets a new disk at second 31, while an observer shows its former log still being written. */
+    @ParameterizedTest
+    @CsvSource({"8, EARLIER_COPIES", "9, UNORDERED_COPIES"})
+    void aSplitOnlyEndsAfterItsLastRecord(int records, String expected) throws Exception {
+        WrittenLineage.assertFacts("SPLIT " + expected, WrittenLineage.of(folder,
+            "/ D; noop 20; voters 1 2; voters 1 2 3'; noop 20 / wait 20; lead 3 + kraft 1 + voters 3''; noop " + records,
+            "3 b 0-6 disk=3:3 in=day1; 5 b cp=" + (records + 3) + ":1 in=day1; 125 a in=day2", ""));
+    }
+
+    /** Controller 3 was removed at second 10, and {@code collect} looked at it twice. */
+    @ParameterizedTest
+    @CsvSource({"held, free, true", "free, held, false"})
+    void theLastLookShowsWhetherARemovedControllerHasStopped(String first, String last, boolean isRetired) throws Exception {
+        Generation present = WrittenLineage.of(folder, "D; voters 1 2; noop 5",
+            "12 in=day2; 3 0-12 notes=" + first + ":11 in=day1; 3 0-13 notes=" + last + ":12 in=day2", "").present();
+        assertEquals(isRetired, Standings.retirements(present.history(), present.logs()).containsKey(3));
+    }
+
+    /** A directory without a metadata log can be the controller's newest disk. */
+    @ParameterizedTest
+    @CsvSource({"3, false", "5, true"})
+    void anEmptyDirectoryShowsHowAControllerIsNow(int node, boolean isRenewed) throws Exception {
+        Files.writeString(Files.createDirectory(folder.resolve("empty")).resolve("meta.properties"),
+            "version=1\nnode.id=" + node + "\ncluster.id=" + WrittenCopies.CLUSTER + "\n");
+        Generation present = WrittenLineage.of(folder, "D; voters 1 2; voters 1 2 3'; noop 5", "12", "").present();
+        assertEquals(isRenewed, Standings.renewals(present.history(), present.logs()).containsKey(3));
+    }
+}
