@@ -224,7 +224,12 @@ class Tools {
                     Object broker = field.get(server);
                     if ((boolean) broker.getClass().getMethod("isDefined").invoke(broker)) {
                         Object value = broker.getClass().getMethod("get").invoke(broker);
-                        value.getClass().getMethod("shutdown", Duration.class).invoke(value, PATIENCE);
+                        try {
+                            value.getClass().getMethod("shutdown", Duration.class).invoke(value, PATIENCE);
+                        } catch (NoSuchMethodException older) {
+                            // Kafka 3.6 takes no time limit.
+                            call(value, "shutdown");
+                        }
                     }
                     call(server, "shutdown");
                     call(server, "awaitShutdown");
