@@ -195,7 +195,8 @@ final class RecoveryActions {
         actions.add(new Action(Type.CHANGE_SETTING, joining, "Configure the new quorum in server.properties." + quorumAdvice()
             + roles,
             List.of(quorumSetting()), List.of()));
-        String text = "The script stops the node if it is running, moves its metadata log to OLD and starts it again. It keeps "
+        String text = "Do this only if all earlier steps succeeded: on another log, a broker can discard its partitions. "
+            + "The script stops the node if it is running, moves its metadata log to OLD and starts it again. It keeps "
             + "the partitions, and formats any empty disk." + (wereBoth.isEmpty() ? "" : EMPTY_BROKER);
         if (recovery.circumstances().strays()) {
             text += " It also restores the original names of *-stray folders. Do not do that by hand: with its old indexes, a "
