@@ -109,7 +109,7 @@ final class DescribedNodes {
         SortedMap<Integer, List<CopyHistory>> copies = new TreeMap<>();
         for (CopyHistory copy : logEnd.isPresent() ? history.series().current() : history.copies()) {
             OptionalInt id = copy.id().nodeId();
-            boolean voter = voters.stream().anyMatch(v -> Copies.of(history, v).contains(copy));
+            boolean voter = voters.stream().anyMatch(v -> Standings.isOf(v, copy));
             boolean reaches = logEnd.isPresent() ? !Standings.of(history, copy).isOver()
                 : Copies.endOn(copy, branch) >= highWatermark && !isLaterDisk(copy);
             if (id.isPresent() && !voter && reaches) {
@@ -135,7 +135,7 @@ final class DescribedNodes {
         boolean otherDiskVotes = false;
         for (VoterSpan span : branch.spans()) {
             for (Voter voter : span.voters().map(VoterSet::voters).orElse(List.of())) {
-                if (voter.id() == node && Copies.of(history, voter).contains(copy)) {
+                if (Standings.isOf(voter, copy)) {
                     return otherDiskVotes && startsLater(node);
                 }
                 otherDiskVotes |= voter.id() == node && span.to() >= highWatermark;

@@ -190,7 +190,8 @@ public final class Standings {
             .anyMatch(event -> event instanceof Event.RegisterBroker broker && broker.brokerId() == node);
     }
 
-    static boolean isOf(Voter voter, CopyHistory copy) {
+    /** Whether a copy, of any time, is of a voter's disk. */
+    public static boolean isOf(Voter voter, CopyHistory copy) {
         return copy.id().nodeId().equals(OptionalInt.of(voter.id()))
             && (voter.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(voter.directoryId())));
     }
