@@ -43,6 +43,8 @@ import kraftaudit.replay.lineage.Break;
 
 /** Assessments for findings about branches that the quorum lost, or that split from it. */
 final class LostBranches {
+    /** A node that was last seen longer than this before the end of the log can have been repaired since. */
+    private static final long COPIED_TOGETHER_MS = 120_000;
     private static final String COPY_AGAIN = "If Kafka has run since you copied these files, copy the log directory again and "
         + "repeat the audit.";
 
@@ -179,7 +181,8 @@ final class LostBranches {
             .because(BreakFindings.stillHeld(event));
         Branch earlier = split.other().branch();
         boolean isAhead = split.main().branch().held().lastEpoch().orElse(0) < earlier.held().lastEpoch().orElse(0);
-        if (event.holders().stream().noneMatch(node -> isSeenAfter(event.time(), node, analysis))) {
+        long recently = Math.max(event.time(), analysis.last().timestamp() - COPIED_TOGETHER_MS);
+        if (event.holders().stream().noneMatch(node -> isSeenAfter(recently, node, analysis))) {
             told = told.needs(Action.of(Action.Type.CHECK, event.holders(), COPY_AGAIN));
         } else if (isAhead && analysis.lineage().doubt().isEmpty()) {
             told = told.needs(Action.of(Action.Type.STOP, split.main().controllers(), "Stop Kafka now. Once this quorum reaches "

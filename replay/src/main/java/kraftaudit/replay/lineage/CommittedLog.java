@@ -201,7 +201,8 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
         return isLater && higher.firstTime() > 0 && !isConnectedTo(higher) ? Contradiction.TIMES : Contradiction.NONE;
     }
 
-    private IntStream leaders(int epoch) {
+    /** The file quorum-state still names the leader when retention has deleted its election. */
+    IntStream leaders(int epoch) {
         IntStream stored = copy.scan().quorumState().flatMap(FileReading::value).filter(state -> state.leaderEpoch() == epoch)
             .stream().flatMapToInt(state -> state.leaderId().stream());
         return IntStream.concat(stored, spans.stream().filter(span -> span.epoch() == epoch)

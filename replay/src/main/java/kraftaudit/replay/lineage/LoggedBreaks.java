@@ -11,12 +11,14 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.traces.RaftMessage;
 
 /** Finds the breaks that no two metadata logs prove, by comparing one with the text logs and the partition folders. */
@@ -55,13 +57,18 @@ final class LoggedBreaks {
         Stream<Break> ofTopics = history.branches().stream().skip(1).flatMap(tail -> finder.lostTopic(tail).stream());
         List<Break> distinct = new ArrayList<>();
         Stream.of(ofCommits, ofLeaders, ofRegressions, ofChanges, ofTopics).flatMap(found -> found)
-            .sorted(Comparator.comparing(Break::doubt).thenComparingLong(one -> -one.reached()))
+            .sorted(Comparator.comparing(Break::doubt).thenComparing(LoggedBreaks::isRoughlyDated)
+                .thenComparingLong(one -> -one.reached()))
             .forEachOrdered(one -> {
                 if (distinct.stream().noneMatch(known -> finder.areSame(known, one) || wasUndoneBy(known, one))) {
                     distinct.add(one);
                 }
             });
         return distinct;
+    }
+
+    private static boolean isRoughlyDated(Break event) {
+        return event.kind().isSuccession() && event.during().first() < event.time() && event.during().hasEnd();
     }
 
     /** A leader of the time that a restore undid is not in this log, and neither is a change of its static voters. */
@@ -75,6 +82,9 @@ final class LoggedBreaks {
         if (!known.kind().isSuccession() || !other.kind().isSuccession()) {
             return known.nodes().equals(other.nodes()) && known.during().overlaps(other.during());
         }
+        if (isRoughlyDated(other)) {
+            return known.during().overlaps(other.during());
+        }
         if (known.fork().isPresent() && other.fork().isPresent()) {
             return known.fork().equals(other.fork());
         }
@@ -87,7 +97,7 @@ final class LoggedBreaks {
         return Optional.ofNullable(elections.higherEntry(commit.epoch())).map(Map.Entry::getValue)
             .filter(next -> next.at().offset() < commit.highWatermark() && commit.time() < next.at().timestamp())
             .filter(next -> !splits.isOfOtherQuorum(node, commit, next))
-            .flatMap(next -> restore(firstSince(commit.time(), next), commit.highWatermark(), commit.line()));
+            .flatMap(next -> restoreSince(commit.time(), next, commit.highWatermark(), commit.line()));
     }
 
     private Optional<Break> lostTopic(Branch tail) {
@@ -95,6 +105,23 @@ final class LoggedBreaks {
             .findFirst().flatMap(next -> CreatedTopic.lastOn(tail, history)
                 .filter(topic -> topic.at().timestamp() < next.at().timestamp())
                 .flatMap(topic -> restore(next, topic.at().offset() + 1, "the partition folder " + topic.folder())));
+    }
+
+    /**
+     * The log went back between a commit and an election. If the copies have a gap after the line of that commit, and then
+     * records from before the election, it went back in that gap.
+     */
+    private Optional<Break> restoreSince(long committed, Event.LeaderChange latest, long reached, NodeLog.RaftLine line) {
+        Event.LeaderChange election = firstSince(committed, latest);
+        long logged = line.time().millis();
+        long next = places.offsetAt(logged);
+        Optional<Break> atElection = restore(election, reached, line);
+        if (places.covers(logged) || next >= election.at().offset()) {
+            return atElection;
+        }
+        return atElection.map(shown -> new Break(Break.Kind.RESTORE_OR_WIPE, shown.doubt(), shown.basis(),
+            Interval.at(logged).with(Interval.at(places.timeOf(next))), Optional.empty(), reached, shown.nodes(), List.of(),
+            shown.sources()));
     }
 
     /** A restored quorum can use the epoch of that time again, so it may have gone back several elections earlier. */
@@ -148,13 +175,14 @@ final class LoggedBreaks {
             .anyMatch(span -> span.endOffset() == offset && span.startIsHere() && span.leaderChange().isEmpty());
         return Optional.of(new Break(offset == 0 ? Break.Kind.WIPE : Break.Kind.RESTORE, Break.Doubt.NONE, Break.Basis.TEXT_LOG,
             Interval.at(election.at().timestamp()), Optional.of(new Break.Fork(offset, places.timeOf(offset - 1), byRecovery)),
-            reached, voters, holdersOfTail(offset), List.of(source)));
+            reached, voters, holdersOfTail(election.at()), List.of(source)));
     }
 
-    /** The nodes whose current copies go on from an offset with other records than the log. */
-    private List<Integer> holdersOfTail(long offset) {
+    /** The nodes whose current copies have other records in the place of an election, unless they were copied before it. */
+    private List<Integer> holdersOfTail(RecordAt election) {
         return history.series().current().stream()
-            .filter(copy -> copy.held().divergence(main.held()).equals(OptionalLong.of(offset)))
+            .filter(copy -> copy.held().divergence(main.held()).equals(OptionalLong.of(election.offset())))
+            .filter(copy -> CopyDates.of(copy).noted().filter(noted -> noted.toEpochMilli() < election.timestamp()).isEmpty())
             .flatMap(copy -> copy.id().nodeId().stream().boxed()).distinct().toList();
     }
 
@@ -171,7 +199,7 @@ final class LoggedBreaks {
         if (!back.enters()) {
             return election.filter(own -> passed >= places.start() && passed < own.at().timestamp())
                 .filter(own -> own.at().offset() < back.reached())
-                .flatMap(own -> restore(firstSince(passed, own), back.reached(), back.passed()));
+                .flatMap(own -> restoreSince(passed, own, back.reached(), back.passed()));
         }
         election = election.filter(own -> back.node().nodeId().equals(OptionalInt.of(own.leaderId())));
         if (passed < places.start() && main.held().epochAt(0).isPresent()) {

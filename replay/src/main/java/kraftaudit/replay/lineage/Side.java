@@ -114,14 +114,16 @@ final class Side {
         return logs.stream().map(other::against).max(Comparator.naturalOrder()).orElseThrow();
     }
 
-    /** The nodes that hold one of its records from an offset on, or have elected one of their leaders. */
+    /** The nodes that hold one of its records from an offset on, or have written one, or have elected one of their leaders. */
     Set<Integer> nodesFrom(long offset) {
         Stream<Integer> holders = logs.stream().filter(log -> log.held().endOffset() > offset)
             .flatMap(log -> log.copy().id().nodeId().stream().boxed());
         Stream<Integer> electors = spans().filter(span -> span.startOffset() >= offset)
             .flatMap(span -> span.leaderChange().stream()).flatMap(election -> election.grantingVoters().stream())
             .map(VoterKey::id);
-        return Stream.concat(holders, electors).collect(Collectors.toCollection(TreeSet::new));
+        Stream<Integer> leaders = logs.stream().flatMap(log -> log.spans().stream().filter(span -> span.startOffset() >= offset)
+            .reduce((earlier, later) -> later).stream().flatMap(last -> log.leaders(last.epoch()).boxed()));
+        return Stream.of(holders, electors, leaders).flatMap(nodes -> nodes).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /**
@@ -130,8 +132,11 @@ final class Side {
      */
     Map<Integer, Long> followersFrom(long offset) {
         Map<Integer, Long> seen = new HashMap<>();
-        for (LogState.Sourced record : furthest.copy().state().events().from(offset)) {
-            Event event = record.event();
+        // The furthest copy can be of a new disk, which lacks the earlier records.
+        List<Event> events = logs.stream().flatMap(log -> log.copy().state().events().from(offset).stream()
+                .map(LogState.Sourced::event).filter(event -> log == furthest || event.at().offset() < log.end()))
+            .sorted(Comparator.comparingLong(event -> event.at().offset())).toList();
+        for (Event event : events) {
             if (event instanceof Event.RegisterController controller) {
                 seen.put(controller.controllerId(), event.at().timestamp());
             } else if (event instanceof Event.LeaderChange election) {

@@ -92,6 +92,43 @@ class KeptLogsTest {
         assertEquals(isRetired, Standings.retirements(present.history(), present.logs()).containsKey(3));
     }
 
+    /** The copies have a gap from offset 10 to 20, and an election at offset 31. Offset 20 was written at second 120. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        20-37 cp=20:2 | 2: 50 commit 40 1                                           | RESTORE_OR_WIPE 50..120 reached=40
+        20-37 cp=20:2 | 2: 50 commit 40 1; 3: 51 commit 41 1                        | RESTORE_OR_WIPE reached=41
+        20-37 cp=20:2 | 2: 50 commit 40 1, 108 start, 110 leads 2, 111 commit 11 2  | RESTORE_OR_WIPE 111..111
+        20-37 cp=20:2 | 2: 50 commit 40 1, 900 start, 901 leads 1                   | breaks=2 50..120 901..901
+        31-37 cp=31:2 | 2: 50 commit 40 1                                           | RESTORE fork=31
+        """)
+    void aRestoreInAGapIsNotDatedAtTheNextElection(String files, String lines, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder, "D; wait 100; lead 2; noop 20; lead 1; noop 5",
+            "123 0-10 in=day1; 123 " + files + " in=day2", lines));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"109, holders=", "110, holders=3"})
+    void aCopyFromBeforeARestoreDoesNotShowThatItsNodeKeptTheLog(int copied, String expected) throws Exception {
+        WrittenLineage.assertFacts("TEXT_LOG " + expected, WrittenLineage.of(folder, "D / noop 5 / wait 100; lead 2; noop",
+            "3 a notes=free:" + copied + "; 2 b", "1: 20 commit 15 1"));
+    }
+
+    /** Retention has deleted the election. The earlier log ends with the voters 1, 2 and 4. */
+    @ParameterizedTest
+    @CsvSource({"2, RESTORE_OR_WIPE", "3, SPLIT"})
+    void aLeaderWithoutACopyHasAlsoGoneBack(int leader, String expected) throws Exception {
+        WrittenLineage.assertFacts(expected, WrittenLineage.of(folder,
+            "D / voters 1 2 3 4; voters 1 2 4; noop 30 / wait 100; lead " + leader + "; noop 20",
+            "124 a cp=35:1 in=day1; 13 b 20-31 cp=25:2 state=" + leader + ":2 in=day2", ""));
+    }
+
+    /** Only controller 2 still has the registration, and controller 1 has gone further. */
+    @Test
+    void anyLaterCopyCanShowThatANodeHasFollowed() throws Exception {
+        WrittenLineage.assertFacts("RESTORE holders=", WrittenLineage.of(folder,
+            "D / noop 9 / wait 100; lead 2; controller 3; noop 20", "3 a cp=15:1; 2 b 0-25; 1 b 20-32 cp=30:2", ""));
+    }
+
     /** A directory without a metadata log can be the controller's newest disk. */
     @ParameterizedTest
     @CsvSource({"3, false", "5, true"})
