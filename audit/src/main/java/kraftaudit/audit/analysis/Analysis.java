@@ -165,7 +165,7 @@ public final class Analysis {
         after.recovery = Optional.of(assumed);
         after.lossAccepted = lossAccepted;
         after.walked = new Walked(Optional.of(assumed.state()), all.last(), all.coverage(), all.health(), all.journal(),
-            all.incidents(), all.checkpoints(), all.unreplayable(), all.failure(), all.acls(), all.forks());
+            all.incidents(), all.checkpoints(), all.unreplayable(), all.failure(), all.acls(), all.otherJournals());
         after.derived.put(Replicas.class, new Replicas(cluster, nodes, after.topics(), all.journal().changes(), elections,
             assumed.wentBack()));
         return after;
@@ -331,7 +331,7 @@ public final class Analysis {
 
     /** What people changed on any branch, from its fork on. Empty for one that shares no offset with the others. */
     public Optional<Journal> journalOf(Branch branch) {
-        return branch.isMain() ? Optional.of(journal()) : Optional.ofNullable(walked().forks().get(branch));
+        return branch.isMain() ? Optional.of(journal()) : Optional.ofNullable(walked().otherJournals().get(branch));
     }
 
     /** Which ACLs existed when on the main branch. */
@@ -364,7 +364,7 @@ public final class Analysis {
         Analysis part = new Analysis(cluster, schemas, profile, progress, nodes, upgrade, this.all, logged, textLogs);
         part.scope = period;
         part.walked = new Walked(all.end(), all.last(), coverage, all.health(), journal, incidents, all.checkpoints(),
-            all.unreplayable(), all.failure(), all.acls(), all.forks());
+            all.unreplayable(), all.failure(), all.acls(), all.otherJournals());
         return part;
     }
 

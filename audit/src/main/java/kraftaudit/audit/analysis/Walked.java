@@ -52,7 +52,7 @@ import kraftaudit.replay.state.Unreplayable;
 /** What one walk along each branch of a cluster has found. {@link Analysis} explains the parts. */
 record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health health, Journal journal,
     List<Incident> incidents, List<CheckpointCheck.Result> checkpoints, Map<Branch, List<Unreplayable>> unreplayable,
-    Optional<IOException> failure, AclHistory acls, Map<Branch, Journal> forks) {
+    Optional<IOException> failure, AclHistory acls, Map<Branch, Journal> otherJournals) {
     /** @param elections follows the walk if the capture has partition folders */
     static Walked of(Analysis analysis, Elections elections, IntConsumer progress) {
         Optional<Branch> main = analysis.cluster().main();
@@ -105,11 +105,13 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
         List<Change> made = Import.of(cluster).map(imported -> journal.changes().stream()
             .filter(change -> !imported.has(change.at())).toList()).orElse(journal.changes());
         Map<Branch, List<Unreplayable>> unreplayable = new HashMap<>(Map.of(main, result.unreplayable()));
+        Map<Branch, Journal> journals = new HashMap<>();
         Map<Branch, Journal> forks = new LinkedHashMap<>();
         for (Branch other : cluster.branches().subList(1, cluster.branches().size())) {
             long fork = other.forkOffset().orElseThrow();
             Journal own = new Journal(fork);
             unreplayable.put(other, walk(analysis, other, List.of(own), checkpoints, progress).unreplayable());
+            journals.put(other, own);
             if (!other.held().isEmpty() && !other.apart()) {
                 forks.put(other, own);
             }
@@ -124,7 +126,7 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
         List<Incident> incidents = Incidents.of(cluster, health, quorum, made, result.last(), analysis.absences())
             .stream().map(incident -> withLostChanges(incident, forks.values())).toList();
         return new Walked(Optional.of(result.end()), result.last(), result.coverage().with(holes), health, journal,
-            incidents, List.copyOf(checkpoints), unreplayable, Optional.empty(), acls, forks);
+            incidents, List.copyOf(checkpoints), unreplayable, Optional.empty(), acls, journals);
     }
 
     private static Incident withLostChanges(Incident incident, Collection<Journal> forks) {

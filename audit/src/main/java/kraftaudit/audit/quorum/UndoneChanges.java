@@ -34,9 +34,11 @@ import kraftaudit.replay.state.Kind;
  *
  * @param others   to topics, ACLs, users and settings; empty if no copy has the lost records
  * @param unproven such changes at the end of the lost log, whose commit the files do not show
+ * @param isWhole  whether the copies have the lost log from its first own record on
  */
 @SuppressWarnings("exports")
-public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>> others, List<Change> unproven) {
+public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>> others, List<Change> unproven,
+    boolean isWhole) {
     private static final int NAMED = 6;
     private static final Set<Kind> MADE_BY_PEOPLE = EnumSet.of(Kind.TOPIC, Kind.CONFIG, Kind.ACL, Kind.QUOTA, Kind.USER,
         Kind.TOKEN, Kind.FEATURE);
@@ -51,7 +53,7 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
         Optional<Journal> journal = SecondLogs.family(lost).filter(one -> event.fork().isPresent())
             .flatMap(one -> lostBranch(event, one.cluster()).flatMap(one::journalOf).stream()).findFirst();
         if (journal.isEmpty()) {
-            return new UndoneChanges(voters, Optional.empty(), List.of());
+            return new UndoneChanges(voters, Optional.empty(), List.of(), false);
         }
         long from = event.fork().get().offset();
         Map<Boolean, List<Change>> byCommit = Stream.of(journal.get().changes(), journal.get().acrossGaps())
@@ -60,7 +62,9 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
             .filter(change -> from > 0 || change.entity().kind() != Kind.FEATURE && change.entity().kind() != Kind.CONFIG)
             .filter(change -> change.at().offset() >= from)
             .collect(Collectors.partitioningBy(change -> change.at().offset() < event.reached()));
-        return new UndoneChanges(voters, Optional.of(byCommit.get(true)), byCommit.get(false));
+        boolean isWhole = SecondLogs.family(lost).flatMap(one -> lostBranch(event, one.cluster()).stream()).limit(1)
+            .allMatch(branch -> branch.held().startOffset() <= from);
+        return new UndoneChanges(voters, Optional.of(byCommit.get(true)), byCommit.get(false), isWhole);
     }
 
     /** The records that a break took back are those of an earlier generation, or of a node that has kept them. */
@@ -100,6 +104,9 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
                 + String.join("; ", named) + (more > 0 ? "; and " + Names.number(more) + " more." : "."));
         } else {
             BreakWords.loss(event).ifPresent(records -> sentences.add(undid + records + "."));
+        }
+        if (undone.others.isPresent() && !undone.isWhole) {
+            sentences.add("The copies have only the later part of the lost log, so there can be more changes.");
         }
         if (!undone.unproven.isEmpty()) {
             sentences.add("That log also has changes whose commit the files do not show: "

@@ -63,7 +63,9 @@ final class MetadataChecks {
         Clause folders = Clause.it(coming ? "would " + strays.fateOf(withMessages(unknown))
             : "has renamed " + withMessages(unknown) + " to *-stray");
         Optional<Origin> birth = wipe.birth();
-        if (birth.isEmpty() && unknown.size() < held.size()) {
+        boolean hasGoneBack = analysis.lineage().breaks().stream()
+            .anyMatch(event -> event.isCertain() && event.kind().isSuccession());
+        if (birth.isEmpty() && unknown.size() < held.size() && !hasGoneBack) {
             return Optional.of(Problem.of("N07", Effect.NOTE, node, folders.plus(", whose topics may have been deleted before "
                 + "the log begins"), Action.of(Type.FOLLOW_UP,
                 "If those topics were deleted, nothing is wrong. " + (coming ? strays : StrayFolders.RENAMED).advice())));
