@@ -77,7 +77,8 @@ final class IncidentsCommand extends CaptureCommand {
         for (PeriodAccount account : periods.accounts()) {
             Period part = account.period();
             ChosenIncidents chosen = ChosenIncidents.of(account.narrowed().orThrow(), filter);
-            List<String> outside = MissingLog.outside(chosen.cluster(), part.timeFrom(), part.timeTo());
+            List<String> outside = chosen.endedBy().isPresent() && !period.isGiven() ? List.of()
+                : MissingLog.outside(chosen.cluster(), part.timeFrom(), part.timeTo());
             if (format.format() == FormatOption.Format.TEXT) {
                 IncidentsText.write(clusters.isEmpty() ? page : page.blank(), chosen,
                     (period.isGiven() ? part.given() : "") + (filter.equals(FaultFilter.ALL) ? "" : " for these options"),

@@ -32,7 +32,6 @@ import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.state.Change;
 
@@ -105,7 +104,7 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         return AbsenceWords.clauses(incidents.stream()
             .filter(incident -> isToldAsBreak(incident) && BreakIncidents.isReturnFrom(event, incident))
             .flatMap(incident -> incident.absences().stream())
-            .filter(absence -> absence.cause() != CauseKind.STOPPED && (absence.isStated() || absence.cause().isShown()))
+            .filter(absence -> !BreakIncidents.isPlanned(absence) && (absence.isStated() || absence.cause().isShown()))
             .toList());
     }
 

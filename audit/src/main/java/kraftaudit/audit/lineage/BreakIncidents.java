@@ -21,18 +21,24 @@ public final class BreakIncidents {
             && incident.absences().stream().allMatch(absence -> isPartOf(event, absence));
     }
 
+    /** Whether someone stopped the node, as a restore requires. */
+    public static boolean isPlanned(Absence absence) {
+        return absence.cause() == CauseKind.STOPPED || absence.cause() == CauseKind.DISK_RESTORED;
+    }
+
     private static boolean isPartOf(Break event, Absence absence) {
         long ended = absence.ending().map(end -> end.at().millis()).orElse(absence.from());
         boolean tookPart = event.nodes().contains(absence.node());
         if (event.kind() == Break.Kind.INTERLUDE) {
             // Every node had to leave the earlier log for it, and had to start again to return to that log.
-            boolean leftForIt = tookPart || absence.cause() == CauseKind.STOPPED || ended >= event.time() - Absences.SLACK_MS;
+            boolean leftForIt = tookPart || isPlanned(absence) || ended >= event.time() - Absences.SLACK_MS;
             return event.isCertain() && leftForIt && ended <= event.during().last();
         }
         if (!event.kind().isSuccession()) {
-            return tookPart && event.isCertain() && event.during().hasEnd() && event.during().overlaps(Interval.at(ended));
+            boolean isAtSplit = event.during().overlaps(Interval.at(ended)) || absence.covers(event.time());
+            return tookPart && event.isCertain() && event.during().hasEnd() && isAtSplit;
         }
         // A restore also undoes the records of a broker's controlled shutdown.
-        return ended <= event.time() && (tookPart || absence.cause() == CauseKind.STOPPED);
+        return ended <= event.time() && (tookPart || isPlanned(absence));
     }
 }

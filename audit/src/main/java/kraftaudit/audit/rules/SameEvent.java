@@ -141,13 +141,13 @@ final class SameEvent {
         return ClusterEnd.of(analysis).voters().stream().anyMatch(end -> end.id() == node && List.of(votes).contains(end.vote()));
     }
 
-    /** The restore or wipe after which a node halted, because its metadata log was no longer that of the quorum. */
+    /** The break after which a node halted, because its metadata log was no longer that of the quorum. */
     Optional<Break> breakBehind(LogTrouble trouble) {
         Optional<Ending> halt = trouble.endings().stream().findFirst()
             .filter(first -> first.at().utc().isPresent() && first.cause().filter(SameEvent::isAboutOtherLog).isPresent());
         return halt.flatMap(first -> analysis.lineage().breaks().stream()
             .filter(event -> event.during().first() - Absences.SLACK_MS <= first.at().millis())
-            .reduce((earlier, later) -> later)).filter(event -> event.isCertain() && event.cause().isSuccession());
+            .reduce((earlier, later) -> later)).filter(event -> event.isCertain() && event.during().hasEnd());
     }
 
     static boolean isAboutOtherLog(LogEvent error) {

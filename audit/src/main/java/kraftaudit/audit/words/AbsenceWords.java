@@ -178,7 +178,7 @@ public final class AbsenceWords {
 
     private static String clause(List<Absence> same, String predicate, Naming naming) {
         List<Integer> ids = same.stream().map(Absence::node).distinct().sorted().toList();
-        String verb = ids.size() == 1 ? predicate : predicate.replace("was ", "were ");
+        String verb = ids.size() == 1 ? predicate : predicate.replace("was ", "were ").replace("seems ", "seem ");
         return naming.of("node", ids) + " " + verb;
     }
 

@@ -50,6 +50,13 @@ class OutdatedCopiesTest {
         UnfinishedBreaksTest.assertSays("LeaderId: " + leader, run("describe", capture, folders));
     }
 
+    @ParameterizedTest
+    @CsvSource({"restore-of-combined-nodes, restarted from an older copy", "standalone-combined-repaired, What to do"})
+    void theRestartsForABreakAreNoFaultOfTheirOwn(String capture, String unwanted) {
+        Ran audit = Ran.run("audit", CollectedBesideDisksTest.history(capture));
+        assertTrue(audit.flat().contains("[R03") && !audit.flat().contains(unwanted), audit.out());
+    }
+
     @Test
     void aBrokerThatHasNotJoinedTheNewLogIsHeld() throws Exception {
         assertEquals("HOLD [9]", UnfinishedBreaksTest.steps(run("audit --format json", TWICE, "collected")).get(0));

@@ -1,0 +1,45 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A real restore on a cluster whose retention has since deleted the place of the break. See its truth.md. */
+class AgedRestoreTest {
+    private static Ran run(String command, String folders) {
+        return Ran.run(Stream.concat(Stream.of(command.split(" ")), Stream.of(folders.split(" "))
+            .map(folder -> CollectedBesideDisksTest.history("restore-with-short-retention/" + folder))).toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"backup replaced", "restored collected", "before rejoined/node1 rejoined/node3 rejoined/node9"})
+    void itIsOneRestoreAndItIsOver(String folders) throws Exception {
+        List<String> kinds = run("voters --table --format json", folders).json().findPath("breaks").findValuesAsText("kind");
+        assertTrue(kinds.size() == 1 && kinds.get(0).startsWith("RESTORE"), kinds::toString);
+        assertFalse(run("audit", folders).out().contains("ACT NOW"));
+        Ran later = run("check --since 14:44:10", folders);
+        assertFalse(later.out().contains("FAIL"), later.out());
+    }
+
+    @Test
+    void theUndoneChangesAreNamedAsFarAsTheCopiesHaveThem() {
+        Ran incidents = run("incidents", "restored");
+        UnfinishedBreaksTest.assertSays("topic fresh created", incidents);
+        UnfinishedBreaksTest.assertSays("there can be more changes", incidents);
+    }
+
+    @Test
+    void theMessagesOfTheLostTopicAreNotForgotten() {
+        UnfinishedBreaksTest.assertSays("AT RISK Broker 9 has renamed 1 partition folder", run("audit", "replaced"));
+    }
+
+    @Test
+    void anEarlierCopyOfAVoterIsNoObserver() {
+        UnfinishedBreaksTest.assertSays("CurrentObservers: [9]", run("describe --at 280", "rejoined replaced"));
+    }
+}
