@@ -51,8 +51,7 @@ final class LoggedBreaks {
             .filter(commit -> commit.line().time().millis() >= finder.places.start())
             .flatMap(commit -> finder.lostCommit(node, commit).stream()));
         Stream<Break> ofLeaders = logs.nodes().stream().flatMap(finder.splits::in);
-        Stream<Break> ofRegressions = logs.nodes().stream().flatMap(node -> Regression.in(node).stream())
-            .flatMap(one -> finder.explain(one).stream());
+        Stream<Break> ofRegressions = finder.regressions(logs).stream();
         Stream<Break> ofChanges = logs.nodes().stream().flatMap(node -> finder.forgottenChanges(node).stream());
         Stream<Break> ofTopics = history.branches().stream().skip(1).flatMap(tail -> finder.lostTopic(tail).stream());
         List<Break> distinct = new ArrayList<>();
@@ -184,6 +183,21 @@ final class LoggedBreaks {
             .filter(copy -> copy.held().divergence(main.held()).equals(OptionalLong.of(election.offset())))
             .filter(copy -> CopyDates.of(copy).noted().filter(noted -> noted.toEpochMilli() < election.timestamp()).isEmpty())
             .flatMap(copy -> copy.id().nodeId().stream().boxed()).distinct().toList();
+    }
+
+    /** A log that went back stays below the old high watermark for a while, so only the first line that shows it dates it. */
+    private List<Break> regressions(TextLogs logs) {
+        List<Regression> byTime = logs.nodes().stream().flatMap(node -> Regression.in(node).stream())
+            .sorted(Comparator.comparingLong(Regression::time)).toList();
+        List<Break> found = new ArrayList<>();
+        long wentBack = Long.MIN_VALUE;
+        for (Regression back : byTime) {
+            boolean isKnown = !back.enters() && back.passed().time().millis() < wentBack;
+            Optional<Break> event = explain(back).filter(one -> !isKnown || one.kind() != Break.Kind.RESTORE_OR_WIPE);
+            event.ifPresent(found::add);
+            wentBack = event.filter(one -> one.isCertain() && one.kind().isSuccession()).map(Break::time).orElse(wentBack);
+        }
+        return found;
     }
 
     /** The other log came before this one, after it, beside it, or was its own lost continuation. */

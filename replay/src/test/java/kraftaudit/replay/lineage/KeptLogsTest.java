@@ -99,6 +99,9 @@ class KeptLogsTest {
         20-37 cp=20:2 | 2: 50 commit 40 1; 3: 51 commit 41 1                        | RESTORE_OR_WIPE reached=41
         20-37 cp=20:2 | 2: 50 commit 40 1, 108 start, 110 leads 2, 111 commit 11 2  | RESTORE_OR_WIPE 111..111
         20-37 cp=20:2 | 2: 50 commit 40 1, 900 start, 901 leads 1                   | breaks=2 50..120 901..901
+        20-37 cp=20:2 | 2: -50 commit 90 1, -9 start, -8 leads 2, -7 commit 5 2, 50 commit 9 2 | RESTORE_OR_WIPE -7..-7
+        20-37 cp=20:2 | 2: 40 commit 20 1, 50 start, 51 leads 1, 52 commit 11 1, 900 start, 901 leads 1 | breaks=2
+        20-37 cp=20:2 | 2: 40 commit 20 2, 50 start, 51 follows 1, 60 leads 2       | RESTORE_OR_WIPE NONE 60..60
         31-37 cp=31:2 | 2: 50 commit 40 1                                           | RESTORE fork=31
         """)
     void aRestoreInAGapIsNotDatedAtTheNextElection(String files, String lines, String expected) throws Exception {
