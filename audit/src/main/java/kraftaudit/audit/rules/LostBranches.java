@@ -40,6 +40,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.order.CopyDates;
 
 /** Assessments for findings about branches that the quorum lost, or that split from it. */
 final class LostBranches {
@@ -156,7 +157,7 @@ final class LostBranches {
         RootCause cause = incident(analysis, branch, Incident.Type.SPLIT).map(RootCause::of).orElse(Shared.SPLIT);
         Assessment assessment = twoQuorums(split, weaker, cause).about(controllers);
         List<Integer> toStop = weaker.controllers().stream().filter(id -> !hasLeft(weaker, id, analysis.cluster())).toList();
-        if (!toStop.isEmpty()) {
+        if (!toStop.isEmpty() && !endsBeforeSplit(weaker, analysis)) {
             assessment = assessment.needs(Action.of(Action.Type.STOP, toStop, "Stop Kafka now. If the two sides "
                 + "reconnect, one of them discards its records or crashes."));
         }
@@ -166,6 +167,15 @@ final class LostBranches {
             .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))
             .needs(choose(analysis, branch, "Choose one side. To keep the metadata of " + split.main().name() + ", use the "
                 + "first command. To keep the metadata of " + split.other().name() + ", use the second."));
+    }
+
+    /** Whether all files of a side are from before the other one began, so that its nodes can have joined that one since. */
+    private static boolean endsBeforeSplit(Split.Side side, Analysis analysis) {
+        long began = analysis.lineage().breaks().stream().filter(event -> !event.during().hasEnd()).mapToLong(Break::time).min()
+            .orElse(-1);
+        return side.controllers().stream().noneMatch(node -> isSeenAfter(began, node, analysis))
+            && side.branch().holders().stream().flatMap(name -> analysis.cluster().copy(name).stream())
+                .allMatch(copy -> CopyDates.lastWritten(copy).orElse(began) < began);
     }
 
     /** Whether only earlier copies show a node on a side, and its current ones have another log. */

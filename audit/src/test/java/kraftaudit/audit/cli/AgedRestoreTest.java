@@ -26,6 +26,13 @@ class AgedRestoreTest {
         assertFalse(later.out().contains("FAIL"), later.out());
     }
 
+    /** These files do not show that controller 1 was restored too, but they do not show it on the earlier log since. */
+    @Test
+    void aControllerThatWasLastCopiedBeforeTheRestoreIsNotStopped() throws Exception {
+        List<String> steps = UnfinishedBreaksTest.steps(run("audit --format json", "before/node1 rejoined/node2 rejoined/node3"));
+        assertTrue(steps.get(0).startsWith("HOLD") && steps.stream().noneMatch(one -> one.startsWith("STOP")), steps::toString);
+    }
+
     @Test
     void theUndoneChangesAreNamedAsFarAsTheCopiesHaveThem() {
         Ran incidents = run("incidents", "restored");
