@@ -1,5 +1,6 @@
 package kraftaudit.replay;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
@@ -27,6 +29,7 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.MetaProperties;
+import kraftaudit.reader.record.Malformed;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogReading;
@@ -94,7 +97,31 @@ final class Clusters {
         }
         boolean differsByStrayElection = kinship == Kinship.DIFFERENT && !twoIds
             && (StrayElection.yields(one.scan(), other.scan()) || StrayElection.yields(other.scan(), one.scan()));
-        return differsByStrayElection ? Kinship.SAME : kinship;
+        boolean differsLater = kinship == Kinship.DIFFERENT && !twoIds && (beginsWithin(one, other) || beginsWithin(other, one));
+        return differsByStrayElection || differsLater ? Kinship.SAME : kinship;
+    }
+
+    /**
+     * Whether the first batch of a log is in the middle of another. Their segments can begin at different offsets, so the first
+     * batch that is remembered of both can be one that a restored quorum wrote again.
+     */
+    private static boolean beginsWithin(Known later, Known earlier) {
+        long start = later.held().startOffset();
+        Batch first = later.batches().get(start);
+        if (first == null || earlier.batches().containsKey(start) || earlier.held().epochAt(start).isEmpty()) {
+            return false;
+        }
+        try {
+            for (Scan segment : earlier.scan().segments()) {
+                Batches there = Batches.open(segment, start, start + 1);
+                if (there.nextBatch() && there.nextRecord()) {
+                    return there.at().epoch() == first.epoch() && there.at().timestamp() == first.timestamp();
+                }
+            }
+            return false;
+        } catch (IOException | Malformed unreadable) {
+            return false;
+        }
     }
 
     /**

@@ -130,8 +130,8 @@ public final class Reconfigurations {
         if (change.timestamp().isEmpty() && !isReplaced) {
             return Generations.of(generation).endedBy().filter(end -> end.undid(offset, begun));
         }
-        return Generations.undoing(generation, offset, change.timestamp().orElse(begun))
-            .filter(event -> isLogged || event.basis() != Break.Basis.TEXT_LOG);
+        return generation.lineage().breaks().stream().filter(event -> event.undid(offset, change.timestamp().orElse(begun)))
+            .filter(event -> isLogged || event.basis() != Break.Basis.TEXT_LOG).findFirst();
     }
 
     /** The first later change that achieved what a lost one was meant to, or else the first that may have. */

@@ -101,11 +101,6 @@ public final class Generations {
         return analysis.lineage().numberAt(since);
     }
 
-    /** The break that undid what a generation wrote at an offset and a time. */
-    public static Optional<Break> undoing(Analysis analysis, long offset, long written) {
-        return analysis.lineage().breaks().stream().filter(event -> event.undid(offset, written)).findFirst();
-    }
-
     /** Whether a time belongs to the log that this generation replaced, and not to their common past. */
     public static boolean isOfEarlierLog(Analysis analysis, long time) {
         return beginningOf(analysis).filter(start -> time < start.time())

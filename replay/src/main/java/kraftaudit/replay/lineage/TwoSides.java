@@ -50,7 +50,7 @@ final class TwoSides {
     /** The copies that belong to both generations: those of their common past, and the current ones of the cluster's nodes. */
     List<CommittedLog> shared() {
         return earlier.logs().stream().filter(log -> isAbandoned(log) ? isCurrent(log) && isMember(log)
-            : isCurrent(log) || commonEnd() > 0 && log.end() <= commonEnd()).toList();
+            : isCurrent(log) || log.held().endOffset() <= commonEnd()).toList();
     }
 
     /** Whether a copy from before the earlier side also belongs to the later generation. */
