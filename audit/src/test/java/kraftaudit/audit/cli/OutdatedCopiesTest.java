@@ -37,6 +37,8 @@ class OutdatedCopiesTest {
         standalone-repaired  | repaired/node1 repaired/node2 /standalone-beside-earlier/during        | 1, 2, 3 | 1
         standalone-repaired  | repaired/node1 repaired/node2 /standalone-beside-earlier/collected/e3  | 1, 2, 3 | 1
         wipe-recovered       | recovered/node1 recovered/node2 /wipe-then-recovery/wiped              | 1, 2, 3 | 1
+        restored-twice       | collected                                                              | 1, 2, 3 | 1
+        restored-twice       | collected/e1                                                           | 1, 2, 3 | 1
         restore-then-wipe    | replaced                                                               | 1, 2, 4 | 4
         restore-then-wipe    | collected                                                              | 1, 2, 4 | 1
         """)
@@ -55,6 +57,26 @@ class OutdatedCopiesTest {
     void theRestartsForABreakAreNoFaultOfTheirOwn(String capture, String unwanted) {
         Ran audit = Ran.run("audit", CollectedBesideDisksTest.history(capture));
         assertTrue(audit.flat().contains("[R03") && !audit.flat().contains(unwanted), audit.out());
+    }
+
+    @Test
+    void twoRestoresOfOneBackupAreTwoBreaksOfOneCluster() throws Exception {
+        assertEquals(List.of("RESTORE", "RESTORE"), run("voters --table --format json", "restored-twice", "collected").json()
+            .findPath("breaks").findValuesAsText("kind"));
+        assertTrue(run("check --since 15:26:00", "restored-twice", "collected").out().startsWith("PASS"));
+        assertFalse(run("audit", "restored-twice", "collected/e1").flat().contains("never reached the new leader"));
+    }
+
+    /** Before Kafka 3.7, meta.properties has no directory id. */
+    @Test
+    void anEarlierCopyOfADiskWithoutAnIdIsNoSecondMachine(@TempDir Path folder) throws IOException {
+        WrittenCopies.write(folder, "static 1 2 3; lead 1; mv 14; noop 8", "1 0-5 in=first; 123 in=second");
+        for (String node : List.of("first/node1", "second/node1")) {
+            Path file = folder.resolve(node + "/meta.properties");
+            Files.write(file, Files.readAllLines(file).stream().filter(line -> !line.startsWith("directory.id")).toList());
+        }
+        Ran audit = Ran.run("audit", folder.toString());
+        assertFalse(audit.flat().contains("Two different disks"), audit.out());
     }
 
     @Test

@@ -226,7 +226,8 @@ public final class CopyOrder {
     private boolean areFiledApart(CopyDates one, CopyDates other) {
         CopyId first = one.copy().id();
         CopyId second = other.copy().id();
-        boolean oneDisk = first.directoryId().isPresent() && first.directoryId().equals(second.directoryId());
+        // Before Kafka 3.7, a disk has no id.
+        boolean oneDisk = first.directoryId().equals(second.directoryId());
         boolean areFiled = first.label().contains("/") && second.label().contains("/")
             || captureOf(one).size() + captureOf(other).size() > 2;
         boolean inFolders = areFiled && !Labels.folders(first.label()).equals(Labels.folders(second.label()));
