@@ -114,16 +114,14 @@ final class Side {
         return logs.stream().map(other::against).max(Comparator.naturalOrder()).orElseThrow();
     }
 
-    /** The nodes that hold one of its records from an offset on, or have written one, or have elected one of their leaders. */
+    /** The nodes that hold one of its records from an offset on, or have elected one of their leaders. */
     Set<Integer> nodesFrom(long offset) {
         Stream<Integer> holders = logs.stream().filter(log -> log.held().endOffset() > offset)
             .flatMap(log -> log.copy().id().nodeId().stream().boxed());
         Stream<Integer> electors = spans().filter(span -> span.startOffset() >= offset)
             .flatMap(span -> span.leaderChange().stream()).flatMap(election -> election.grantingVoters().stream())
             .map(VoterKey::id);
-        Stream<Integer> leaders = logs.stream().flatMap(log -> log.spans().stream().filter(span -> span.startOffset() >= offset)
-            .reduce((earlier, later) -> later).stream().flatMap(last -> log.leaders(last.epoch()).boxed()));
-        return Stream.of(holders, electors, leaders).flatMap(nodes -> nodes).collect(Collectors.toCollection(TreeSet::new));
+        return Stream.concat(holders, electors).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /**
@@ -132,21 +130,27 @@ final class Side {
      */
     Map<Integer, Long> followersFrom(long offset) {
         Map<Integer, Long> seen = new HashMap<>();
-        // The furthest copy can be of a new disk, which lacks the earlier records.
-        List<Event> events = logs.stream().flatMap(log -> log.copy().state().events().from(offset).stream()
-                .map(LogState.Sourced::event).filter(event -> log == furthest || event.at().offset() < log.end()))
-            .sorted(Comparator.comparingLong(event -> event.at().offset())).toList();
-        for (Event event : events) {
-            if (event instanceof Event.RegisterController controller) {
-                seen.put(controller.controllerId(), event.at().timestamp());
-            } else if (event instanceof Event.LeaderChange election) {
-                seen.put(election.leaderId(), event.at().timestamp());
-            } else if (event instanceof Event.BrokerRegistrationChange change && change.fenced() < 0
-                && change.brokerEpoch() >= offset) {
-                seen.put(change.brokerId(), event.at().timestamp());
+        for (CommittedLog log : logs) {
+            log.spans().stream().filter(span -> span.startOffset() >= offset).forEach(span -> log.leaders(span.epoch())
+                .forEach(leader -> seen.merge(leader, span.lastTimestamp(), Math::max)));
+            // A copy with only the common past can end in a tail of the other log.
+            if (log.end() > offset) {
+                log.copy().state().events().from(offset).stream().map(LogState.Sourced::event)
+                    .forEach(event -> followerIn(event, offset).ifPresent(node -> seen.merge(node, event.at().timestamp(),
+                        Math::max)));
             }
         }
         return seen;
+    }
+
+    private static OptionalInt followerIn(Event event, long offset) {
+        if (event instanceof Event.RegisterController controller) {
+            return OptionalInt.of(controller.controllerId());
+        }
+        if (event instanceof Event.BrokerRegistrationChange change && change.fenced() < 0 && change.brokerEpoch() >= offset) {
+            return OptionalInt.of(change.brokerId());
+        }
+        return OptionalInt.empty();
     }
 
     /** The controllers that voted for the leader whose epoch begins at an offset; empty if none begins there. */

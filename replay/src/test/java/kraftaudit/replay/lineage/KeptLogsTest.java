@@ -125,6 +125,44 @@ class KeptLogsTest {
             "124 a cp=35:1 in=day1; 13 b 20-31 cp=25:2 state=" + leader + ":2 in=day2", ""));
     }
 
+    /** Controller 3 registers in a tail that the later log does not have. */
+    @Test
+    void aRegistrationInAnotherTailDoesNotCount() throws Exception {
+        WrittenLineage.assertFacts("RESTORE holders=3", WrittenLineage.of(folder,
+            "D / noop 9 / wait 100; lead 2 epoch 3; noop 20 / wait 50; controller 3", "3 a cp=15:1; 12 b; 5 c", ""));
+    }
+
+    /** The earlier log ends with the voters 1, 2 and 4. Controller 1 was copied before it registered on the later one. */
+    @Test
+    void anOutdatedCopyDoesNotKeepItsControllerOnTheEarlierLog() throws Exception {
+        WrittenLineage.assertFacts("RESTORE", WrittenLineage.of(folder,
+            "D / voters 1 2 3 4; voters 1 2 4; noop 9 / wait 100; lead 2 by 2 3; controller 1; noop", "14 a cp=15:1; 23 b", ""));
+    }
+
+    /** A gap leaves the last voters of the later log unknown, so node 3 can be one of them. */
+    @Test
+    void withoutTheVotersAnyNodeCanBringItsLogBack() throws Exception {
+        WrittenLineage.assertFacts("holders=3 open", WrittenLineage.of(folder,
+            "D / noop 30 / wait 100; lead 2 by 1 2; noop 30", "3 a cp=35:1; 12 b 0-15 20-41", ""));
+    }
+
+    /** The text log shows another restore or wipe after the end of the copies. */
+    @Test
+    void aLaterDoubtIsNotExplainedByAnEarlierRestore() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, "D / lead 2; noop 5 / wait 100; lead 3; noop 9", "5 a; 123 b",
+            "1: 115 commit 15 2, 900 start, 901 leads 1");
+        WrittenLineage.assertFacts("breaks=2 open", lineage);
+        assertEquals(Optional.empty(), lineage.behindConflict(lineage.present().history()));
+    }
+
+    /** Observer 6 has an election that was never committed. */
+    @Test
+    void anUncommittedTailIsNoThirdLog() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, "D / lead 2; noop 5 / wait 100; lead 3; noop 9 / lead 1 epoch 5",
+            "5 a; 123 b; 6 c cp=10:1", "");
+        assertTrue(lineage.behindConflict(lineage.present().history()).isPresent());
+    }
+
     /** Only controller 2 still has the registration, and controller 1 has gone further. */
     @Test
     void anyLaterCopyCanShowThatANodeHasFollowed() throws Exception {
