@@ -101,11 +101,13 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     /** What the incidents that are told as a break show beyond the stops for it, such as a broker that halted. */
     List<String> faultsIn(Break event) {
-        return AbsenceWords.clauses(incidents.stream()
-            .filter(incident -> isToldAsBreak(incident) && BreakIncidents.isReturnFrom(event, incident))
-            .flatMap(incident -> incident.absences().stream())
-            .filter(absence -> !BreakIncidents.isPlanned(absence) && (absence.isStated() || absence.cause().isShown()))
-            .toList());
+        List<Incident> own = incidents.stream()
+            .filter(incident -> isToldAsBreak(incident) && BreakIncidents.isReturnFrom(event, incident)).toList();
+        List<Absence> faults = own.stream().flatMap(incident -> incident.absences().stream())
+            .filter(absence -> !BreakIncidents.isPlanned(absence) && (absence.isStated() || absence.cause().isShown())).toList();
+        Stream<String> outages = own.stream().filter(incident -> event.kind().isSuccession() && !incident.offline().isEmpty())
+            .map(IncidentWords::outage);
+        return Stream.concat(AbsenceWords.clauses(faults).stream(), outages).toList();
     }
 
     private static long truncatedChanges(Analysis period) {

@@ -54,7 +54,7 @@ public final class IncidentsText {
                 String log = event.getKey().kind().isSuccession() ? "the earlier log" : "one of the two logs";
                 fact(page, "Ongoing", log + " is still on " + Names.nodes("node", event.getKey().holders()));
             }
-            chosen.faultsIn(event.getKey()).forEach(fault -> fact(page, "Fault", fault));
+            chosen.faultsIn(event.getKey()).forEach(fault -> fact(page, "With it", fault));
             if (event.getKey().kind() == Break.Kind.INTERLUDE) {
                 fact(page, "Not counted", "the outages while the other log was in use");
             }

@@ -10,6 +10,8 @@ import kraftaudit.replay.nodes.Interval;
 /** Finds the incidents that are only another view of a break. */
 @SuppressWarnings("exports")
 public final class BreakIncidents {
+    /** The first leader after a restore fences a broker that has not followed it within this time. */
+    public static final long FENCED_WITHIN_MS = 60_000;
 
     private BreakIncidents() {
     }
@@ -39,6 +41,7 @@ public final class BreakIncidents {
             return tookPart && event.isCertain() && event.during().hasEnd() && isAtSplit;
         }
         // A restore also undoes the records of a broker's controlled shutdown.
-        return ended <= event.time() && (tookPart || isPlanned(absence));
+        boolean isMissedAtOnce = !absence.cause().isShown() && ended > event.time() && ended <= event.time() + FENCED_WITHIN_MS;
+        return isMissedAtOnce && event.kind() == Break.Kind.RESTORE || ended <= event.time() && (tookPart || isPlanned(absence));
     }
 }

@@ -28,12 +28,11 @@ import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.order.CopyDates;
 
 /** Reports each break as one finding. Where current copies are on both sides, the rules about those copies give the advice. */
 public final class BreakFindings {
     private static final String SUBJECT = "the metadata log";
-    /** The first leader after a restore fences a broker that has not followed it within this time. */
-    private static final long FENCED_WITHIN_MS = 60_000;
 
     private BreakFindings() {
     }
@@ -116,6 +115,10 @@ public final class BreakFindings {
             return assessment;
         }
         if (isHeldByMember(event, analysis)) {
+            if (analysis.cluster().series().current().stream().noneMatch(CopyDates::isDisk)) {
+                assessment = assessment.needs(Action.of(Action.Type.CHECK, "Copy the log directories of all nodes, and repeat "
+                    + "the audit with them. A collected folder does not show what is on a disk now."));
+            }
             return assessment.needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that "
                     + "you copied."))
                 .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""));
@@ -143,7 +146,8 @@ public final class BreakFindings {
     private static List<Integer> brokersDownSince(Break event, Analysis analysis) {
         Nodes nodes = Nodes.of(analysis);
         Stream<Integer> down = ClusterEnd.of(analysis).nodes().stream()
-            .filter(node -> node.state() != NodeEnd.State.UP && node.since() <= event.time() + FENCED_WITHIN_MS).map(NodeEnd::id)
+            .filter(node -> node.state() != NodeEnd.State.UP)
+            .filter(node -> node.since() <= event.time() + BreakIncidents.FENCED_WITHIN_MS).map(NodeEnd::id)
             .filter(id -> nodes.brokers().contains(id) && nodes.liveness(id).mayBeDown());
         Stream<Integer> unknown = analysis.generations().stream()
             .filter(one -> Generations.of(one).endedBy().equals(Optional.of(event)))

@@ -104,7 +104,10 @@ final class LostBranches {
         Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Neither command changes anything. Each prints a plan "
             + "that shows what you would lose and how to save the affected messages.");
         for (Branch side : List.of(analysis.cluster().main().orElseThrow(), other)) {
-            String copy = Stream.concat(side.holders().stream(), side.copies().stream()).findFirst().orElse("COPY");
+            // A collected folder gives way to a copy of its disk.
+            String copy = Stream.concat(side.holders().stream().filter(name -> analysis.cluster().series().isCurrent(name)
+                || CopyDates.isDisk(analysis.cluster().copy(name).orElseThrow())), side.copies().stream()).findFirst()
+                .orElse("COPY");
             recover = recover.tool("recover", "--from=" + Quote.shell(copy) + " --voters "
                 + (voters.isEmpty() ? "IDS" : voters) + " --plan");
         }
@@ -157,7 +160,8 @@ final class LostBranches {
         RootCause cause = incident(analysis, branch, Incident.Type.SPLIT).map(RootCause::of).orElse(Shared.SPLIT);
         Assessment assessment = twoQuorums(split, weaker, cause).about(controllers);
         List<Integer> toStop = weaker.controllers().stream().filter(id -> !hasLeft(weaker, id, analysis.cluster())).toList();
-        if (!toStop.isEmpty() && !endsBeforeSplit(weaker, analysis)) {
+        boolean mayBeRestore = minorityLeader(split, weaker).isEmpty() && endsBeforeSplit(weaker, analysis);
+        if (!toStop.isEmpty() && !mayBeRestore) {
             assessment = assessment.needs(Action.of(Action.Type.STOP, toStop, "Stop Kafka now. If the two sides "
                 + "reconnect, one of them discards its records or crashes."));
         }

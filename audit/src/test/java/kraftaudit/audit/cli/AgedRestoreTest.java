@@ -33,6 +33,13 @@ class AgedRestoreTest {
         assertTrue(steps.get(0).startsWith("HOLD") && steps.stream().noneMatch(one -> one.startsWith("STOP")), steps::toString);
     }
 
+    /** Broker 9 was shut down in order, but the restore undid that record. */
+    @Test
+    void theOutageOfTheBrokerIsPartOfTheRestore() {
+        assertFalse(run("audit", "collected").flat().contains("On broker 9"));
+        UnfinishedBreaksTest.assertSays("With it partition old-0 was offline", run("incidents", "collected"));
+    }
+
     @Test
     void theUndoneChangesAreNamedAsFarAsTheCopiesHaveThem() {
         Ran incidents = run("incidents", "restored");
