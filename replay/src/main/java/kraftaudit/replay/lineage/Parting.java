@@ -3,6 +3,7 @@ package kraftaudit.replay.lineage;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import kraftaudit.replay.order.CopyOrder;
 
 /** Where and when two sides part, and the {@link Signs} that decide the kind of their break. */
 final class Parting {
+    /** A restored log lists the brokers of its backup as in service, until their sessions have expired. */
+    private static final long SESSIONS_EXPIRE_MS = 30_000;
     private final Side earlier;
     private final Side later;
     private final List<CommittedLog> abandoned;
@@ -43,10 +46,20 @@ final class Parting {
         // An earlier copy can have a longer, unproven tail in the last epoch that was kept.
         kept = later.spans().filter(span -> span.startOffset() < resumedAt()).max(Comparator
             .comparing((EpochSpan span) -> span.endOffset() == resumedAt()).thenComparingLong(EpochSpan::endOffset));
-        followers = later.followersFrom(resumedAt());
+        followers = followers();
         Signs signs = isReformatted ? new Signs(Signs.Timing.IN_TURN, true, false, false, commonPast())
             : new Signs(timing(), haveSameControllers(), haveOtherAddresses(), areSecondDisks(), commonPast());
         kind = signs.kind();
+    }
+
+    private Map<Integer, Long> followers() {
+        Map<Integer, Long> seen = new HashMap<>(later.followersFrom(resumedAt()));
+        later.newBrokers(earlier).forEach((broker, time) -> {
+            if (resumed.isPresent() && time > resumedTime() + SESSIONS_EXPIRE_MS) {
+                seen.merge(broker, time, Math::max);
+            }
+        });
+        return seen;
     }
 
     Break.Kind kind() {

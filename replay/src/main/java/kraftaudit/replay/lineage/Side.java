@@ -14,10 +14,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.event.VoterKey;
+import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
@@ -141,6 +143,23 @@ final class Side {
             }
         }
         return seen;
+    }
+
+    /**
+     * The brokers that its checkpoints show in service, with a process that another side does not know. Each has the time of the
+     * last such checkpoint. This remains when retention has deleted the registration.
+     */
+    Map<Integer, Long> newBrokers(Side other) {
+        Set<DirectoryId> known = other.logs.stream().flatMap(log -> brokersIn(log.copy().scan().scans()))
+            .map(Event.RegisterBroker::incarnationId).collect(Collectors.toSet());
+        return brokersIn(furthest.copy().scan().checkpoints())
+            .filter(broker -> !broker.fenced() && !known.contains(broker.incarnationId()))
+            .collect(Collectors.toMap(Event.RegisterBroker::brokerId, broker -> broker.at().timestamp(), Math::max));
+    }
+
+    private static Stream<Event.RegisterBroker> brokersIn(List<Scan> files) {
+        return files.stream().flatMap(file -> file.events().stream()).filter(Event.RegisterBroker.class::isInstance)
+            .map(Event.RegisterBroker.class::cast);
     }
 
     private static OptionalInt followerIn(Event event, long offset) {

@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.WrittenCopies;
+import kraftaudit.written.Checkpoints;
+import kraftaudit.written.DataValues;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,6 +164,17 @@ class KeptLogsTest {
         Lineage lineage = WrittenLineage.of(folder, "D / lead 2; noop 5 / wait 100; lead 3; noop 9 / lead 1 epoch 5",
             "5 a; 123 b; 6 c cp=10:1", "");
         assertTrue(lineage.behindConflict(lineage.present().history()).isPresent());
+    }
+
+    /** Broker 5 had the incarnation 11 on the earlier log. The copies of the later one begin at second 120. */
+    @ParameterizedTest
+    @CsvSource({"12, false, 151, ''", "11, false, 151, 5", "12, true, 151, 5", "12, false, 150, 5"})
+    void aCheckpointShowsThatABrokerHasFollowed(int incarnation, boolean fenced, int second, String holders) throws Exception {
+        long time = WrittenLineage.time(second);
+        Files.write(Files.createDirectories(folder.resolve("node1/__cluster_metadata-0")).resolve(Checkpoints.name(55, 2)),
+            Checkpoints.fixed(2, time, time, DataValues.registerBroker(5, 12, new Uuid(1005, incarnation), fenced)));
+        WrittenLineage.assertFacts("RESTORE_OR_WIPE holders=" + holders, WrittenLineage.of(folder,
+            "S / broker 5 epoch 10; noop 30 / wait 100; lead 2; noop 50", "5 a cp=35:1; 1 b 20-61; 2 b 20-40", ""));
     }
 
     /** Only controller 2 still has the registration, and controller 1 has gone further. */
