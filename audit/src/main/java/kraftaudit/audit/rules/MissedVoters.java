@@ -15,6 +15,7 @@ import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.order.CopyDates;
 
 /**
  * V23: warns of the danger that E12 and R01 report after the fact. A running process remembers how far it has read its log,
@@ -32,7 +33,7 @@ final class MissedVoters {
         }
         for (CopyHistory copy : input.cluster().series().current()) {
             verdict.examined();
-            if (input.cluster().conflict() || copy.held().divergence(main.held()).isEmpty()) {
+            if (input.cluster().conflict() || copy.held().divergence(main.held()).isEmpty() || isLeftBehind(copy, input)) {
                 continue;
             }
             long fork = copy.held().divergence(main.held()).getAsLong();
@@ -48,6 +49,15 @@ final class MissedVoters {
                     + " and never reads that record: restart it once more after it has caught up, before the next election",
                 List.of(restart(copy))));
         }
+    }
+
+    /** Whether a restore undid the end of a copy, and its node has no vote in the later log. It should keep those records. */
+    private static boolean isLeftBehind(CopyHistory copy, ClusterInput input) {
+        boolean hasNoVote = input.cluster().main().flatMap(Branch::lastVoters)
+            .filter(voters -> !voters.hasId(copy.id().nodeId().orElse(-1))).isPresent();
+        long written = CopyDates.lastWritten(copy).orElse(Long.MAX_VALUE);
+        return hasNoVote && input.analysis().lineage().breaks().stream()
+            .anyMatch(event -> event.isCertain() && event.undid(copy.held().endOffset() - 1, written));
     }
 
     private static Assessment restart(CopyHistory copy) {

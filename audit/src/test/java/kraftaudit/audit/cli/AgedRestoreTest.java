@@ -17,7 +17,8 @@ class AgedRestoreTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"backup replaced", "restored collected", "before rejoined/node1 rejoined/node3 rejoined/node9"})
+    @ValueSource(strings = {"backup replaced", "restored collected", "replaced collected/e4",
+        "before rejoined/node1 rejoined/node3 rejoined/node9"})
     void itIsOneRestoreAndItIsOver(String folders) throws Exception {
         List<String> kinds = run("voters --table --format json", folders).json().findPath("breaks").findValuesAsText("kind");
         assertTrue(kinds.size() == 1 && kinds.get(0).startsWith("RESTORE"), kinds::toString);
