@@ -2,7 +2,9 @@ package kraftaudit.audit.lineage;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -14,9 +16,11 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.nodes.Interval;
+import kraftaudit.replay.order.CopyOrder;
 
 /** A capture lists only the present of each cluster. The views that are about history get the earlier generations here. */
 @SuppressWarnings("exports")
@@ -99,6 +103,15 @@ public final class Generations {
         long since = breaksOf(analysis).stream().filter(event -> event.basis() == Break.Basis.EARLIER_COPIES
             || event.fork().map(Break.Fork::offset).orElse(0L) < highWatermark).mapToLong(Break::time).max().orElse(-1);
         return analysis.lineage().numberAt(since);
+    }
+
+    /** Whether copies of one node are of different captures. The rest of such a capture can be in another generation. */
+    public static boolean areOfDifferentTimes(List<CopyHistory> copies, Analysis any) {
+        Map<CopyId, CopyHistory> all = new LinkedHashMap<>();
+        any.generations().forEach(one -> one.cluster().copies().forEach(copy -> all.put(copy.id(), copy)));
+        CopyOrder order = new CopyOrder(List.copyOf(all.values()), copy -> 0);
+        return any.generations().size() > 1
+            && copies.stream().allMatch(one -> copies.stream().allMatch(two -> one == two || order.areOfTwoTimes(one, two)));
     }
 
     /** Whether a time belongs to the log that this generation replaced, and not to their common past. */

@@ -31,6 +31,7 @@ import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
@@ -85,7 +86,8 @@ final class CopyRules {
                     && copies.get(0).id().directoryId().isPresent();
                 CopyHistory second = copies.get(1);
                 boolean oneInUse = copies.stream()
-                    .filter(copy -> Standings.of(input.cluster(), copy) != Standings.Standing.FORMER_DISK).count() <= 1;
+                    .filter(copy -> Standings.of(input.cluster(), copy) != Standings.Standing.FORMER_DISK).count() <= 1
+                    || Generations.areOfDifferentTimes(copies, input.analysis());
                 verdict.broken(oneDirectory || oneInUse ? NOTE : IRREGULAR,
                     second.scan().metaProperties().map(r -> Where.file(second.id().name(), r.file()))
                     .orElse(Where.copy(second.id().name())), "node id " + id, "one copy", copies.stream().map(r -> r.id().label()

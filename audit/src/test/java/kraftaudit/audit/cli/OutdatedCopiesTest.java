@@ -67,16 +67,18 @@ class OutdatedCopiesTest {
         assertFalse(run("audit", "restored-twice", "collected/e1").flat().contains("never reached the new leader"));
     }
 
-    /** Before Kafka 3.7, meta.properties has no directory id. */
-    @Test
-    void anEarlierCopyOfADiskWithoutAnIdIsNoSecondMachine(@TempDir Path folder) throws IOException {
-        WrittenCopies.write(folder, "static 1 2 3; lead 1; mv 14; noop 8", "1 0-5 in=first; 123 in=second");
-        for (String node : List.of("first/node1", "second/node1")) {
-            Path file = folder.resolve(node + "/meta.properties");
-            Files.write(file, Files.readAllLines(file).stream().filter(line -> !line.startsWith("directory.id")).toList());
+    /** Before Kafka 3.7, meta.properties has no directory id. Observer 5 has kept its log across a restore at second 110. */
+    @ParameterizedTest
+    @CsvSource({"1235 a in=first; 123 b in=second; 5 a in=second, false", "123 a in=first; 3 a in=second, true"})
+    void onlyTwoMachinesClaimOneId(String copies, boolean isClaimedTwice, @TempDir Path folder) throws IOException {
+        WrittenCopies.write(folder, "static 1 2 3; lead 1; mv 14; noop 8 / noop 5 / wait 100; lead 2; noop 5", copies);
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(one -> one.endsWith("meta.properties")).toList()) {
+                Files.write(file, Files.readAllLines(file).stream().filter(line -> !line.startsWith("directory.id")).toList());
+            }
         }
-        Ran audit = Ran.run("audit", folder.toString());
-        assertFalse(audit.flat().contains("Two different disks"), audit.out());
+        Ran check = Ran.run("check", "--until", "22:13:33", folder.toString());
+        assertEquals(isClaimedTwice, check.flat().contains("claimed by two copies"), check.out());
     }
 
     @Test

@@ -183,8 +183,8 @@ public final class CopyOrder {
         return Comparator.<CopyDates, String>comparing(one -> dated ? one.stamp().orElseThrow() : "")
             .thenComparing(one -> wentBack && one == latest)
             .thenComparing(one -> Collections.max(captureOf(one), byProgress), byProgress).thenComparing(byProgress)
-            // Of two copies of the same state, only the one with notes shows whether Kafka was running.
-            .thenComparing(one -> one.noted().orElse(Instant.MIN));
+            // Of two copies of the same state, only the one with notes can show that Kafka had stopped.
+            .thenComparing(one -> one.notes().filter(notes -> notes.kafka() == CopyNotes.Kafka.STOPPED).isPresent());
     }
 
     private List<CopyDates> captureOf(CopyDates one) {
@@ -226,8 +226,7 @@ public final class CopyOrder {
     private boolean areFiledApart(CopyDates one, CopyDates other) {
         CopyId first = one.copy().id();
         CopyId second = other.copy().id();
-        // Before Kafka 3.7, a disk has no id.
-        boolean oneDisk = first.directoryId().equals(second.directoryId());
+        boolean oneDisk = first.directoryId().isPresent() && first.directoryId().equals(second.directoryId());
         boolean areFiled = first.label().contains("/") && second.label().contains("/")
             || captureOf(one).size() + captureOf(other).size() > 2;
         boolean inFolders = areFiled && !Labels.folders(first.label()).equals(Labels.folders(second.label()));
