@@ -329,7 +329,7 @@ public final class Analysis {
         return walked().journal();
     }
 
-    /** What people changed on any branch, from its fork on. Empty for one that shares no offset with the others. */
+    /** What people changed on any branch, from its fork on. Empty if the log could not be read. */
     public Optional<Journal> journalOf(Branch branch) {
         return branch.isMain() ? Optional.of(journal()) : Optional.ofNullable(walked().otherJournals().get(branch));
     }

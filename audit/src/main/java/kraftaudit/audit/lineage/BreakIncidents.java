@@ -40,8 +40,10 @@ public final class BreakIncidents {
             boolean isAtSplit = event.during().overlaps(Interval.at(ended)) || absence.covers(event.time());
             return tookPart && event.isCertain() && event.during().hasEnd() && isAtSplit;
         }
-        // A restore also undoes the records of a broker's controlled shutdown.
-        boolean isMissedAtOnce = !absence.cause().isShown() && ended > event.time() && ended <= event.time() + FENCED_WITHIN_MS;
-        return isMissedAtOnce && event.kind() == Break.Kind.RESTORE || ended <= event.time() && (tookPart || isPlanned(absence));
+        if (ended <= event.time()) {
+            return tookPart || isPlanned(absence);
+        }
+        // A restore also undoes the records of a broker's controlled shutdown, so the next leader misses that broker.
+        return event.kind() == Break.Kind.RESTORE && !absence.cause().isShown() && ended <= event.time() + FENCED_WITHIN_MS;
     }
 }

@@ -145,9 +145,14 @@ final class SameEvent {
     Optional<Break> breakBehind(LogTrouble trouble) {
         Optional<Ending> halt = trouble.endings().stream().findFirst()
             .filter(first -> first.at().utc().isPresent() && first.cause().filter(SameEvent::isAboutOtherLog).isPresent());
-        return halt.flatMap(first -> analysis.lineage().breaks().stream()
-            .filter(event -> event.during().first() - Absences.SLACK_MS <= first.at().millis())
-            .reduce((earlier, later) -> later)).filter(event -> event.isCertain() && event.during().hasEnd());
+        return halt.flatMap(first -> analysis.lineage().breaks().stream().filter(event -> explains(event, first.at().millis()))
+            .reduce((earlier, later) -> later));
+    }
+
+    /** A node can keep the log from before a restore or a wipe for a long time. Other breaks end with the second log. */
+    private static boolean explains(Break event, long halted) {
+        boolean isInTime = event.kind().isSuccession() || halted <= event.during().last();
+        return event.isCertain() && event.during().hasEnd() && event.during().first() <= halted + Absences.SLACK_MS && isInTime;
     }
 
     static boolean isAboutOtherLog(LogEvent error) {
