@@ -209,11 +209,17 @@ final class FigureLanes {
         LogClock clock = new LogClock(cluster, main);
         long start = clock.start().orElse(0);
         long end = Math.max(start, clock.end().orElse(0));
-        for (Break event : Stream.concat(Generations.breaksOf(analysis).stream(), Generations.of(analysis).endedBy().stream())
-            .toList()) {
+        List<Break> own = Stream.concat(Generations.breaksOf(analysis).stream(), Generations.of(analysis).endedBy().stream())
+            .toList();
+        // A restored log also spans the breaks of the time that it took back.
+        List<Break> shown = analysis.lineage().breaks().stream()
+            .filter(event -> own.contains(event) || start < event.time() && event.time() < end).toList();
+        long previous = start;
+        for (Break event : shown) {
             long began = event.fork().map(Break.Fork::keptTime).filter(kept -> kept > 0).orElse(event.during().first());
-            long from = Math.max(start, Math.min(end, began));
+            long from = Math.max(event.kind().isSuccession() ? previous : start, Math.min(end, began));
             long until = Math.max(from, Math.min(end, event.during().last()));
+            previous = event.cause().isSuccession() ? until : previous;
             Figure figure = new BreakFigure(event, UndoneChanges.sentences(event, analysis));
             marks.put(new Item(Kind.LEVEL, clock.firstAfter(from).orElse(main.held().endOffset()),
                 clock.firstAfter(until).orElse(main.held().endOffset()), from, until, Optional.empty(), figure.title(),
