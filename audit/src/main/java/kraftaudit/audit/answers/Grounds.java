@@ -67,7 +67,7 @@ final class Grounds {
     private static String name(Proof proof) {
         if (!proof.kind().exposed()) {
             return ProofNames.of(proof.kind()) + " on "
-                + English.and(proof.evidence().stream().map(Evidence::copy).sorted().toList());
+                + English.and(proof.evidence().stream().map(Evidence::copy).distinct().sorted().toList());
         }
         return ProofNames.of(proof.kind()) + " at offset " + proof.shownAt();
     }
