@@ -38,7 +38,7 @@ final class ClusterIdSame implements PeriodControl {
                 if (copy.clusterId().isPresent()) {
                     byId.computeIfAbsent(copy.clusterId().get(), id -> new ArrayList<>()).add(copy);
                 } else if (!isStillLearningId(cluster, scan)) {
-                    unreadable.add(withoutId(copy.name()).during(files.ofCopy(copy.name())));
+                    unreadable.add(withoutId(copy.name(), whyNotRead(scan)).during(files.ofCopy(copy.name())));
                 }
             });
         }
@@ -61,8 +61,14 @@ final class ClusterIdSame implements PeriodControl {
             && UnnamedVoters.of(cluster).stream().noneMatch(copy -> copy.scan() == directory);
     }
 
-    private static Judgement withoutId(String copy) {
-        return Judgement.incomplete("There is no readable cluster id in " + copy + ".", MissingEvidence.addClusterId(copy));
+    private static String whyNotRead(DirectoryScan directory) {
+        return directory.metaProperties().stream().flatMap(file -> file.oddities().stream())
+            .filter(oddity -> oddity.kind() == FileReading.Kind.NOT_READ).findFirst()
+            .map(oddity -> " (meta.properties was not read: " + oddity.found() + ")").orElse("");
+    }
+
+    private static Judgement withoutId(String copy, String why) {
+        return Judgement.incomplete("There is no readable cluster id in " + copy + why + ".", MissingEvidence.addClusterId(copy));
     }
 
     @Override
@@ -79,7 +85,7 @@ final class ClusterIdSame implements PeriodControl {
             return failure.get().shownBy(evidence).during(Extent.ALWAYS);
         }
         if (byId.isEmpty()) {
-            return (unreadable.isEmpty() ? withoutId("any copy") : unreadable.get(0).judgement()).during(Extent.ALWAYS);
+            return (unreadable.isEmpty() ? withoutId("any copy", "") : unreadable.get(0).judgement()).during(Extent.ALWAYS);
         }
         return Judgement.supportedBy(evidence.get(0)).during(Extent.ALWAYS);
     }
