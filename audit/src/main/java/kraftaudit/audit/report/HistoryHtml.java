@@ -18,12 +18,14 @@ import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.words.LossWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
 
 /** The sections of the HTML report about what happened in the period. */
 record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
@@ -75,18 +77,19 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
             lines(page, lines.subList(0, Math.min(TABLE_ROWS, lines.size())));
             more(lines.size() - TABLE_ROWS, "quorum.csv has them all");
             List<Reconfiguration> changes = cluster.table().allChanges();
-            changes(page, changes.subList(0, Math.min(TABLE_ROWS, changes.size())));
+            changes(page, cluster.table(), changes.subList(0, Math.min(TABLE_ROWS, changes.size())));
             more(changes.size() - TABLE_ROWS, "voter-changes.csv has them all");
             CoverageSentences.all(cluster.table()).forEach(page::prose);
         }
         page.close("section");
     }
 
-    static void changes(HtmlPage page, List<Reconfiguration> changes) {
+    static void changes(HtmlPage page, QuorumTable history, List<Reconfiguration> changes) {
         if (!changes.isEmpty()) {
             List<List<String>> rows = new ArrayList<>(List.of(List.of("time", "change", "voters", "outcome", "evidence")));
             changes.forEach(one -> rows.add(List.of(When.text(one.timestamp().orElse(-1)),
-                one.summary(), QuorumWords.voters(one), QuorumWords.outcome(one), one.evidence())));
+                one.summary(), QuorumWords.voters(one), QuorumWords.outcome(one)
+                    + (history.undoing(one).filter(Break::isCertain).isPresent() ? ", then undone" : ""), one.evidence())));
             page.element("h3", "Every change of the voters");
             page.table("changes", rows, List.of(), List.of());
         }

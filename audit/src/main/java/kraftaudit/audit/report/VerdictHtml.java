@@ -33,6 +33,9 @@ final class VerdictHtml {
             CoverageSentences.notDrawn(verdicts.get(0).history().coverage())
                 .ifPresent(caption -> page.open("figcaption", "small").text(caption).close("figcaption"));
             page.close("figure");
+            if (verdicts.get(0).history().parts().size() > 1) {
+                page.open("p", "small").text("The lanes show one metadata log. The history below has all of them.").close("p");
+            }
         });
         page.facts(PageOneHtml.particulars(caseFile));
         page.open("div", "whole").open("p", "small").text("Kafka records its configuration in a metadata log, on which a "
@@ -90,7 +93,7 @@ final class VerdictHtml {
     private void history(ClusterVerdict verdict) {
         page.prose("A high watermark is a position in the metadata log, up to which the voters had committed its records.");
         HistoryHtml.lines(page, verdict.lines());
-        HistoryHtml.changes(page, verdict.history().allChanges());
+        HistoryHtml.changes(page, verdict.history(), verdict.history().allChanges());
         CoverageSentences.all(verdict.history()).forEach(page::prose);
     }
 }

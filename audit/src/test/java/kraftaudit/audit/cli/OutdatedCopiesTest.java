@@ -67,6 +67,24 @@ class OutdatedCopiesTest {
         assertFalse(run("audit", "restored-twice", "collected/e1").flat().contains("never reached the new leader"));
     }
 
+    @Test
+    void theReportShowsBothRestoresAndNamesEachSourceOnce(@TempDir Path folder) throws IOException {
+        run("check --output " + folder.resolve("report"), "restored-twice", "collected");
+        String table = Files.readString(folder.resolve("report/quorum-history.csv"));
+        assertTrue(table.contains("[MAJORITY] on node1@2027-01-02T152404, node2@"), table);
+        String page = Files.readString(folder.resolve("report/report.html"));
+        String picture = page.substring(page.indexOf("<svg"), page.lastIndexOf("</svg>"));
+        assertEquals(2, picture.split(">RESTORED", -1).length - 1);
+        assertTrue(page.substring(page.indexOf("Every change of the voters")).contains("committed, then undone"));
+    }
+
+    @Test
+    void checkSaysWhyItDidNotReadAClusterId(@TempDir Path folder) throws IOException {
+        WrittenCopies.write(folder, "static 1 2 3; lead 1; mv 14; noop 8", "123");
+        Files.writeString(folder.resolve("node1/meta.properties"), "#".repeat(20_000_000));
+        UnfinishedBreaksTest.assertSays("meta.properties was not read: ", Ran.run("check", folder.toString()));
+    }
+
     /** Before Kafka 3.7, meta.properties has no directory id. Observer 5 has kept its log across a restore at second 110. */
     @ParameterizedTest
     @CsvSource({"1235 a in=first; 123 b in=second; 5 a in=second, false", "123 a in=first; 3 a in=second, true"})
