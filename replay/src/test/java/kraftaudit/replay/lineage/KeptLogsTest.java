@@ -46,9 +46,27 @@ class KeptLogsTest {
         assertEquals(Optional.empty(), lineage.behindConflict(lineage.present().history()));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0-40", "0-15 20-40"})
+    void theNewLogIsThePresentWhileAVoterHasAnUnrelatedOne(String segments) throws Exception {
+        WrittenLineage.assertFacts("WIPE holders=3 settled",
+            WrittenLineage.of(folder, "/ D / wait 100; D; noop 30", "3 a; 12 b " + segments, ""));
+    }
+
+    /** The backup was restored twice. Its copy was taken in the time of the first generation. */
     @Test
-    void theNewLogIsThePresentWhileAVoterHasAnUnrelatedOne() throws Exception {
-        WrittenLineage.assertFacts("WIPE holders=3 settled", WrittenLineage.of(folder, "/ D / wait 100; D", "3 a; 12 b", ""));
+    void anOutdatedBackupIsNoCopyOfTheGenerationBetweenTwoRestores() throws Exception {
+        Lineage lineage = WrittenLineage.of(folder, "D / noop 9 / wait 100; lead 2; noop 5 / wait 200; lead 3; noop 5",
+            "123 in=day0; 123 a in=day1; 123 b in=day2; 123 c in=day3", "");
+        assertEquals(List.of(6, 3), lineage.earlier().stream().map(one -> one.history().copies().size()).toList());
+    }
+
+    /** A follower alone does not show that the quorum went back, so the leader's line still counts. */
+    @Test
+    void aSuspicionDoesNotHideTheProofOfARestore() throws Exception {
+        WrittenLineage.assertFacts("RESTORE_OR_WIPE NONE 111..111", WrittenLineage.of(folder, "D; wait 100; lead 2; noop 50",
+            "123 30-61 cp=30:2", "3: 20 commit 15 2, 50 start, 51 follows 1; "
+                + "2: 20 commit 15 1, 108 start, 110 leads 2, 111 commit 11 2"));
     }
 
     /** The voters were 1, 2 and 3 when the log stood still, whoever was elected afterwards. */
@@ -132,7 +150,7 @@ class KeptLogsTest {
     @Test
     void aRegistrationInAnotherTailDoesNotCount() throws Exception {
         WrittenLineage.assertFacts("RESTORE holders=3", WrittenLineage.of(folder,
-            "D / noop 9 / wait 100; lead 2 epoch 3; noop 20 / wait 50; controller 3", "3 a cp=15:1; 12 b; 5 c", ""));
+            "D / noop 9 / wait 100; lead 2 epoch 3; noop 20 / wait 200; controller 3", "3 a cp=15:1; 12 b; 5 c", ""));
     }
 
     /** The earlier log ends with the voters 1, 2 and 4. Controller 1 was copied before it registered on the later one. */
