@@ -198,8 +198,8 @@ final class RecoveredLogTest {
         RecoveryPlan plan = Planner.plan(read, read.clusters().get(0),
             new Request(WantedVoter.parse("1=new:9093"), Optional.of("node1"), false, 10, 0, () -> new DirectoryId(7, 7)));
         assertEquals(List.of(11), plan.nodes().stream().filter(RecoveryPlan.Node::ahead).map(RecoveryPlan.Node::id).toList());
-        assertTrue(PlanText.markdown(plan).replaceAll("\\s+", " ").contains("11. The script stops the node if it is running, "
-            + "moves its"));
+        assertTrue(PlanText.markdown(plan).replaceAll("\\s+", " ").contains("11. Do this only if all earlier steps succeeded: "
+            + "on another log, a broker can discard its partitions. The script stops the node if it is running, moves its"));
         try (KafkaReplay leader = kafka(write(plan(capture.resolve("node1"), "1=new:9093", 10))
             .resolve("node1")); KafkaReplay broker = kafka(capture.resolve("node11"))) {
             assertThrows(IllegalArgumentException.class, () -> broker.follow(leader));
