@@ -127,7 +127,7 @@ class MisleadingSignsTest {
         Files.writeString(folder.resolve("server.log"), STARTED + TWO_LEADERS);
         String said = Ran.run("audit", folder.toString()).flat();
 
-        assertHas(said, "there is a second quorum", "audit the log directory and server.properties of every controller");
+        assertHas(said, "two metadata logs", "audit the log directory and server.properties of every controller");
         assertFalse(said.contains("format") || said.contains("voter"), said);
     }
 
@@ -146,7 +146,7 @@ class MisleadingSignsTest {
         Files.writeString(node.resolve("server.log"), (STARTED + TWO_LEADERS).replace("2026-01-01 00:00", "2026-11-29 22:18"));
         String said = Ran.run("audit", "--log-zone=UTC", folder.resolve("copies").toString()).flat();
 
-        assertEquals(stands, said.contains("second quorum"), said);
+        assertEquals(stands, said.contains("two metadata logs"), said);
     }
 
     @Test
