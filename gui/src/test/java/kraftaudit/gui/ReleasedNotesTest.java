@@ -8,8 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javafx.stage.Stage;
+import kraftaudit.audit.timeline.Layout;
+import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
-/** Release 0.3.0 saved these views of a restored and of a wiped cluster. */
+/** Earlier releases saved these views: 0.3.0 of a restored and of a wiped cluster, and 0.4.0 with rearranged lanes. */
 @ExtendWith(ApplicationExtension.class)
 class ReleasedNotesTest {
     @TempDir
@@ -46,5 +50,23 @@ class ReleasedNotesTest {
             opened.model().go(note.offset());
             return opened.model().cursor().get();
         }), "the note is about this log"));
+    }
+
+    /** The user pinned controller 4, moved controller 3 above controller 1, and hid controller 2. */
+    @Test
+    void aSavedViewKeepsItsLanesAndNotes() throws IOException {
+        Session saved = Session.read(Path.of("src/test/resources/released/window-f2d8c5e5.json"));
+        opened.run(() -> opened.window().open(List.of(Samples.all().resolve(saved.paths().get(0))), Optional.empty(),
+            Optional.of(saved)));
+        opened.until(() -> opened.window().view().isPresent());
+        ClusterViewModel model = opened.model();
+        List<Layout.Line> controllers = model.layout().get().lines().stream()
+            .filter(line -> line.row().filter(row -> row.key().contains("/controller ")).isPresent()).toList();
+
+        assertEquals(saved.choice(), model.choice().get());
+        assertEquals(List.of(true, false, false), controllers.stream().map(Layout.Line::pinned).toList());
+        assertEquals(List.of(43L, 50L), List.of(model.cursor().get(), model.pin().get()));
+        assertEquals(List.of(new Session.Note(43, "controller 4 votes from here"),
+            new Session.Note(51, "controller 3 is removed")), List.copyOf(model.notes()));
     }
 }

@@ -29,7 +29,8 @@ class ReleasedValuesTest {
     void realCapturesGiveTheReleasedValues() throws Exception {
         Map<String, JsonNode> today = new HashMap<>();
         Set<String> missed = new TreeSet<>();
-        for (String release : List.of("153ded17", "d8f5ca48", "659087fd", "e2f7e2ac", "4046bc51", "9c173a3f", "d0d7610f")) {
+        for (String release : List.of("153ded17", "d8f5ca48", "659087fd", "e2f7e2ac", "4046bc51", "9c173a3f", "d0d7610f",
+            "f2d8c5e5")) {
             for (Map.Entry<String, JsonNode> answer : answersOf(release).properties()) {
                 String line = answer.getKey();
                 if (!today.containsKey(line)) {
