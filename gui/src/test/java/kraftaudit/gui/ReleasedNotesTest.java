@@ -63,6 +63,8 @@ class ReleasedNotesTest {
         List<Layout.Line> controllers = model.layout().get().lines().stream()
             .filter(line -> line.row().filter(row -> row.key().contains("/controller ")).isPresent()).toList();
 
+        assertEquals(List.of("VOTERS/controller 4", "VOTERS/controller 3", "VOTERS/controller 1"),
+            controllers.stream().map(line -> line.row().orElseThrow().key()).toList());
         assertEquals(saved.choice(), model.choice().get());
         assertEquals(List.of(true, false, false), controllers.stream().map(Layout.Line::pinned).toList());
         assertEquals(List.of(43L, 50L), List.of(model.cursor().get(), model.pin().get()));

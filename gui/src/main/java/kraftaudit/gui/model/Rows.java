@@ -172,11 +172,17 @@ final class Rows {
         Set<String> strips = choice.folded().stream().filter(key -> !opens(key) && !answers.contains(key))
             .collect(Collectors.toSet());
         List<String> quorum = top.stream().filter(key -> !choice.hidden().contains(key) && !choice.pinned().contains(key))
+            .sorted(Comparator.comparingInt(key -> rank(key, choice.order())))
             .toList();
         List<String> onTop = Stream.of(answers, choice.pinned(), quorum).flatMap(List::stream).distinct().toList();
         Layout layout = Layout.of(of(timeline, choice).stream().filter(filter::test).toList(),
             new Layout.Choice(onTop, choice.order(), strips, choice.hidden()));
         return layout.withoutPins(answers).withoutPins(quorum);
+    }
+
+    /** A row that the user has not placed comes last. */
+    private static int rank(String key, List<String> order) {
+        return order.contains(key) ? order.indexOf(key) : order.size();
     }
 
     // ---- copies with the same history ----
