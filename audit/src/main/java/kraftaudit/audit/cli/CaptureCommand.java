@@ -45,6 +45,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     private CommandSpec spec;
     private PrintWriter out;
     private PrintWriter err;
+    private Loader loader = Loader.FROM_FILES;
 
     InputOptions input() {
         return input;
@@ -53,6 +54,10 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     @Override
     public OutputOptions output() {
         return output;
+    }
+
+    void loadWith(Loader other) {
+        loader = other;
     }
 
     boolean isGiven(String option) {
@@ -194,7 +199,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
             + ProgressLine.bytes(bytes) + " are read, and " + capture.others().size() + " files and folders beside them");
         CaptureInput loaded;
         try (ProgressLine line = new ProgressLine(err, System::nanoTime)) {
-            loaded = Pipe.load(capture, settings, drawsProgress() ? line : Pipe.Progress.NONE, hashes);
+            loaded = loader.load(capture, settings, drawsProgress() ? line : Pipe.Progress.NONE, hashes);
         }
         remark(() -> String.format(Locale.ROOT, "read and replayed in %.1f s", (System.nanoTime() - begun) / 1e9));
         if (ClusterIdRequirement.isWaived(settings.profile())

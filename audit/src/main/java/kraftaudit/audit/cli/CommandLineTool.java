@@ -1,7 +1,6 @@
 package kraftaudit.audit.cli;
 
 import java.io.BufferedOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -17,7 +16,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.dump.OutputFailed;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.OutputRefused;
@@ -122,21 +120,28 @@ public final class CommandLineTool {
      * @return the exit code
      */
     public static int run(String[] args, PrintWriter out, PrintWriter err, Terminal terminal) {
-        return run(args, out, new WriterStream(out), err, terminal);
+        return run(args, out, new WriterStream(out), err, terminal, Loader.FROM_FILES);
+    }
+
+    /** Runs a command with plain output, on the capture that the loader returns. */
+    static int runWith(Loader loader, String[] args, PrintWriter out, PrintWriter err) {
+        return run(args, out, new WriterStream(out), err, Terminal.NONE, loader);
     }
 
     /** As {@link #run(String[], PrintWriter, PrintWriter, Terminal)}; the output is UTF-8. */
     public static int run(String[] args, OutputStream out, PrintWriter err, Terminal terminal) {
         OutputStream buffered = new BufferedOutputStream(out, 1 << 16);
-        return run(args, new PrintWriter(new OutputStreamWriter(buffered, StandardCharsets.UTF_8), false), out, err, terminal);
+        return run(args, new PrintWriter(new OutputStreamWriter(buffered, StandardCharsets.UTF_8), false), out, err, terminal,
+            Loader.FROM_FILES);
     }
 
     /** @param bytes the stream below {@code out} */
-    private static int run(String[] given, PrintWriter out, OutputStream bytes, PrintWriter err, Terminal terminal) {
+    private static int run(String[] given, PrintWriter out, OutputStream bytes, PrintWriter err, Terminal terminal,
+        Loader loader) {
         int code;
         try {
             String[] args = UnquotedTimes.joined(withoutHelpCommand(ArgumentFiles.expand(given)));
-            code = Zone.within(ZoneOption.given(args), () -> execute(args, out, bytes, err, terminal));
+            code = Zone.within(ZoneOption.given(args), () -> execute(args, out, bytes, err, terminal, loader));
         } catch (IOException argumentFile) {
             code = usage(err, argumentFile.getMessage());
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError fault) {
@@ -154,14 +159,19 @@ public final class CommandLineTool {
         return code;
     }
 
-    private static int execute(String[] args, PrintWriter out, OutputStream bytes, PrintWriter err, Terminal terminal) {
+    private static int execute(String[] args, PrintWriter out, OutputStream bytes, PrintWriter err, Terminal terminal,
+        Loader loader) {
         if (!isUsual(args)) {
             return commandLine(List.of(args), out, bytes, err, terminal).execute(args);
         }
         String[] rest = Arrays.copyOfRange(args, 1, args.length);
         List<Path> paths = List.of("audit", "voters", "check", "describe").contains(args[0]) ? onlyPaths(rest) : List.of();
         if (paths.isEmpty()) {
-            return alone(args[0], out, bytes, err, terminal).execute(rest);
+            CommandLine line = alone(args[0], out, bytes, err, terminal);
+            if (line.getCommand() instanceof CaptureCommand command) {
+                command.loadWith(loader);
+            }
+            return line.execute(rest);
         }
         CaptureCommand command = switch (args[0]) {
             case "voters" -> new VotersCommand();
@@ -170,6 +180,7 @@ public final class CommandLineTool {
             default -> new AuditCommand();
         };
         command.output().on(terminal);
+        command.loadWith(loader);
         try {
             return command.withoutOptions(paths, out, err);
         } catch (Exception thrown) {
@@ -260,7 +271,7 @@ public final class CommandLineTool {
 
         @Override
         public int handleParseException(CommandLine.ParameterException wrong, String[] given) {
-            return usage(err, message(wrong));
+            return usage(err, Slips.message(wrong, isRoot(wrong.getCommandLine()), COMMANDS.keySet()));
         }
 
         @Override
@@ -291,22 +302,6 @@ public final class CommandLineTool {
             }
         }
         return documents;
-    }
-
-    private static String message(CommandLine.ParameterException wrong) {
-        String line = wrong.getMessage().lines().findFirst().orElse("wrong usage");
-        if (wrong instanceof CommandLine.UnmatchedArgumentException unmatched && !unmatched.getUnmatched().isEmpty()) {
-            String word = unmatched.getUnmatched().get(0);
-            boolean root = isRoot(unmatched.getCommandLine());
-            if (word.startsWith("-")) {
-                line += Slips.ofOption(word.replaceFirst("=.*", ""), unmatched.getCommandLine().getCommandSpec());
-            } else if (root) {
-                line = "no command '" + word + "'" + (new File(word).exists()
-                    ? "; to audit it: " + NextCommand.tool("") + " audit "
-                    + NextCommand.paths(List.of(Path.of(word))) : Slips.ofCommand(word, COMMANDS.keySet()));
-            }
-        }
-        return Character.toLowerCase(line.charAt(0)) + line.substring(1);
     }
 
     /** Turns {@code help audit} into {@code audit --help}: people know both from other tools. */

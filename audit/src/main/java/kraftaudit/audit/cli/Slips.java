@@ -1,11 +1,15 @@
 package kraftaudit.audit.cli;
 
+import java.io.File;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
+import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.shell.Suggestions;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -27,11 +31,31 @@ final class Slips {
     private Slips() {
     }
 
-    static String ofCommand(String word, Collection<String> commands) {
+    /**
+     * The message for arguments that picocli refused, with a hint if there is one.
+     *
+     * @param root whether no command was recognized
+     */
+    static String message(CommandLine.ParameterException wrong, boolean root, Collection<String> commands) {
+        String line = wrong.getMessage().lines().findFirst().orElse("wrong usage");
+        if (wrong instanceof CommandLine.UnmatchedArgumentException unmatched && !unmatched.getUnmatched().isEmpty()) {
+            String word = unmatched.getUnmatched().get(0);
+            if (word.startsWith("-")) {
+                line += ofOption(word.replaceFirst("=.*", ""), unmatched.getCommandLine().getCommandSpec());
+            } else if (root) {
+                line = "no command '" + word + "'" + (new File(word).exists()
+                    ? "; to audit it: " + NextCommand.tool("") + " audit "
+                    + NextCommand.paths(List.of(Path.of(word))) : ofCommand(word, commands));
+            }
+        }
+        return Character.toLowerCase(line.charAt(0)) + line.substring(1);
+    }
+
+    private static String ofCommand(String word, Collection<String> commands) {
         return COMMANDS.containsKey(word) ? meant(COMMANDS.get(word)) : Suggestions.didYouMean(word, commands);
     }
 
-    static String ofOption(String word, CommandSpec command) {
+    private static String ofOption(String word, CommandSpec command) {
         Map<String, OptionSpec> options = command.optionsMap();
         String name = word.replaceFirst("^-+", "");
         if (options.containsKey("--format") && takes(options.get("--format"), name)) {

@@ -29,7 +29,7 @@ final class Contract {
         CommandLineTool.whole().getSubcommands().forEach(contract::flags);
         contract.tables(folder);
         for (String name : CommandLineTool.documents().keySet()) {
-            JsonNode schema = Ran.run("schema", name).json();
+            JsonNode schema = Ran.onLoaded("schema", name).json();
             contract.fields("json " + name + " $", schema, schema, List.of());
         }
         return contract.lines;
@@ -51,19 +51,19 @@ final class Contract {
         String sample = Samples.folder("lost-voter-change").toString();
         for (List<String> question : Questions.all()) {
             if (question.contains("csv")) {
-                columns(question.get(0), Ran.run(question.get(0), "--format", "csv", sample).out());
+                columns(question.get(0), Ran.onLoaded(question.get(0), "--format", "csv", sample).out());
             }
         }
-        columns("rules", Ran.run("rules", "--format", "csv").out());
-        columns("changes --outages", Ran.run("changes", "--outages", "--format", "csv", sample).out());
-        columns("audit --each", Ran.run("audit", "--each", "--format", "csv", sample).out());
-        columns("check --history", Ran.run("check", "--history", "--format", "csv", sample).out());
-        columns("check --each", Ran.run("check", "--each", "--format", "csv", sample).out());
-        columns("voters --changes", Ran.run("voters", "--changes", "--format", "csv", sample).out());
-        columns("voters --table", Ran.run("voters", "--table", "--format", "csv", sample).out());
-        Ran.run("check", "--output", folder.resolve("verdict").toString(), sample);
-        Ran.run("audit", "--output", folder.resolve("case").toString(), sample);
-        Ran.run("audit", "--each", "--output", folder.resolve("each").toString(), sample);
+        columns("rules", Ran.onLoaded("rules", "--format", "csv").out());
+        columns("changes --outages", Ran.onLoaded("changes", "--outages", "--format", "csv", sample).out());
+        columns("audit --each", Ran.onLoaded("audit", "--each", "--format", "csv", sample).out());
+        columns("check --history", Ran.onLoaded("check", "--history", "--format", "csv", sample).out());
+        columns("check --each", Ran.onLoaded("check", "--each", "--format", "csv", sample).out());
+        columns("voters --changes", Ran.onLoaded("voters", "--changes", "--format", "csv", sample).out());
+        columns("voters --table", Ran.onLoaded("voters", "--table", "--format", "csv", sample).out());
+        Ran.onLoaded("check", "--output", folder.resolve("verdict").toString(), sample);
+        Ran.onLoaded("audit", "--output", folder.resolve("case").toString(), sample);
+        Ran.onLoaded("audit", "--each", "--output", folder.resolve("each").toString(), sample);
         try (Stream<Path> files = Files.walk(folder, 2)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String name = file.getParent().getFileName() + "/" + file.getFileName();

@@ -44,7 +44,7 @@ final class Printed {
         FURTHER.forEach(line -> lines.addAll(List.of(line + " --format json", line + " --format csv")));
         ObjectNode answers = JSON.createObjectNode();
         for (String line : lines) {
-            if (line.matches(".*--format (json|csv)\\b.*") && !Ran.run(line.split(" ")).out().isEmpty()) {
+            if (line.matches(".*--format (json|csv)\\b.*") && !Ran.onLoaded(line.split(" ")).out().isEmpty()) {
                 answers.set(line, by(line));
             }
         }
@@ -54,7 +54,7 @@ final class Printed {
     }
 
     static JsonNode by(String commandLine) throws Exception {
-        Ran ran = Ran.run(commandLine.split(" "));
+        Ran ran = Ran.onLoaded(commandLine.split(" "));
         if (commandLine.contains("--format csv")) {
             return JSON.valueToTree(ran.csv().stream().map(CSVRecord::toMap).toList());
         }

@@ -11,10 +11,21 @@ import org.apache.commons.csv.CSVRecord;
 
 /** A command that was run in this process: its exit code and what it wrote. */
 record Ran(int code, String out, String err) {
+    private static final Loader RECENT = new RecentLoads();
+
     static Ran run(String... args) {
+        return runWith(Loader.FROM_FILES, args);
+    }
+
+    /** For a test that runs many commands on the same files. They are read and replayed only for the first of them. */
+    static Ran onLoaded(String... args) {
+        return runWith(RECENT, args);
+    }
+
+    private static Ran runWith(Loader loader, String... args) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = CommandLineTool.run(args, new PrintWriter(out), new PrintWriter(err));
+        int code = CommandLineTool.runWith(loader, args, new PrintWriter(out), new PrintWriter(err));
         return new Ran(code, out.toString(), err.toString());
     }
 

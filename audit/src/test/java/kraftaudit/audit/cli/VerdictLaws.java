@@ -127,10 +127,10 @@ final class VerdictLaws {
         List<String> words = new ArrayList<>(List.of(command, folder.toString()));
         options.forEach((name, value) -> words.add(value.isEmpty() ? name : name + "=" + value));
         words.addAll(List.of(more));
-        Ran ran = Ran.run(words.toArray(String[]::new));
+        Ran ran = Ran.onLoaded(words.toArray(String[]::new));
         if (ran.code() == ExitCode.FAULT) {
             words.add("--verbose");
-            throw new IllegalStateException(words + Ran.run(words.toArray(String[]::new)).err());
+            throw new IllegalStateException(words + Ran.onLoaded(words.toArray(String[]::new)).err());
         }
         return ran;
     }

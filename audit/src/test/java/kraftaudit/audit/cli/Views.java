@@ -23,7 +23,7 @@ final class Views {
 
     private Ran run(String command) {
         Ran ran = printed.computeIfAbsent(command,
-            any -> Ran.run(Stream.concat(Stream.of(command.split(" ")), copies.stream()).toArray(String[]::new)));
+            any -> Ran.onLoaded(Stream.concat(Stream.of(command.split(" ")), copies.stream()).toArray(String[]::new)));
         if (ran.code() == ExitCode.FAULT) {
             throw new IllegalStateException(command + " " + copies + ": " + ran.err());
         }

@@ -1,0 +1,12 @@
+package kraftaudit.audit.cli;
+
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Pipe;
+import kraftaudit.reader.capture.Capture;
+
+/** Reads and replays the capture of a command. Tests replace it to run many commands on a capture that was loaded once. */
+interface Loader {
+    Loader FROM_FILES = Pipe::load;
+
+    CaptureInput load(Capture capture, Pipe.Settings settings, Pipe.Progress progress, boolean hashes);
+}
