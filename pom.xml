@@ -46,6 +46,11 @@
 
     <project.home>https://example.org/kraft-audit</project.home>
 
+    <!-- The quick tier of the tests. It is over before Java's second compiler would pay off. See docs/testing.md. -->
+    <tier>quick</tier>
+    <tier.tags>!slow</tier.tags>
+    <tier.compilers>-XX:TieredStopAtLevel=1</tier.compilers>
+
     <!-- A long test that comes last leaves one core idle. The simulations and fuzzers are at the end of the alphabet. -->
     <test.order>reversealphabetical</test.order>
 
@@ -362,12 +367,16 @@
                  when the main code is compiled. -->
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Two processes keep two cores busy. Most tests are over before the second compiler would pay off. -->
+            <groups>${tier.tags}</groups>
+            <systemPropertyVariables>
+              <tier>${tier}</tier>
+            </systemPropertyVariables>
+            <!-- Two processes keep two cores busy. -->
             <forkCount>2</forkCount>
             <runOrder>${test.order}</runOrder>
             <!-- The initial sizes avoid full collections while a process warms up. Only Linux has the option for huge pages. -->
             <argLine>
-              -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xms768m -XX:MetaspaceSize=256m
+              -XX:+UseSerialGC ${tier.compilers} -XX:ReservedCodeCacheSize=240m -Xms768m -XX:MetaspaceSize=256m
               -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
             </argLine>
           </configuration>
@@ -425,8 +434,13 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- Checkstyle, and the long sweeps with all their captures and seeds: mvn -B -Psweeps verify -->
-      <id>sweeps</id>
+      <!-- Checkstyle, and the tests and cases that the quick tier leaves out: mvn -B -Pslow verify -->
+      <id>slow</id>
+      <properties>
+        <tier>slow</tier>
+        <tier.tags>slow | sampled</tier.tags>
+        <tier.compilers>-XX:FreqInlineSize=50 -XX:InlineSmallCode=600</tier.compilers>
+      </properties>
       <build>
         <plugins>
           <!-- Checkstyle, once for the whole tree with its tests and samples. Its Ant task can take exempt files from a list. -->
@@ -466,44 +480,22 @@
               </execution>
             </executions>
           </plugin>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <sweep>long</sweep>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
         </plugins>
       </build>
     </profile>
     <profile>
-      <!-- The tests to run while working: mvn -B -Pquick package -pl audit -am -->
-      <id>quick</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>**/*CasesTest.java</include>
-                <include>kraftaudit/reader/*Test.java</include>
-                <include>kraftaudit/reader/capture/*Test.java</include>
-                <include>kraftaudit/reader/batch/BatchesTest.java</include>
-                <include>kraftaudit/replay/HistoriesTest.java</include>
-                <include>kraftaudit/replay/SamplesTest.java</include>
-                <include>kraftaudit/audit/DocumentationTest.java</include>
-                <include>kraftaudit/audit/SourcesTest.java</include>
-                <include>kraftaudit/audit/answers/*Test.java</include>
-                <include>kraftaudit/audit/rules/CatalogueTest.java</include>
-                <include>kraftaudit/audit/rules/MutantsTest.java</include>
-                <include>kraftaudit/audit/cli/ReferenceTest.java</include>
-                <include>kraftaudit/audit/cli/ShownOutputTest.java</include>
-              </includes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <!-- Tests that are named run with all their cases, from both tiers: mvn -B verify -Dtest='**/recover/*Test' -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tier>all</tier>
+        <tier.tags>any() | none()</tier.tags>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
     </profile>
     <profile>
       <!-- The library as a Maven repository wants it: mvn -Ppublish deploy -pl reader,replay,audit -am -->

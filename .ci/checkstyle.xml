@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- For every Java file that checkstyle-exempt.txt does not list. That list only shrinks. Run with: mvn -B -N -Psweeps verify -->
+<!-- For every Java file that checkstyle-exempt.txt does not list. That list only shrinks. Run with: mvn -B -N -Pslow verify -->
 <module name="Checker">
   <property name="charset" value="UTF-8"/>
   <module name="FileTabCharacter"/>

@@ -28,6 +28,7 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class KraftAuditTest {
         }
     }
 
+    @Slow
     @Test
     void theExampleOfTheManualCompilesAndPrintsWhatItShows(@TempDir Path folder) throws Exception {
         String page = Files.readString(Path.of("../docs/library.md"));

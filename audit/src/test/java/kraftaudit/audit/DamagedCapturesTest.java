@@ -19,6 +19,7 @@ import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Damaging;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that cannot be noticed is in a reviewed list, with the reason. The normal tests take a sample; {@code -Dsweep=whole} flips
  * every bit and cuts at every length.
  */
+@Slow
 class DamagedCapturesTest {
     private static final boolean WHOLE = Sweep.isCampaign();
     /** The sample takes one in this many bits and lengths. It is a prime, so that all kinds of fields are hit. */

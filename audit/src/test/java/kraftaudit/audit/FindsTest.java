@@ -30,6 +30,7 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.written.Batches;
 import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,7 @@ class FindsTest {
             report);
     }
 
+    @Slow
     @Test
     void findingsThatAreNotKeptAreCounted(@TempDir Path capture) {
         int gaps = 1200;

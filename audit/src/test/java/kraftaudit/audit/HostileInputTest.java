@@ -18,10 +18,12 @@ import java.util.stream.Stream;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No rule fails, whatever the files contain. Each seed is one capture: a sample with some of its files edited. */
+@Slow
 class HostileInputTest {
     private static final int CAPTURES = 200;
     private static final List<String> SAMPLES =

@@ -21,11 +21,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** No packages of the product depend on each other in a circle, or against the layers of the manual. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Slow
 class PackageCirclesTest {
     /** Released classes and deprecated forwarders that point the wrong way, and cannot move. Do not add to them. */
     private static final List<String> RELEASED = List.of("Audit PartitionLeaders", "ClusterReport PartitionLeaders",

@@ -12,9 +12,10 @@ import kraftaudit.written.Sweep;
 /** Loads the captures of simulated legal histories. {@code -Dhistories=N -Dseed=FIRST} turns the tests into a campaign. */
 public final class Simulated {
     public static final long HISTORIES = Long.getLong("histories", 300);
-    /** As many, for the tests that take long with each history. */
-    public static final long SWEPT_HISTORIES = Long.getLong("histories", Sweep.of(300));
     public static final long FIRST_SEED = Long.getLong("seed", 1);
+    /** For a sampled test: this tier's histories, and the seed of the first one. */
+    public static final long SWEPT_HISTORIES = Long.getLong("histories", Sweep.of(300));
+    public static final long SWEPT_SEED = Long.getLong("seed", Sweep.seed(1));
 
     private Simulated() {
     }

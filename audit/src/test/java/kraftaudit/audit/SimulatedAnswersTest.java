@@ -25,6 +25,7 @@ import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,9 +38,10 @@ class SimulatedAnswersTest {
     private final List<String> faults = new ArrayList<>();
     private final Map<String, Integer> counts = new TreeMap<>();
 
+    @Sampled
     @Test
     void noAnswerContradictsWhatHappened() {
-        Simulated.each(Simulated.FIRST_SEED, Simulated.SWEPT_HISTORIES, this::check);
+        Simulated.each(Simulated.SWEPT_SEED, Simulated.SWEPT_HISTORIES, this::check);
         assertEquals(List.of(), faults);
         for (String tried : List.of("recorded answers", "empty answers", "pairs that part", "pairs that do not", "recommended",
             "whole quorums", "recoveries without loss")) {

@@ -28,6 +28,8 @@ import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 
 /** Compares the verdict of {@code check} on simulated captures with what really happened. A campaign prints the counts. */
@@ -35,9 +37,10 @@ class SimulatedVerdictsTest {
     private final List<String> faults = new ArrayList<>();
     private final Map<String, Integer> counts = new TreeMap<>();
 
+    @Slow
     @Test
     void aLostChangeThatWasNotRepeatedNeverPasses() {
-        SimulatedCapture.each(Simulated.FIRST_SEED, 3 * Simulated.SWEPT_HISTORIES, capture -> {
+        SimulatedCapture.each(Simulated.FIRST_SEED, 3 * Simulated.HISTORIES, capture -> {
             if (capture.heldChanges().stream().anyMatch(change -> isAbandoned(capture, change))) {
                 expectNot(Result.PASS, "lost change", capture, Profiles.builtIn().get(0));
             }
@@ -45,11 +48,12 @@ class SimulatedVerdictsTest {
         report("lost change: FAIL");
     }
 
+    @Slow
     @Test
     void aHealthyHistoryNeverFailsUnlessItsRecordIsMissing() throws Exception {
         // The simulation writes no ClusterIdRecord, so every level lacks it under this profile.
         Profile required = Profiles.find("key=30,level=1");
-        SimulatedCapture.each(Simulated.FIRST_SEED, Simulated.SWEPT_HISTORIES, capture -> {
+        SimulatedCapture.each(Simulated.FIRST_SEED, Simulated.HISTORIES, capture -> {
             if (isHealthy(capture)) {
                 expectNot(Result.FAIL, "healthy, " + howCopied(capture), capture, Profiles.builtIn().get(0));
             }
@@ -60,9 +64,10 @@ class SimulatedVerdictsTest {
         report("missing record: FAIL", "healthy, stopped: PASS", "healthy, running: PASS");
     }
 
+    @Slow
     @Test
     void aSplitNeverPasses() {
-        SimulatedCapture.eachWithResizing(Simulated.FIRST_SEED, 5 * Simulated.SWEPT_HISTORIES, (capture, history) -> {
+        SimulatedCapture.eachWithResizing(Simulated.FIRST_SEED, 5 * Simulated.HISTORIES, (capture, history) -> {
             if (capture.holdsSplit()) {
                 expectNot(Result.PASS, "split", capture, Profiles.builtIn().get(0));
             }
@@ -70,9 +75,10 @@ class SimulatedVerdictsTest {
         report("split: FAIL");
     }
 
+    @Sampled
     @Test
     void whatAPassClaimsIsTrueOnAgedClusters() {
-        SimulatedCapture.eachAged(Simulated.FIRST_SEED, Simulated.SWEPT_HISTORIES, capture -> {
+        SimulatedCapture.eachAged(Simulated.SWEPT_SEED, Simulated.SWEPT_HISTORIES, capture -> {
             ReplayOptions options = new ReplayOptions(capture.isStopped(), Optional.empty(), List.of());
             try {
                 AuditReport report = ComplianceCheck.applyRules(Pipe.load(List.of(capture.folder()),

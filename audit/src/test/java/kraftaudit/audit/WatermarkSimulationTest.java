@@ -29,6 +29,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,6 +41,7 @@ class WatermarkSimulationTest {
     private final Map<String, Long> counts = new TreeMap<>();
     private ByTime clock = Watermarks::atTime;
 
+    @Slow
     @Test
     void noAnswerIsFalse() {
         SimulatedCapture.eachWithResizing(Simulated.FIRST_SEED, Simulated.HISTORIES,
@@ -62,6 +64,7 @@ class WatermarkSimulationTest {
             answer.exposed(), answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn()));
     }
 
+    @Slow
     @Test
     void theProofOfTheVotersRecordForAllHighWatermarksIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.span().status().orElse(answer.below()),

@@ -8,16 +8,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** A short slice of what {@code audit/fuzz} does, without its guidance by coverage. */
 class CommandsFuzzTest {
-    private static final int ROUNDS = Sweep.of(10);
+    private static final int ROUNDS = 10;
     private static final int LAST_SEGMENT = 1;
 
     /** The fuzzer found this: after a batch at the highest offset, a finding has no next offset to end at. */
+    @Sampled
     @Test
     void everyCommandAnswersWithABatchAtTheHighestOffsets() throws Exception {
         List<Executable> runs = new ArrayList<>();
@@ -30,9 +33,10 @@ class CommandsFuzzTest {
                 }
             }
         }
-        assertAll(IntStream.range(0, runs.size()).filter(Sweep::takes).mapToObj(runs::get));
+        assertAll(Sweep.share(IntStream.range(0, runs.size()).boxed()).map(runs::get));
     }
 
+    @Slow
     @Test
     void everyCommandAnswersWhateverIsInAFile() throws Exception {
         List<byte[]> seeds = CommandsFuzz.seeds();

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.Random;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 
 /** A short run of the fuzzer's target, with random edits instead of a fuzzer. */
+@Slow
 class InputsFuzzTest {
     @Test
     void editedSeedsAreReadOrRefused() throws IOException {

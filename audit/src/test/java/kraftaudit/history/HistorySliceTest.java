@@ -15,6 +15,8 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.production.Production;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.state.StateFold;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,29 +32,32 @@ class HistorySliceTest {
     @TempDir
     private Path folder;
 
-    private Map<String, Long> histories(Canary canary, int count) throws Exception {
+    private Map<String, Long> histories(Canary canary, int first, int count) throws Exception {
         Map<String, Long> figures = new TreeMap<>();
-        for (int seed = 1; seed <= count; seed++) {
+        for (int seed = first; seed < first + count; seed++) {
             HistoryCampaign.history(seed, canary, folder.resolve("seed-" + seed), figures);
         }
         return figures;
     }
 
+    @Sampled
     @Test
     void everyAnswerIsEqualOrUnknownAndMostAreKnown() throws Exception {
-        Map<String, Long> figures = histories(Canary.NONE, Sweep.of(HISTORIES));
+        Map<String, Long> figures = histories(Canary.NONE, (int) Sweep.seed(1), Sweep.of(HISTORIES));
         assertTrue(figures.get("values equal") > 5 * figures.get("values unknown"), figures::toString);
         assertTrue(figures.get("troubles equal") > 3 * figures.get("troubles unknown"), figures::toString);
         assertTrue(figures.get("unclean elections equal") > Sweep.of(100) && figures.get("checkpoints compared") > Sweep.of(200),
             figures::toString);
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aPlantedFaultIsCaught(Canary canary) {
-        assertThrows(AssertionError.class, () -> histories(canary, HISTORIES));
+        assertThrows(AssertionError.class, () -> histories(canary, 1, HISTORIES));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"10, true", "11, true", "13, true", "16, true", "36, true",  "1, false", "2, false"})
     void plantedIncidentsComeWorstFirstAndRoutineIsNone(int seed, boolean planted) throws Exception {
@@ -62,6 +67,7 @@ class HistorySliceTest {
     /**
      * The leader before the first record had its own min ISR; the min ISR of a nameless topic changed; elections that mislead.
      */
+    @Slow
     @ParameterizedTest
     @ValueSource(longs = {443, 511, 1224, 1986, 206, 216, 23_977})
     void rareHistoriesAreRight(long seed) throws Exception {
@@ -70,6 +76,7 @@ class HistorySliceTest {
         assertTrue(figures.get("troubles equal") > 0);
     }
 
+    @Slow
     @Test
     void aWeekAgreesWithItsTruth() throws Exception {
         Production.main(folder.resolve("week").toString(), "small");

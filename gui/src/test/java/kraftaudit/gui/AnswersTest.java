@@ -25,6 +25,7 @@ import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Row;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +105,7 @@ class AnswersTest {
         assertTrue(opened.words("cursor").matches("(?s).*Appended.*1, 2, 3, 4.*"), opened.words("cursor"));
     }
 
+    @Slow
     @Test
     void aSplitIsDrawnOnBothSides() {
         opened.open("split-quorum");
@@ -117,6 +119,7 @@ class AnswersTest {
         assertFalse(opened.words("summary").contains("The quorum has split"), "the banner and the list have it already");
     }
 
+    @Slow
     @Test
     void aPowerLossIsDrawnOnItsNodes() {
         opened.open("emergencies/power-loss.tar.xz");

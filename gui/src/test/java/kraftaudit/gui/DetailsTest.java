@@ -12,6 +12,7 @@ import javafx.stage.Stage;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.reader.batch.RecordDetail;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
@@ -23,6 +24,7 @@ class DetailsTest extends LostVoterChange {
         start(stage);
     }
 
+    @Slow
     @Test
     void fieldsAndBytesAreLinkedBothWays() {
         opened.until(() -> fields().getItems().stream().anyMatch(f -> f.name().equals("voterId") && f.value().equals("4")));
@@ -56,6 +58,7 @@ class DetailsTest extends LostVoterChange {
     }
 
     /** Each branch has its own record at offset 54. The locator in the search names the copy. */
+    @Slow
     @Test
     void aLocatorThatIsSearchedForShowsItsOwnCopy(FxRobot robot) {
         SearchField field = opened.window().tools().searchField();

@@ -23,6 +23,7 @@ import kraftaudit.audit.timeline.Item;
 import kraftaudit.production.Production;
 import kraftaudit.production.Quarter;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ class IncidentTest {
         opened = Opened.empty(stage, Files.createTempDirectory(folder, "window").resolve("window.json"));
     }
 
+    @Slow
     @Test
     void aGapBetweenCapturesIsNoChangeOfLeader() throws IOException {
         Path days = folder.resolve("days");
@@ -53,6 +55,7 @@ class IncidentTest {
     }
 
     /** Controller 1 came back with another port. Nothing proves that this record was committed. */
+    @Slow
     @Test
     void anUndecidedChangeIsNotCalledCommitted() {
         opened.open("dynamic-4.1");
@@ -119,6 +122,7 @@ class IncidentTest {
         });
     }
 
+    @Slow
     @Test
     void twoOutagesAreNotShownAsOneThatIsOngoing() {
         List<String> troubles = opened.open("night-of-trouble").view().exploration().excerpt().get()

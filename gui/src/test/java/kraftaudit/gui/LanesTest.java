@@ -22,6 +22,7 @@ import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Filter;
 import kraftaudit.replay.Status;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
@@ -51,6 +52,7 @@ class LanesTest extends LostVoterChange {
         });
     }
 
+    @Slow
     @Test
     void aRowThatStandsForOthersIsOpenedByAClick(FxRobot robot) {
         assertTrue(lines().containsAll(List.of("node1, node4", "node2, node3")), lines().toString());
@@ -131,6 +133,7 @@ class LanesTest extends LostVoterChange {
         assertTrue(opened.get(() -> model().choice().get().hidden().contains("COPIES/node2")));
     }
 
+    @Slow
     @Test
     void theLanesMenuHidesAndShows() {
         openAll();
@@ -162,6 +165,7 @@ class LanesTest extends LostVoterChange {
             ? "offset=" + changed.change().offset() + " status=" + changed.change().status() : entry.toString();
     }
 
+    @Slow
     @Test
     void theFilterMenuLeavesOutSeveritiesStatusesAndVoters() {
         openAll();
@@ -195,6 +199,7 @@ class LanesTest extends LostVoterChange {
         assertTrue(opened.get(() -> item(filter, "note").isSelected()));
     }
 
+    @Slow
     @Test
     void findingsByKeyAreAllReached(FxRobot robot) {
         List<Item> all = opened.findings();
@@ -214,6 +219,7 @@ class LanesTest extends LostVoterChange {
         assertEquals(all.get(all.size() - 1), model().selected().get().orElseThrow(), "behind the last there is none");
     }
 
+    @Slow
     @Test
     void aDoubleClickInTheListShowsAChangeLarge(FxRobot robot) {
         robot.doubleClickOn(opened.get(() -> opened.window().lookup("#findings .badge")));
@@ -222,6 +228,7 @@ class LanesTest extends LostVoterChange {
         assertTrue(view.from() > 48 && view.from() < 51 && view.to() > 52 && view.to() < 55, "takeover at 52: " + view);
     }
 
+    @Slow
     @Test
     void equalBarsAreMarkedOnTheLaneThatWasClicked() {
         opened.open("dynamic-3.9");

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javafx.stage.Stage;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ class NodeFactsWindowTest {
         opened.shows("summary", "has not heard from a quorum leader");
     }
 
+    @Slow
     @Test
     void aSecretThatDiffersIsNamedWithItsFile() {
         open("password-changed");

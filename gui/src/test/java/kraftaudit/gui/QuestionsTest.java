@@ -59,6 +59,7 @@ import kraftaudit.replay.access.Operation;
 import kraftaudit.replay.access.Ruling;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,6 +143,7 @@ class QuestionsTest {
     }
 
     /** A start of this capture destroyed messages of orders-3, scratch-0 and clicks-0, among others (truth.json). */
+    @Slow
     @Test
     void whichPartitionsAreAtStakeAndWhatIsTheFirstStep(FxRobot robot) {
         open("packed/power-loss-before.tar.xz");
@@ -222,6 +224,7 @@ class QuestionsTest {
     }
 
     /** Leader 1 wrote the voters at offset 54, and leader 3 wrote a NoOp there. */
+    @Slow
     @Test
     void aLostChangeIsFoundAndShowsItsOwnRecord(FxRobot robot) {
         opened.open("lost-voter-change");
@@ -236,6 +239,7 @@ class QuestionsTest {
     }
 
     /** The quorum split, and only the side of node1 and node2 created the topic billing. */
+    @Slow
     @Test
     void aTopicOfAnotherBranchLeadsToTheRecordOfThatBranch(FxRobot robot) {
         open("packed/changes-on-both-sides.tar.xz");
@@ -256,6 +260,7 @@ class QuestionsTest {
             .anyMatch(row -> row.lanes().contains(lane));
     }
 
+    @Slow
     @Test
     void theDiagnosesAndTheirPartitionsAreThoseOfTheCommandLine() throws IOException {
         Path capture = INPUTS.resolve("packed/unclean-2-elected.tar.xz");
@@ -310,6 +315,7 @@ class QuestionsTest {
                 && row.decision() == Ruling.Decision.ALLOWED));
     }
 
+    @Slow
     @Test
     void aNewUrgentRuleLeadsTheWindowWithItsStep() {
         audit = capture -> Audit.audit(Stream.concat(Rules.ALL.stream(), Stream.of(FLOOD)).toList(), capture);

@@ -22,6 +22,7 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ class ReconfigurationWindowTest {
         opened.run(() -> Hit.of(view.exploration().explorer(), text, () -> false).get(0).show().accept(view));
     }
 
+    @Slow
     @Test
     void markRowAndDiagnosisSelectEachOther() {
         CaptureView view = opened.open(SAMPLE).view();
@@ -88,6 +90,7 @@ class ReconfigurationWindowTest {
             .forEach(one -> opened.shows("controls", one.title()));
     }
 
+    @Slow
     @Test
     void aLostQuorumOpensWithTheLeaderInView() {
         CaptureView view = opened.open("../audit/src/test/members/three-of-five-killed.tar.xz").view();
@@ -108,6 +111,7 @@ class ReconfigurationWindowTest {
         assertTrue(rows.containsAll(List.of("broker 12", "broker 13")), rows.toString());
     }
 
+    @Slow
     @Test
     void fiveControllersTheToolBarAndTheLegendFit() {
         TimelinePane pane = opened.open("split-quorum").view().timeline();
@@ -117,6 +121,7 @@ class ReconfigurationWindowTest {
         assertTrue(((Pane) opened.node("legend")).getChildren().size() <= 11);
     }
 
+    @Slow
     @Test
     void anAcceptedChangeIsShownWithItsReason() {
         openAccepting("add-4-at-54");

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -40,6 +39,8 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -57,14 +58,10 @@ class SameAsCommandsTest {
     }
 
     static Stream<String> captures() throws IOException {
-        try (Stream<Path> files = Stream.concat(Files.walk(Path.of("../audit/src/test")), Files.walk(Path.of("../samples")))) {
-            List<String> packed = files.map(Path::toString).filter(name -> name.endsWith(".tar.xz"))
-                .filter(name -> !name.contains("resources")).sorted().toList();
-            return Stream.concat(Stream.of("../samples/voter-changes.tar.xz", "../samples/lost-voter-change"),
-                packed.stream()).distinct();
-        }
+        return Sweep.share(Stream.concat(Stream.of("samples/lost-voter-change"), Captures.archives())).map(name -> "../" + name);
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("captures")
     void marksBandsAndCursorAgree(String given) throws Exception {

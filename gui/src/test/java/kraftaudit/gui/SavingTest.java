@@ -30,6 +30,7 @@ import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Remembered;
 import kraftaudit.gui.model.Session;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ class SavingTest {
         opened = Opened.empty(stage, Files.createTempDirectory(memory, "window").resolve("window.json"));
     }
 
+    @Slow
     @Test
     void notesAreWrittenAtPlacesAndLeadThere(FxRobot robot) {
         opened.open("lost-voter-change");
@@ -78,6 +80,7 @@ class SavingTest {
         assertTrue(opened.get(() -> list.getItems().stream().noneMatch(e -> e instanceof Entry.Noted)));
     }
 
+    @Slow
     @Test
     void notesOutliveTheWindowWithoutASession() {
         opened.open("lost-voter-change");
@@ -131,6 +134,7 @@ class SavingTest {
         assertEquals(2, Files.readAllLines(folder.resolve("one.csv")).size(), "a selection is exported alone");
     }
 
+    @Slow
     @Test
     void theWholeAuditIsWhatTheCommandWrites() throws Exception {
         opened.open("lost-voter-change");
@@ -150,6 +154,7 @@ class SavingTest {
         assertTrue(opened.words("told").contains("Nothing was written"), "it is not written over");
     }
 
+    @Slow
     @Test
     void nothingIsWrittenIntoTheCapture() throws IOException {
         Path capture = folder.resolve("capture");
@@ -191,6 +196,7 @@ class SavingTest {
         assertTrue(opened.words("told").contains("is not a session"));
     }
 
+    @Slow
     @Test
     void themeAndSizeOfTextAreRemembered(FxRobot robot) {
         opened.open("static-3.9");
@@ -206,6 +212,7 @@ class SavingTest {
         assertTrue(opened.window().remembered().textScale() > 1.1);
     }
 
+    @Slow
     @Test
     void whatIsRememberedSurvivesAndCannotHurt() throws IOException {
         Path file = folder.resolve("deep/er/window.json");

@@ -15,6 +15,7 @@ import javax.imageio.ImageIO;
 import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 /** The window opens without a display, loads a real capture and draws it. */
 // The extension starts JavaFX for this class and the others alike.
 @ExtendWith(ApplicationExtension.class)
+@Slow
 class ScreenshotsTest {
     @Test
     void aCaptureIsDrawnInBothThemes(@TempDir Path folder) throws Exception {

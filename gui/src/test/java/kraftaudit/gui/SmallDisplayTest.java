@@ -24,6 +24,7 @@ import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.audit.words.Zone;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.testfx.framework.junit5.Start;
 
 /** What can be read in a window of 1366 by 768 pixels. */
 @ExtendWith(ApplicationExtension.class)
+@Slow
 class SmallDisplayTest {
     private static final double WIDTH = 1366;
 

@@ -28,6 +28,7 @@ import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Picture;
 import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.replay.Status;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
@@ -72,6 +73,7 @@ class WindowTest extends LostVoterChange {
             "node1", "node2", "node3", "node4", "kraft.version", "metadata.version", "cluster id check")), rows.toString());
     }
 
+    @Slow
     @Test
     void theCommittedSetAtAKnownHighWatermark() {
         for (var known : List.of(new Object[] {3L, "1\n"}, new Object[] {44L, "1, 2\n"}, new Object[] {47L, "1, 2, 3\n"},
@@ -201,6 +203,7 @@ class WindowTest extends LostVoterChange {
         opened.until(() -> fields().getItems().stream().anyMatch(f -> f.name().equals("baseOffset") && f.value().equals("52")));
     }
 
+    @Slow
     @Test
     void aMarkOfWhatTheListTellsAnywaySelectsThatEntry(FxRobot robot) {
         Item lost = opened.findings().stream().filter(i -> i.label().startsWith("V10")).findFirst().orElseThrow();
@@ -226,6 +229,7 @@ class WindowTest extends LostVoterChange {
         assertEquals(Optional.of(Status.LOST), model().selected().get().orElseThrow().status());
     }
 
+    @Slow
     @Test
     void theOverviewMovesTheView(FxRobot robot) {
         opened.run(() -> model().viewport().set(new Viewport(Axis.OFFSET, 10, 20, model().viewport().get().width())));
@@ -292,6 +296,7 @@ class WindowTest extends LostVoterChange {
         opened.until(() -> model().cursor().get() == 43);
     }
 
+    @Slow
     @Test
     void eventsAndFindingsByKey(FxRobot robot) {
         opened.run(() -> {
@@ -313,6 +318,7 @@ class WindowTest extends LostVoterChange {
         assertFalse(model().selected().get().orElseThrow().kind().isFinding());
     }
 
+    @Slow
     @Test
     void arrowsMoveTheCursorAndAPinCompares(FxRobot robot) {
         opened.run(() -> {
@@ -333,6 +339,7 @@ class WindowTest extends LostVoterChange {
     }
 
     /** Leader 1 wrote a NoOp at offset 55 of its branch; on the main branch leader 3 did, 46 seconds later. */
+    @Slow
     @Test
     void arrowsStayOnTheBranchOfWhatIsSelected(FxRobot robot) {
         opened.run(() -> opened.view().timeline().requestFocus());
@@ -359,6 +366,7 @@ class WindowTest extends LostVoterChange {
 
     // ---- for everyone ----
 
+    @Slow
     @Test
     void whatStandsUnderThePointerIsSaid(FxRobot robot) {
         opened.run(() -> model().choice().set(Layout.Choice.DEFAULT));

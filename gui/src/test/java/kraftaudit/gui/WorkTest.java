@@ -28,6 +28,7 @@ import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ class WorkTest {
         assertEquals(0, opened.window().tabs().getTabs().size());
     }
 
+    @Slow
     @Test
     void everySampleOpens() throws IOException {
         for (Path sample : samples()) {
@@ -165,6 +167,7 @@ class WorkTest {
         opened.until(() -> opened.window().view().isPresent());
     }
 
+    @Slow
     @Test
     void droppedFoldersSessionsAndWhatWasOpenBefore() {
         assertFalse(opened.get(() -> opened.window().dropped(List.of())));
@@ -223,6 +226,7 @@ class WorkTest {
         assertTrue(Problem.tooLarge().advice().contains("more memory"));
     }
 
+    @Slow
     @Test
     void tabsAreOpenedSwitchedAndClosed(FxRobot robot) {
         opened.open("static-3.9");
@@ -242,6 +246,7 @@ class WorkTest {
         assertTrue(opened.words("welcome").contains("snapshots"), "what was open is offered again");
     }
 
+    @Slow
     @Test
     void reloadingKeepsTheView(FxRobot robot) {
         opened.open("lost-voter-change");
@@ -259,6 +264,7 @@ class WorkTest {
         assertEquals(List.of(new Session.Note(22, "here")), List.copyOf(opened.model().notes()));
     }
 
+    @Slow
     @Test
     void severalClustersAreChosenFrom() {
         opened.open("static-3.9", "unclean-stop");

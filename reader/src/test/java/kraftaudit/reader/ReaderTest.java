@@ -16,6 +16,7 @@ import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class ReaderTest {
         return Reader.read(capture, Scans.SCHEMAS, Scans.PROFILE, threads);
     }
 
+    @Slow
     @Test
     void everyThreadCountReadsTheSame() throws Exception {
         Capture capture = CaptureFinder.find(List.of(Samples.all()));
@@ -51,6 +53,7 @@ class ReaderTest {
         assertEquals(List.of(), scan.failures());
     }
 
+    @Slow
     @Test
     void progressAddsUpToTheBytesOfTheFiles() throws Exception {
         Capture capture = CaptureFinder.find(List.of(Samples.all()));

@@ -49,6 +49,15 @@ public final class Captures {
         }
     }
 
+    /** Every packed cluster among the fixtures and the samples, as a path from the root of the repository. */
+    public static Stream<String> archives() throws IOException {
+        Path root = Samples.all().getParent();
+        try (Stream<Path> files = Stream.concat(Files.walk(TESTS), Files.walk(Samples.all()))) {
+            return files.map(file -> root.relativize(file).toString().replace('\\', '/'))
+                .filter(name -> name.endsWith(PACKED) && !name.contains("resources")).sorted().toList().stream();
+        }
+    }
+
     private static synchronized Path unpacked(Path archive, String name) {
         try {
             String hash = UUID.nameUUIDFromBytes(Files.readAllBytes(archive)).toString().substring(0, 8);

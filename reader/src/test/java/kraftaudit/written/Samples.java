@@ -47,6 +47,11 @@ public final class Samples {
         }
     }
 
+    /** This tier's share of the names, for a {@link Sampled} test. */
+    public static Stream<String> share() throws IOException {
+        return Sweep.share(names().stream());
+    }
+
     /** Whether Kafka's own classes can decode a file of a sample. No release knows the ClusterIdRecord. */
     public static boolean isOfReleasedKafka(Path file) {
         String name = file.toString().replace('\\', '/');

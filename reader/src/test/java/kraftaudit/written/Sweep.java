@@ -1,18 +1,26 @@
 package kraftaudit.written;
 
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
 /**
- * Samples generated cases: a fifth by default, and all of them in the Maven profile {@code sweeps} or with {@code -Dsweep}.
- * A case that somebody wrote down or captured always runs. Only the variants that are generated from it are sampled.
+ * Chooses the cases of a {@link Sampled} test, so that the two tiers together run each case once. Maven sets the property
+ * {@code tier}. Without it, as in an IDE, a test runs all its cases.
  */
 public final class Sweep {
-    private static final int STRIDE = System.getProperty("sweep") == null ? 5 : 1;
+    private static final String TIER = System.getProperty("tier", "all");
+    private static final int CORPUS_STRIDE = 30;
+    private static final int GENERATED_STRIDE = 10;
+    /** Far above the seeds of the slow tier. */
+    private static final long QUICK_SEEDS = 1_000_000;
 
     private Sweep() {
     }
 
-    /** Whether all cases are generated. Only then can a test insist on a rare event. */
-    public static boolean takesAll() {
-        return STRIDE == 1;
+    /** Whether this is not just the quick tier's sample. Only then can a test insist on a rare event. */
+    public static boolean isThorough() {
+        return !TIER.equals("quick");
     }
 
     /** Whether a campaign asks for more cases than CI has time for, with {@code -Dsweep=whole}. */
@@ -20,13 +28,34 @@ public final class Sweep {
         return "whole".equals(System.getProperty("sweep"));
     }
 
-    /** How many of these seeds or rounds to run. */
+    /** How many of these seeds or rounds to generate. The quick tier takes a tenth. */
     public static int of(int count) {
-        return count / STRIDE;
+        return isThorough() ? count : count / GENERATED_STRIDE;
     }
 
-    /** Whether to generate the cases for a capture's name or a number. A new key does not change the choice of the others. */
-    public static boolean takes(Object key) {
-        return key.toString().hashCode() % STRIDE == 0;
+    /** The seed of generated cases, or the first of a range. The quick tier has seeds of its own. */
+    public static long seed(long usual) {
+        return isThorough() ? usual : usual + QUICK_SEEDS;
+    }
+
+    /** This tier's share of a corpus: about a thirtieth in the quick tier, and the rest in the slow tier. */
+    public static <T> Stream<T> share(Stream<T> corpus) {
+        return share(corpus, Object::toString);
+    }
+
+    /** @param name the same on every machine. It alone decides the tier, so a new case does not move the others */
+    public static <T> Stream<T> share(Stream<T> corpus, Function<T, String> name) {
+        return share(TIER, corpus.toList(), name).stream();
+    }
+
+    static <T> List<T> share(String tier, List<T> corpus, Function<T, String> name) {
+        List<T> chosen = corpus.stream().filter(one -> name.apply(one).hashCode() % CORPUS_STRIDE == 0).toList();
+        List<T> sample = chosen.isEmpty() ? corpus.subList(0, 1) : chosen;
+        return switch (tier) {
+            case "quick" -> sample;
+            case "slow" -> corpus.stream().filter(one -> !sample.contains(one)).toList();
+            case "all" -> corpus;
+            default -> throw new IllegalArgumentException("expected the tier quick, slow or all, but found " + tier);
+        };
     }
 }

@@ -12,11 +12,12 @@ import java.util.OptionalLong;
 import java.util.Random;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the index with a plain loop over all proofs. */
+@Slow
 class ProofIndexTest {
     private static HeldOffsets line(Random random) {
         List<EpochRange> ranges = new ArrayList<>();
@@ -65,7 +66,7 @@ class ProofIndexTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void answersAsAWalkOverAllProofs(long seed) {
         Random random = new Random(seed);
-        for (int round = 0; round < Sweep.of(200); round++) {
+        for (int round = 0; round < 200; round++) {
             HeldOffsets line = line(random);
             List<Proof> proofs = proofs(random);
             ProofIndex index = new ProofIndex(line, proofs, List.of());

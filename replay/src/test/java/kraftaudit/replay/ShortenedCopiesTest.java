@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The real quorum lost the records of epoch 1 from offset 52 on. Taking records away from its copies must not prove them. */
+@Slow
 class ShortenedCopiesTest {
     private static final String SEGMENT = "__cluster_metadata-0/00000000000000000000.log";
     private static final int REMOVED = -1;

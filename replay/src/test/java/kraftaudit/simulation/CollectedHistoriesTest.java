@@ -18,6 +18,7 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenVoter;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * The real collector follows the controllers of simulated histories, at random intervals and with restarts. Its folder must have
  * every batch that it could see, mix no two logs, and give no false proof.
  */
+@Slow
 class CollectedHistoriesTest {
     /** With a step each hour, a history spans several months. */
     private static final Duration STEP = Duration.ofHours(1);

@@ -14,12 +14,14 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.equality.BatchComparison;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 
 /**
  * The nodes are restored from snapshots of their disks and go on differently, so that they lead epochs and write offsets a
  * second time. Copies from both futures are then audited together.
  */
+@Slow
 final class RestoredControllersTest {
 
     private static final int HISTORIES = 60;

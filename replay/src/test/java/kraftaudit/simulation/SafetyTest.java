@@ -4,14 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Optional;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 
 /** The simulated protocol keeps its promises, and the sound rules are true in it. Without this, it could not judge any claims. */
 class SafetyTest {
+    @Sampled
     @Test
     void protocolIsSafeAndSoundRulesAreTrue() {
-        for (long seed = 1; seed <= Sweep.of(1000); seed++) {
+        for (long seed = Sweep.seed(1); seed < Sweep.seed(1) + Sweep.of(1000); seed++) {
             Simulation history = new Simulation(seed, false);
             history.run();
             if (!history.strained() && !history.cluster.truth.isApart() && !history.cluster.truth.isMisread()

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import kraftaudit.replay.ProofKind;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,9 +31,10 @@ class SliceTest {
             "broker epochs given a second time, by another leader");
     private static final String RARE = "requests to a replaced leader under a number of its successor";
 
+    @Sampled
     @Test
     void noClaimIsFalseAndMostOfWhatCanBeProvenIs() {
-        Figures figures = Campaign.run(1, Sweep.of(HISTORIES));
+        Figures figures = Campaign.run(Sweep.seed(1), Sweep.of(HISTORIES));
         assertEquals(List.of(), figures.faults(), () -> Campaign.account(figures.firstFaultySeed()));
         for (ProofKind kind : ProofKind.values()) {
             assertTrue(kind == ProofKind.OPERATOR || figures.count("claims " + kind) > Sweep.of(100),
@@ -40,14 +43,14 @@ class SliceTest {
         for (String what : HAPPENS) {
             assertTrue(figures.happened(what) > 0, () -> what + " never: " + figures.text());
         }
-        if (Sweep.takesAll()) {
+        if (Sweep.isThorough()) {
             assertTrue(figures.happened(RARE) > 0, () -> RARE + " never: " + figures.text());
             assertTrue(figures.count("gaps with a change of leader inside one branch") > 0, figures::text);
+            assertTrue(figures.reached("all stopped") >= 99.9 && figures.reached("last leader") >= 99, figures::text);
         }
         assertTrue(figures.count("parts compared with all copies") > Sweep.of(1000), figures::text);
         assertTrue(figures.count("records LOST") > Sweep.of(100) && figures.count("proven voter sets") > Sweep.of(100),
             figures::text);
-        assertTrue(figures.reached("all stopped") >= 99.9 && figures.reached("last leader") >= 99, figures::text);
     }
 
     /**
@@ -89,6 +92,7 @@ class SliceTest {
     }
 
     /** A further copy refutes what the proof of the others assumes. */
+    @Slow
     @ParameterizedTest
     @CsvSource({"910012238, another copy has a voter change of several steps",
         "910127217, its checkpoint has older voters than the log of another copy"})
@@ -102,6 +106,7 @@ class SliceTest {
      * Canaries: the campaign must catch unsound rules, which shows that it can fail. NEXT_ELECTION_ONLY needs three rival
      * branches among five stopped voters, which is too rare for this slice; {@link PermanenceTest} gives the judge such logs.
      */
+    @Slow
     @ParameterizedTest
     @EnumSource(names = "NEXT_ELECTION_ONLY", mode = EnumSource.Mode.EXCLUDE)
     void unsoundInferenceIsCaught(Unsound inference) {

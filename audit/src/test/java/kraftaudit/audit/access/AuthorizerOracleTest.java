@@ -30,6 +30,7 @@ import kraftaudit.replay.access.Operation;
 import kraftaudit.replay.access.Resource;
 import kraftaudit.replay.access.ResourceType;
 import kraftaudit.replay.access.Ruling;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Sweep;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
@@ -69,7 +70,7 @@ class AuthorizerOracleTest {
     private static final Map<Operation, AclOperation> ASKED_OF_CLUSTER = Map.of(Operation.CREATE, AclOperation.CREATE,
         Operation.DELETE, AclOperation.DELETE, Operation.READ, AclOperation.CLUSTER_ACTION);
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(Sweep.seed(1));
     private final Map<Ruling.Reason, Integer> reasons = new EnumMap<>(Ruling.Reason.class);
 
     private record Client(KafkaPrincipal principal, InetAddress clientAddress, String listenerName, String clientId,
@@ -80,6 +81,7 @@ class AuthorizerOracleTest {
     private record Asked(long highWatermark, AccessRequest request, String kafka) {
     }
 
+    @Sampled
     @Test
     void agreesWithKafka(@TempDir Path folder) throws Exception {
         for (int i = 0; i < LOGS; i++) {

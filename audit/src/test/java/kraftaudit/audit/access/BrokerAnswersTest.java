@@ -21,10 +21,12 @@ import kraftaudit.replay.access.Operation;
 import kraftaudit.replay.access.Resource;
 import kraftaudit.replay.access.ResourceType;
 import kraftaudit.replay.access.Ruling;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What real brokers answered to real requests, as {@code samples/harness/access-campaign} recorded it. */
+@Slow
 class BrokerAnswersTest {
     private static final Path RECORDED = Path.of("src/test/resources/kraftaudit/audit/access/broker-answers.tar.xz");
 

@@ -22,6 +22,7 @@ import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,7 @@ class DescribeTest {
     // ---- the live quorums ----
 
     /** High watermarks and voters that the live quorum gave at the time. */
+    @Slow
     @ParameterizedTest
     @CsvSource({"16, 1, 1", "39, 1, 1 2", "43, 1, 1 2 3", "76, 1, 1 2 3", "88, 2, 1 2 3", "103, 2, 1 2", "112, 2, 1 2",
         "117, 2, 1 2"})

@@ -31,6 +31,7 @@ import kraftaudit.replay.state.Partitions;
 import kraftaudit.replay.state.StateFold;
 import kraftaudit.replay.state.Value;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +112,7 @@ class GapsTest {
     }
 
     /** Node 1 has no checkpoint after a gap, node 2 has one every minute. */
+    @Slow
     @ParameterizedTest
     @CsvSource({"node1, 171, 171", "node1, 50, 90", "node1, 150, 299", "node1, 160, 330", "node1, 395, 440", "node2, 171, 171",
         "node2, 20, 100", "node2, 150, 299", "node2, 160, 200", "node2, 395, 440", "node2, 0, 478"})

@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node 2's ledger-0 has offsets 0 to 55 and 64 to 79. The other replicas have 0 to 77. Kafka could elect any of them. */
+@Slow
 class AcceptLossTest {
     private static final String COPIES = "src/test/crashes/gap-before-last-segment.tar.xz";
     private static final String CUT = "cut ledger-0 56";

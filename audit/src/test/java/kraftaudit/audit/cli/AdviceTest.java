@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class AdviceTest {
             .filter(line -> line.startsWith("kraft-audit ")).distinct().toList();
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"lost-voter-change", "night-of-trouble", "split-quorum", "wrong-checkpoint", "recovered",
         "made/other-in-meta-properties", "made/missing-in-checkpoint", "finds/last-segment-missing",
@@ -54,6 +56,7 @@ class AdviceTest {
         }
     }
 
+    @Slow
     @Test
     void pathsAreQuoted() throws Exception {
         Path capture = folder.resolve("it's $HOME; `x` & more");
@@ -72,6 +75,7 @@ class AdviceTest {
     }
 
     /** "What happened at 02:13?" The voter change was written at 20:06:59.341, on a branch that was lost. */
+    @Slow
     @ParameterizedTest
     @CsvSource(quoteCharacter = '`', value = {"timeline, `" + LOST_CHANGE + "`",
         "audit, The change that added controller 4 as a voter was lost",

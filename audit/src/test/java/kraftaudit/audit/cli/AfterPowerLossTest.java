@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.reader.folder.SegmentHeaders;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ class AfterPowerLossTest {
     }
 
     /** Broker 2 has the longest orders-3. Kafka would not look at the torn segment, and would let it lead. */
+    @Slow
     @Test
     void aTornSegmentBelowTheRecoveryPointIsAGap() throws IOException {
         Path first = capture.resolve("node2/data/orders-3/" + FIRST_SEGMENT);
@@ -56,6 +58,7 @@ class AfterPowerLossTest {
     }
 
     /** Broker 2's checkpoint has the high watermark 602 for it. */
+    @Slow
     @Test
     void aPartitionWithoutAnyFolderIsLost(@TempDir Path elsewhere) throws IOException {
         for (String node : List.of("node2", "node3")) {
@@ -88,6 +91,7 @@ class AfterPowerLossTest {
         }
     }
 
+    @Slow
     @Test
     void damageOnMostVotersLeadsToTheRecovery() throws IOException {
         for (String node : List.of("node2", "node3")) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,7 @@ class AgedRestoreTest {
             .map(folder -> CollectedBesideDisksTest.history("restore-with-short-retention/" + folder))).toArray(String[]::new));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"backup replaced", "restored collected", "replaced collected/e4",
         "before rejoined/node1 rejoined/node3 rejoined/node9"})

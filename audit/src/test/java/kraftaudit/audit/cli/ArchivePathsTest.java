@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.files.ArchiveWriter;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,7 @@ class ArchivePathsTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"copies.zip, audit", "copies.tar, audit --format csv", "copies.tgz, audit --format json",
         "copies.tar.gz, compare",

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ class CaseReportTest {
     }
 
     /** The plan of a repair reads the copies, so the archive must still be unpacked when the summary is made. */
+    @Slow
     @Test
     void anArchiveThatNeedsARepairGetsItsFolder() {
         String archive = "../samples/emergencies/power-loss.tar.xz";
@@ -61,6 +63,7 @@ class CaseReportTest {
         assertEquals(ExitCode.FINDINGS, each.code(), each.out());
     }
 
+    @Slow
     @Test
     void pageOneStandsAlone() throws IOException {
         String[] options = {"--case", "Case 42", "--examiner", "Platform team", "--date", "2026-12-31"};
@@ -81,6 +84,7 @@ class CaseReportTest {
         assertEquals(2, Ran.run("audit", "--date", "yesterday", "-o", folder.resolve("no").toString(), "x").code());
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"cluster-id-at-upgrade | Cluster id check Passes at high watermarks 26 to 122",
         "cluster-id-other-numbers | record type 29 (expected 30) and feature level 31", "made/never | Undecided",
@@ -118,6 +122,7 @@ class CaseReportTest {
         }
     }
 
+    @Slow
     @Test
     void everyColumnOfEveryTableIsExplained() throws IOException {
         written = folder.resolve("case");
@@ -143,6 +148,7 @@ class CaseReportTest {
         assertFalse(pageOne.contains("This is proven") || pageOne.contains("No access rule was added"), pageOne);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"reconfiguration, true", "migration-5-finalised, false"})
     void aPeriodBeforeANewClusterSaysSo(String capture, boolean isNew) throws IOException {
@@ -151,6 +157,7 @@ class CaseReportTest {
     }
 
     /** The cluster may have been wiped, or had a life in ZooKeeper. Its log shows nothing of either. */
+    @Slow
     @ParameterizedTest
     @CsvSource({"reconfiguration", "migration-5-finalised"})
     void theTimeBeforeTheFirstRecordIsNotCovered(String capture) throws IOException {
@@ -162,6 +169,7 @@ class CaseReportTest {
         assertTrue(Files.readString(written.resolve("report.txt")).contains("NOT covered"));
     }
 
+    @Slow
     @Test
     void everyTableHasALinkAndEveryLinkAFile() throws IOException {
         String html = html("night-of-trouble", "--with-access", "--with-changes", "--with-state");

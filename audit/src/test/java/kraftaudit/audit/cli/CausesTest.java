@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +101,7 @@ class CausesTest {
             .filter(row -> row.get("brokers").equals("11")).map(row -> row.get("planned")).toList());
     }
 
+    @Slow
     @Test
     void auditAndIncidentsGiveOneAnswer() throws Exception {
         for (String command : List.of("audit", "incidents")) {
@@ -126,6 +128,7 @@ class CausesTest {
     }
 
     /** All three nodes lost power, but the files of node 2 do not show it. */
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         full-disk  | DOWN DISK_FULL [1]

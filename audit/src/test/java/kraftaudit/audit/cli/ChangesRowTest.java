@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class ChangesRowTest {
         assertEquals(0, ran.code());
     }
 
+    @Slow
     @Test
     void everyOutputHasTheTopicThatCameBack() throws Exception {
         String note = "The topic legacy was deleted and created again with a new id";

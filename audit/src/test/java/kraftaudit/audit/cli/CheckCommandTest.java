@@ -22,6 +22,7 @@ import kraftaudit.production.Quarter;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,7 @@ class CheckCommandTest {
             List.of(row.get("result"), row.get("verdict"), ran.code()), ran.out());
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         one-history         | PASS           | reconfiguration                  | ''
@@ -98,6 +100,7 @@ class CheckCommandTest {
     }
 
     /** Adding controller 4 was lost at 09:44:10, and committed at 09:44:23. Controller 3 was removed at 09:44:25. */
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         PASS       | 1,2,4
@@ -158,6 +161,7 @@ class CheckCommandTest {
         assertEquals("FAIL", check(folder, "--each --format json").json().get("verdict").asText());
     }
 
+    @Slow
     @Test
     void anUnfinishedChangeOfAStaticListIsInProgress() throws Exception {
         assertResult("expected-voters", "INCOMPLETE", "src/test/members/clone-of-a-lost-static-voter.tar.xz",
@@ -208,6 +212,7 @@ class CheckCommandTest {
                 .map(row -> row.get("outcome") + " " + row.get("committed_voters")).toList());
     }
 
+    @Slow
     @Test
     void dailyArchivesGiveTheAnswerOfTheirFolders() throws Exception {
         Path days = folder.resolve("days");

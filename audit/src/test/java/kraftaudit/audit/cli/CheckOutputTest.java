@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ class CheckOutputTest {
         return Files.readString(report().resolve(name));
     }
 
+    @Slow
     @Test
     void itExitsByTheVerdictAndCanBeVerifiedWhileATableIsOpen() throws Exception {
         Ran ran = write("check");
@@ -50,6 +52,7 @@ class CheckOutputTest {
         assertEquals(1, Ran.run("verify", report().toString(), COPIES).code());
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"check", "audit"})
     void everyFileShowsAnAcceptedChangeWithItsReason(String command) throws Exception {

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -28,6 +29,7 @@ class CollectFailureTest {
             new PrintWriter(new StringWriter()), Terminal.NONE);
     }
 
+    @Slow
     @Test
     void aBackslashInThePathDoesNotKeepTheLogsFromBeingVerified() throws IOException {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();

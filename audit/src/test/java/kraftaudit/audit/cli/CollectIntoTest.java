@@ -21,6 +21,7 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.collect.Collector;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ class CollectIntoTest {
     @TempDir
     private Path folder;
 
+    @Slow
     @Test
     void everyCommandReadsARealCapture() throws Exception {
         String sample = Samples.folder("dynamic-4.1").toString();
@@ -99,6 +101,7 @@ class CollectIntoTest {
             Rules.check(capture).findings().stream().filter(found -> found.rule().id().startsWith("F")).toList());
     }
 
+    @Slow
     @Test
     void aFullDiskLeavesWholeBatchesAndTheNextRunContinues() throws Exception {
         collectAll(START, 1);
@@ -115,6 +118,7 @@ class CollectIntoTest {
         assertArrayEquals(longer.bytes(), firstSegment());
     }
 
+    @Slow
     @Test
     void aCollectorThatIsStoppedTakesTheLastLines(@TempDir Path logs) throws Exception {
         START.node(CLUSTER, 1, 1).write(data(1));

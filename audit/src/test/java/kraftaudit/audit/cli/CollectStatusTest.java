@@ -16,6 +16,7 @@ import java.util.Set;
 import kraftaudit.audit.Auditing;
 import kraftaudit.reader.collect.Collector;
 import kraftaudit.written.Checkpoints;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,7 @@ class CollectStatusTest {
         assertTrue(ran.out().contains("_up{folder=\"" + evidence() + "/a\\\"b\",node_id=\"\"} 0\n"), ran.out());
     }
 
+    @Slow
     @Test
     void anotherAccountKeepsTheRecordsAndNamesWhatItCannotRead() throws Exception {
         LOG.node(CLUSTER, 1, 1).checkpoint(20, 1, Checkpoints.fixed(1, 0, 0)).write(data(1));

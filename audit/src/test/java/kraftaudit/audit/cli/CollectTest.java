@@ -30,6 +30,7 @@ import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the script that {@code collect} prints, over copies of a sample. */
+@Slow
 class CollectTest {
     @TempDir
     Path folder;

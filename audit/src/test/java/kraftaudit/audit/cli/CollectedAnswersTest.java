@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import kraftaudit.written.RotatingLog;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,9 +42,10 @@ class CollectedAnswersTest {
 
     static LongStream seeds() {
         long first = Long.getLong("seed", 1);
-        return LongStream.range(first, first + Long.getLong("histories", Sweep.of(20)));
+        return LongStream.range(first, first + Long.getLong("histories", 20));
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("seeds")
     void theAnswersAreThoseOfKafkasOwnFiles(long seed) throws Exception {
@@ -101,7 +102,8 @@ class CollectedAnswersTest {
     }
 
     private static List<Map<String, String>> rows(Path input, String... question) throws Exception {
-        Ran ran = Ran.run(Stream.concat(Stream.of(question), Stream.of("--format", "csv", "" + input)).toArray(String[]::new));
+        Ran ran = Ran.onLoaded(Stream.concat(Stream.of(question), Stream.of("--format", "csv", "" + input))
+            .toArray(String[]::new));
         assertTrue(ran.code() <= 1, ran.err());
         List<Map<String, String>> rows = ran.csv().stream().map(row -> row.toMap()).toList();
         rows.forEach(row -> row.keySet().removeAll(ABOUT_FILES));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,7 @@ class CollectedBesideDisksTest {
         assertTrue(asked.err().contains("add --running"), asked.err());
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"1, __cluster_metadata-0", "2, __cluster_metadata-0", "1, ''", "2, ''"})
     void aCollectedFolderDoesNotStandInForALostLog(int nodes, String lost, @TempDir Path home) throws Exception {

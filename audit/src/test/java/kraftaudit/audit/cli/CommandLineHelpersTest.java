@@ -19,6 +19,7 @@ import kraftaudit.audit.casefile.Columns;
 import kraftaudit.audit.process.ProgressLine;
 import kraftaudit.audit.shell.Suggestions;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +155,7 @@ class CommandLineHelpersTest {
     }
 
     /** The help and the README name the columns that the table really has. */
+    @Slow
     @Test
     void columnsAreDocumented() throws Exception {
         String readme = Files.readString(Samples.all().resolveSibling("docs/formats.md"));

@@ -16,6 +16,7 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.junit.jupiter.api.Test;
@@ -187,6 +188,7 @@ class CommandLineToolTest {
     }
 
     /** On a terminal of 80 by 24, with a row left for the prompt. */
+    @Slow
     @Test
     void theShortHelpFitsOnOneScreen() {
         List<String> screens = new ArrayList<>(List.of(run("-h").out()));
@@ -271,6 +273,7 @@ class CommandLineToolTest {
     }
 
     /** Every line of every text fits 100 columns, and no line ends with a space. */
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"audit", "voters", "rules"})
     void textFits(String command) throws Exception {

@@ -21,6 +21,7 @@ import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,7 @@ class CompleteHistoryTest {
         return folder.resolve(name).toString();
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         diverged-copy-hides-changes/node2 | 230 | 02:40:08 ADD COMMITTED

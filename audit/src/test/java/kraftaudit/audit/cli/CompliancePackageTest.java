@@ -43,6 +43,7 @@ import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class CompliancePackageTest {
 
     // ---- what is in it ----
 
+    @Slow
     @Test
     void everyFileIsTheOutputOfItsCommand() throws Exception {
         SortedMap<String, byte[]> before = contents(SAMPLE);
@@ -154,6 +156,7 @@ class CompliancePackageTest {
     }
 
     /** The hash that is printed last is that of the manifest. */
+    @Slow
     @Test
     void stdoutHasTheVerdictAndTheHash() throws Exception {
         Ran ran = Ran.run("audit", "-o", folder.resolve("out").toString(), SAMPLE.toString());
@@ -165,6 +168,7 @@ class CompliancePackageTest {
             .asInt());
     }
 
+    @Slow
     @Test
     void anArchiveIsHashedItself() throws Exception {
         ArchiveWriter writer = new ArchiveWriter();
@@ -186,6 +190,7 @@ class CompliancePackageTest {
     // ---- it repeats ----
 
     /** Another folder, made in another order, in another locale and time zone: only the manifest differs. */
+    @Slow
     @Test
     void theSameBytesElsewhere() throws Exception {
         SortedMap<String, byte[]> here = written("here", SAMPLE);
@@ -259,6 +264,7 @@ class CompliancePackageTest {
             Ran.run("audit", "--overwrite", SAMPLE.toString()));
     }
 
+    @Slow
     @Test
     void overwriteReplacesOnlyItsOwnFiles() throws Exception {
         Path out = Files.createDirectories(folder.resolve("out"));
@@ -272,6 +278,7 @@ class CompliancePackageTest {
         assertArrayEquals(fresh.get("report.txt"), after.get("report.txt"));
     }
 
+    @Slow
     @Test
     void anEmptyFolderAndMissingParents() throws Exception {
         Files.createDirectories(folder.resolve("empty"));

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ class ConsistentScreenTest {
     @TempDir
     private Path folder;
 
+    @Slow
     @ParameterizedTest(name = "{0} without {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "members/roles-split | nothing | --running | 1 | AT RISK Node 0 has 3 replicas | Start node",

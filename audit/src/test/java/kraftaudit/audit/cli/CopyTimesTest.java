@@ -16,6 +16,7 @@ import kraftaudit.production.Production;
 import kraftaudit.production.Quarter;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Kind;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ class CopyTimesTest {
             .toArray(String[]::new)).out().replaceAll("\\s+", " ");
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"incidents --at", "incidents --since", "changes --at", "changes --outages --since", "timeline --at"})
     void aPeriodThatBeginsInAGapNamesIt(String question) {

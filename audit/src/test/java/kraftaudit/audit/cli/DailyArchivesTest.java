@@ -14,6 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class DailyArchivesTest {
         assertEquals(0, verified.code(), verified.out());
     }
 
+    @Slow
     @Test
     void aFullTemporaryFolderIsAnErrorAndNoVerdict() throws Exception {
         twoDays(false);

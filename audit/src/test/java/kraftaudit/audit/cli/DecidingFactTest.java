@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ class DecidingFactTest {
         return Captures.unpacked(Path.of("src/test/screens", name + ".tar.xz"));
     }
 
+    @Slow
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
         three-files-only | UNCERTAIN The metadata log is not among the copied files > kraft-audit collect | format

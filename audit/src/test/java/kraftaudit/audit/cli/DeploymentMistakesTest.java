@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,7 @@ class DeploymentMistakesTest {
         assertTrue(said.contains(words), said);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {"k1 | k1 | " + STARTS,
         "QUORUM://k3 | QUORUM://k2 | cannot bind QUORUM://k2:9093", "QUORUM://k3 | QUORUM://gone | cannot bind",

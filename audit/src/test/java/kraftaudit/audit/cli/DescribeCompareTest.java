@@ -12,6 +12,7 @@ import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.apache.commons.csv.CSVRecord;
@@ -267,6 +268,7 @@ class DescribeCompareTest {
             .count());
     }
 
+    @Slow
     @Test
     void textFitsAHundredColumns() {
         for (String sample : List.of("reconfiguration", "lost-voter-change", "snapshots", "static-3.9", "unclean-stop")) {

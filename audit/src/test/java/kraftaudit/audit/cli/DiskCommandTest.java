@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,7 @@ class DiskCommandTest {
     }
 
     /** Kafka 3.9.1 kept all 9,520 bytes of events-0 and emptied its twin, with a retention of ten seconds. */
+    @Slow
     @Test
     void aTimestampTenYearsAheadBlocksRetention() throws Exception {
         Path capture = Captures.folder("retention-stuck");
@@ -108,6 +110,7 @@ class DiskCommandTest {
         assertEquals("[\"H10\",\"D01\"]", answer.at("/diagnoses/0/rules").toString());
     }
 
+    @Slow
     @Test
     void aFullDiskInTheNotesIsRepairedByMovingFolders() throws Exception {
         Path node = node("retention-stuck");
@@ -127,6 +130,7 @@ class DiskCommandTest {
         assertEquals(new Shell(0, ""), Shell.run("sh", folder, Map.of(), "test -s old/*/" + STRAY + "/*.log"));
     }
 
+    @Slow
     @Test
     void ownersAreJudgedAsFarAsTheUserIsKnown() throws Exception {
         Path archive = collect(node("retention-stuck"));
@@ -139,6 +143,7 @@ class DiskCommandTest {
         assertTrue(partitions(archive).toString().contains("chown -R 1001 "));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"unformatted-log-dir, N01, 'node1/c is in log.dirs, but is empty and not formatted'",
         "lost-and-found, N04, node1/data/lost+found is not named like a partition"})
@@ -160,6 +165,7 @@ class DiskCommandTest {
     }
 
     /** Kafka 3.6.2, 3.9.1 and 4.4.0 exit with "No `meta.properties` found". */
+    @Slow
     @ParameterizedTest
     @CsvSource({"'@/a,@/b,@/gone'", "'@/a, @/gone/ ,@/b'", "'@/a,@/b,\\\n  @/gone'"})
     void collectNotesALogDirectoryThatIsMissing(String directories) throws Exception {
@@ -173,12 +179,14 @@ class DiskCommandTest {
         assertEquals("STARTS", nextStart(partitions(archive)));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"'/not/mounted/here/a,/not/mounted/here/b,/not/mounted/here/gone'", "'@/a,@/b\nlog.dir=@/gone'"})
     void aPathThatKafkaDoesNotUseHereIsNotMissing(String directories) throws Exception {
         assertEquals("STARTS", nextStart(partitions(collect(nodeWith(directories)))));
     }
 
+    @Slow
     @Test
     void lostAndFoundStopsABrokerThatNeverRan() throws Exception {
         Path node = node("lost-and-found");
@@ -186,6 +194,7 @@ class DiskCommandTest {
         assertEquals("REFUSES REFUSES", nextStart(partitions(node)) + " " + nextStart(partitions(collect(node))));
     }
 
+    @Slow
     @Test
     void collectShowsATimeIndexThatEndsInZeros() throws Exception {
         Path node = node("unformatted-log-dir");

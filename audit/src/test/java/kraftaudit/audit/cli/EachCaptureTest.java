@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.audit.files.ArchiveWriter;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,8 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code audit --each} over many captures: sound ones, broken ones, and ones that cannot be audited. */
+@Slow
 class EachCaptureTest {
-    private static final int SOUND = Sweep.of(240);
+    private static final int SOUND = 240;
     private static final String BORN = "lead 1 + kraft 1 + voters 1; begin + mv 25 + end; noop 3";
 
     @TempDir

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * 4 replaced controller 3. There was no fault.
  */
 class EarlierCopiesCasesTest {
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         restored | 5*                       | --since 14:54:00 --until 14:55:00 | FAIL       | Committed metadata was lost

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EasyOptionsTest {
     private static final String NIGHT = Samples.folder("night-of-trouble").toString();
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"incidents, kind", "changes, kind", "state, kind", "changes, name", "state, name", "access --since 0, host",
         "access --since 0, principal", "access --since 0, operation", "dump --limit 60, type", "dump --limit 60, epoch",
@@ -27,14 +29,14 @@ class EasyOptionsTest {
         List<String> args = Stream.concat(Stream.of(command.split(" ")), Stream.of("--format", "csv", capture)).toList();
         // One name of each kind of thing is enough.
         Map<String, String> values = new TreeMap<>();
-        for (CSVRecord row : Ran.run(args.toArray(String[]::new)).csv()) {
+        for (CSVRecord row : Ran.onLoaded(args.toArray(String[]::new)).csv()) {
             if (!row.get(column).isEmpty()) {
                 values.putIfAbsent(row.get(column.equals("name") ? "kind" : column), row.get(column));
             }
         }
         assertFalse(values.isEmpty());
         for (String value : values.values()) {
-            Ran ran = Ran.run(Stream.concat(args.stream(), Stream.of("--" + column + "=" + value)).toArray(String[]::new));
+            Ran ran = Ran.onLoaded(Stream.concat(args.stream(), Stream.of("--" + column + "=" + value)).toArray(String[]::new));
             assertEquals(0, ran.code(), ran.err());
             assertTrue(ran.csv().stream().anyMatch(row -> row.get(column).equals(value)), value);
         }

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,7 @@ class EmbeddedLogsTest {
         return Ran.run(command, folder.toString());
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"server.log", "mail.eml", "folded.txt", "url", "lines.log", "records.json", "secret.yaml",
         "packed.b64"})

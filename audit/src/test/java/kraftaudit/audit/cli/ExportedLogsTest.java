@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.logs.LogSystem;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class ExportedLogsTest {
         return logs(text, "--format", "csv").out().replaceAll(",server\\.log,[0-9]+,", ",").lines().sorted().toList();
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(LogSystem.class)
     void everyExportGivesTheAnswerOfThePlainFile(LogSystem system) throws IOException {
@@ -116,6 +118,7 @@ class ExportedLogsTest {
         return log.strip().replaceAll("\n(?!\\[20)", "#012").replace("\t", "#011");
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"table.md", "records.yaml", "list.yml", "rfc5424.log", "messages", "folded.txt"})
     void anExportIsReadWhateverItsName(String name) throws IOException {
@@ -127,6 +130,7 @@ class ExportedLogsTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"notes.md", "page.html", "data.py", "values.yaml", "output"})
     void severalLinesAnywhereInAFileEndTheAllClear(String name) throws IOException {
@@ -203,6 +207,7 @@ class ExportedLogsTest {
         assertTrue(said.contains("zookeeper.connect") && !said.contains("CANARY"), said);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "Error while executing topic command : Topic 'orders' does not exist as expected | is not in the metadata",

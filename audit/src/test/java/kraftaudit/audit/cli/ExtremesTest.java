@@ -24,6 +24,7 @@ import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.apache.commons.csv.CSVRecord;
@@ -59,6 +60,7 @@ class ExtremesTest {
             DataValues.metadataVersion(33))).write(folder.resolve("node1"));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(longs = {3_186_751_957L, 9_930_471_116L, 9_007_199_254_740_993L, 9_223_372_036_854_770_000L})
     void hugeOffsetsAreExact(long base) throws Exception {
@@ -95,6 +97,7 @@ class ExtremesTest {
 
     // ---- times ----
 
+    @Slow
     @ParameterizedTest
     @ValueSource(longs = {-1, Long.MAX_VALUE, 0, 253_402_300_800_000L})
     void invalidTimes(long time) throws Exception {
@@ -154,6 +157,7 @@ class ExtremesTest {
             ran.flat());
     }
 
+    @Slow
     @Test
     void evidenceIsOnlyRead() throws IOException {
         Path copy = NodeDirectory.read(Samples.folder("reconfiguration").resolve("node1")).write(folder.resolve("node1"));

@@ -5,6 +5,7 @@ import static kraftaudit.audit.cli.CausesTest.audit;
 import static kraftaudit.audit.cli.CausesTest.typedDiagnoses;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 
 /** No fault takes the time or the length of another. The file truth.md in each archive says what was done to the cluster. */
@@ -12,6 +13,7 @@ class FaultsInTurnTest {
     private static final String MANY = "src/test/causes/killed-in-shutdown.tar.xz";
     private static final String ALL_NODES = "src/test/causes/all-frozen-then-all-killed.tar.xz";
 
+    @Slow
     @Test
     void aKillDuringAShutdownIsNoRoutine() throws Exception {
         String incidents = Ran.run("incidents", MANY, "--details").flat();
@@ -21,6 +23,7 @@ class FaultsInTurnTest {
         assertFalse(incidents.contains("restart of broker 6"), incidents);
     }
 
+    @Slow
     @Test
     void aLengthGoesWithTheStartOfTheSameOutage() {
         assertHas(Ran.run("audit", MANY, "--details").flat(), "no working leader for 59 s, starting at 2026-12-29 00:56:56Z",
@@ -35,6 +38,7 @@ class FaultsInTurnTest {
         assertHas(Ran.run("changes", MANY, "--outages").flat(), "(1 min 43 s): 6 partitions");
     }
 
+    @Slow
     @Test
     void votersThatStoodStillExplainWhyThereWasNoLeader() throws Exception {
         assertHas(typedDiagnoses(audit(ALL_NODES)).toString(), "OVER FROZEN [1,2,3]");

@@ -3,6 +3,7 @@ package kraftaudit.audit.cli;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,7 @@ class FilesFirstTest {
         return "src/test/causes/" + name + ".tar.xz";
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         one-old-volume              | Controller 0 refuses to start                 | Node 1 has an unresolved problem

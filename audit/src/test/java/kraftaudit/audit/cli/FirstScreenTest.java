@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
@@ -32,6 +33,7 @@ class FirstScreenTest {
         [%4$s] INFO [KafkaRaftServer nodeId=%1$s] Kafka Server started (kafka.server.KafkaRaftServer)
         """;
 
+    @Slow
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
         unclean-2-elected | audit | Do not start broker 13 > Save the messages > Start broker 13 | start it.

@@ -21,6 +21,7 @@ import kraftaudit.audit.repair.Planned;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script for a real power loss, after which the metadata logs of the controllers were unequal. */
 @DisabledOnOs(OS.WINDOWS)
+@Slow
 class FixScriptTest {
     private static final String REPAIR = "4";
     private static final String VERDICT = "verify-5 < verified.txt";

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,7 @@ class GoldenTest {
     }
 
     /** A file that differs in one character, and a file too many, must not pass. */
+    @Slow
     @Test
     void canary() throws IOException {
         SortedMap<String, String> outputs = outputs("made/never", Samples.folder("made/never"));
@@ -99,6 +101,7 @@ class GoldenTest {
         assertSame(outputs, outputs);
     }
 
+    @Slow
     @Test
     void theSameBytesInAnotherFolderLocaleAndTimeZone(@TempDir Path elsewhere) throws IOException {
         Path folder = Samples.folder("lost-voter-change");

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ final class HarmlessOutputTest {
     }
 
     /** The values were set on a real broker, whose kafka-configs hides all of them. */
+    @Slow
     @Test
     void noOutputHasAPlantedSecret() throws Exception {
         says(run("dump --show-secrets", "settings-and-acls"), "CANARY2", "CANARY7");

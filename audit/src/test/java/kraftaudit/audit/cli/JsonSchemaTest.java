@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -73,14 +74,15 @@ class JsonSchemaTest {
     }
 
     /** The lines of {@code dump} have a test of their own, and {@code recover} needs voters that fit the sample. */
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void samplesFit(String sample) throws Exception {
         String path = Samples.folder(sample).toString();
         for (List<String> question : Questions.all()) {
             String command = question.get(0);
             if (question.contains("json") && !Set.of("dump", "recover").contains(command)) {
-                assertFits(command, Ran.run(command, "--format", "json", path).out());
+                assertFits(command, Ran.onLoaded(command, "--format", "json", path).out());
             }
         }
         assertFits("voters", Ran.run("voters", "--at", "5", "--format", "json", path).out());

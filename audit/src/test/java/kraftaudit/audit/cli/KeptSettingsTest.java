@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import kraftaudit.audit.settings.KeptForm;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ class KeptSettingsTest {
             .map(line -> line.replaceFirst("start with [^:]*:", "start:")).toList();
     }
 
+    @Slow
     @Test
     void everyFormGivesTheAnswerOfThePlainFiles() throws IOException {
         Random random = new Random(1);
@@ -200,6 +202,7 @@ class KeptSettingsTest {
         assertTrue(said.substring(said.indexOf("Not examined")).contains(words), said);
     }
 
+    @Slow
     @Test
     void aliasesCannotFillTheMemory() throws IOException {
         StringBuilder text = new StringBuilder("KAFKA_NODE_ID: &a0 [x, x]\n");

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.cli.LaneJudge.Bar;
 import kraftaudit.audit.cli.LaneJudge.Life;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ class LaneJudgeTest {
     }
 
     /** The truth.md of each archive says what was done to the node. */
+    @Slow
     @ParameterizedTest
     @CsvSource({"members/three-of-five-killed, 4, unreachable (voter)", "members/three-of-five-killed, 1, voter",
         "causes/candidate-cut-off, 1, unreachable (voter)", "causes/killed-and-frozen, 1, frozen (voter)",
@@ -52,6 +54,7 @@ class LaneJudgeTest {
             .filter(bar -> bar.node() == node).max(Comparator.comparingLong(Bar::from)).orElseThrow().state());
     }
 
+    @Slow
     @Test
     void theVotersThatMissedAChangeAreNamed(@TempDir Path folder) throws Exception {
         Captures.unpack(Path.of("src/test/resources/timeline/frozen-voters.tar.xz"), folder);

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +42,7 @@ class LiveQuestionsTest {
         return ran.csv();
     }
 
+    @Slow
     @Test
     void whichPartitionsHadNoLeader() throws Exception {
         TreeSet<String> atAnyMoment = new TreeSet<>();
@@ -66,6 +68,7 @@ class LiveQuestionsTest {
     }
 
     /** ACLs of the topic, and of prefixes of its name. */
+    @Slow
     @Test
     void whoCouldReadATopic() throws Exception {
         for (int moment = 1; moment <= 6; moment++) {

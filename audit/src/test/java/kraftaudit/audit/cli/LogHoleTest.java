@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -41,6 +42,7 @@ class LogHoleTest {
     }
 
     /** The segment has seven full pages and a part of the eighth. */
+    @Slow
     @ParameterizedTest
     @CsvSource({"1,1,true", "2,3,true", "5,1,true", "6,1,true", "6,2,false", "7,1,false"})
     void theLogEndsWhereKafkaCutsIt(int page, int pages, boolean goesOn) throws IOException {
@@ -56,6 +58,7 @@ class LogHoleTest {
     }
 
     /** Zeros can begin at any byte of a header. Some make it look like that of an old message, or like a sound one. */
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 4, 8, 11, 12, 16, 17, 24, 40, 60, 70})
     void zerosThatBeginWithinOneOfTheLastHeaders(int within) throws IOException {
@@ -69,6 +72,7 @@ class LogHoleTest {
         assertCutAt(endAfterRecovery(bytes), true);
     }
 
+    @Slow
     @Test
     void zerosThatLeaveEveryHeaderAsItIs() throws IOException {
         byte[] bytes = Files.readAllBytes(segment);
@@ -97,6 +101,7 @@ class LogHoleTest {
         assertTrue(Files.readString(folder.resolve("fix.sh")).contains("save orders-3 596 "));
     }
 
+    @Slow
     @Test
     void aHoleInAnEarlierCaptureGetsNoAllClearAfterTheStart(@TempDir Path before) throws IOException {
         Captures.unpack(Path.of("src/test/packed/power-loss-before.tar.xz"), before);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.compression.Decompressed;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,6 +115,7 @@ class LoggedTroubleTest {
         assertTrue(text.contains("each time with the same error"), text);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "voters-changed | ACT NOW | a change of controller.quorum.voters is not finished | H14 N02",
@@ -137,6 +139,7 @@ class LoggedTroubleTest {
         assertFalse(text.matches(".*(CANARY|wipe out|(end of|Look in) server\\.log|kafkaServer\\.out).*"), ran.out());
     }
 
+    @Slow
     @Test
     void anIncidentHasItsCauseEverywhere() throws Exception {
         String capture = reproduced("directory-gone");

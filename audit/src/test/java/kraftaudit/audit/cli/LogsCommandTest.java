@@ -29,6 +29,7 @@ import kraftaudit.audit.compression.Decompressed;
 import kraftaudit.audit.logs.Wrapper;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,7 @@ class LogsCommandTest {
         return columns(rows(path), "cluster_id", "node", "timestamp", "last_timestamp", "count", "kind", "summary", "zone");
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"3.6.2, logs", "3.9.1, logs", "4.4.0, logs", "3.6.2, strimzi.log.xz", "3.9.1, strimzi.log.xz",
         "4.4.0, strimzi.log.xz", "4.4.0, ecs.json.xz", "4.4.0, log4j.json.xz"})
@@ -96,6 +98,7 @@ class LogsCommandTest {
         assertEquals(Set.of("TextLogDrillCluster00g 1"), Set.copyOf(columns(starts, "cluster_id", "node")));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"3.6.2", "3.9.1", "4.4.0"})
     void everyWrapperGivesTheEventsOfThePlainFile(String release) throws Exception {
@@ -178,6 +181,7 @@ class LogsCommandTest {
         assertEquals(code, ran.code());
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"out-of-memory/node1/logs/kafka-request.log.xz", "drill-4.4.0/logs/server.log.xz"})
     void plantedSecretsAreNotShown(String file) throws IOException {
@@ -190,6 +194,7 @@ class LogsCommandTest {
         }
     }
 
+    @Slow
     @Test
     void filtersAndMoments() throws Exception {
         Path capture = LOGS.resolve("out-of-memory");

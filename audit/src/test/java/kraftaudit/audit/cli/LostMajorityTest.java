@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ class LostMajorityTest {
         return Ran.run(command, Captures.unpacked(Path.of("src/test", name + ".tar.xz")).toString()).flat();
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         audit     | causes/leader-and-voter-frozen | DOWN Controller 3 cannot find or elect a leader: controllers 1 and 2 do not

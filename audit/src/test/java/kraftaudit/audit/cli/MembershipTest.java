@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,7 @@ class MembershipTest {
     }
 
     /** Real Kafka elected nobody once two of three had moved. */
+    @Slow
     @Test
     void aMajorityOnNewPortsIsReported() throws IOException {
         move(1);
@@ -79,6 +81,7 @@ class MembershipTest {
         assertTrue(said("audit").contains("to other brokers, and so does broker"), said("audit"));
     }
 
+    @Slow
     @Test
     void aMinorityWithoutSuperUsersIsOnlyARisk() throws IOException {
         set(2, "super.users=User:admin");
@@ -105,6 +108,7 @@ class MembershipTest {
         assertTrue(said.startsWith("DOWN Node 2 refuses to start"), said);
     }
 
+    @Slow
     @Test
     void diskCountsForeignFilesAtAnyDepth() throws IOException {
         Path backup = Files.createDirectories(capture.resolve("node1/data/backup/monday"));

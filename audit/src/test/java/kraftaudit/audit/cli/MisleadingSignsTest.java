@@ -26,6 +26,7 @@ import kraftaudit.written.Captures;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVRecord;
 import org.apache.kafka.common.Uuid;
@@ -64,6 +65,7 @@ class MisleadingSignsTest {
         Captures.unpack(Path.of("src/test/resources/misread.tar.xz"), inputs);
     }
 
+    @Slow
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         new-disk | audit | Controller 1 was killed, and the quorum had no working leader for 13 s | froze

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.batch.BatchHeader;
 import kraftaudit.reader.collect.Collector;
 import kraftaudit.written.RotatingLog;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Removing collected evidence does not give a PASS. January to March are sealed, and April is still open. */
+@Slow
 class MissingEvidenceTest {
     @TempDir
     private Path folder;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +23,7 @@ class MixedCopiesTest {
     }
 
     /** The voters were 1, 2 and 3 at the end of each history. See its truth.md. */
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         restore-before-start/after           | restore-before-start      | before restored archived collected-before
@@ -32,7 +33,7 @@ class MixedCopiesTest {
         """)
     void noMixNamesOtherVotersOrStopsAHealthyNode(String later, String capture, String earlier) throws Exception {
         Random random = new Random(Long.getLong("seed", 1));
-        for (int mix = 0; mix < Sweep.of(20); mix++) {
+        for (int mix = 0; mix < 20; mix++) {
             List<Path> copies = new ArrayList<>(nodesIn(later));
             if (random.nextBoolean()) {
                 copies.remove(random.nextInt(copies.size()));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NaturalGuessesTest {
     private static final String SAMPLE = Samples.all().resolve("voter-changes.tar.xz").toString();
 
+    @Slow
     @Test
     void aDateAndItsTimeNeedNoQuotes() {
         Ran quoted = Ran.run("voters", "--at", "2026-12-30 09:44:24", SAMPLE);

@@ -10,6 +10,7 @@ import java.util.List;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Pipe;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ class NewUserTest {
         assertTrue(help.contains("--stopped every node was stopped") && !help.contains("--archive-max"), help);
     }
 
+    @Slow
     @Test
     void aTopicComesBeforeThePlanButNotBeforeTheWarning() {
         String said = Ran.run("partitions", "--topic", "orders", emergency("power-loss")).flat();
@@ -44,6 +46,7 @@ class NewUserTest {
     }
 
     /** It takes another process to have another working directory. */
+    @Slow
     @Test
     void aPlanDoesNotAdviseAFolderThatExists(@TempDir Path folder) throws Exception {
         Files.createDirectory(folder.resolve("fix"));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -62,6 +63,7 @@ class NightlyAuditTest {
         assertFalse(Ran.run("audit", "--strict", "--until=9", folder.toString()).err().contains("no copy holds offsets"));
     }
 
+    @Slow
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void theRecipeAlertsUnlessTheCapturesAreSoundAndFresh() throws Exception {

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,7 @@ class NodeFactsTest {
             .map(fact -> fact.get("nodes") + " " + fact.get("text").asText()).toList();
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         num.replica.fetchers=7                 | [2] num.replica.fetchers was 1, and is now 7
@@ -93,6 +95,7 @@ class NodeFactsTest {
         }
     }
 
+    @Slow
     @Test
     void noPlantedSecretAppears(@TempDir Path output) throws Exception {
         complain("Could not log in with password " + SECRET + " as '" + SECRET + "', token=" + SECRET);

@@ -27,6 +27,7 @@ import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.lives.LogScanner;
 import kraftaudit.replay.lives.NodeLogs;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -213,6 +214,7 @@ class NodeStatesTest {
             states(audit(Captures.folder("split-quorum").toString())));
     }
 
+    @Slow
     @Test
     void runningAnswersTheQuestionOfACrash() throws Exception {
         String capture = archive("crash-not-noticed");
@@ -224,6 +226,7 @@ class NodeStatesTest {
         assertEquals(2, Ran.run("audit", capture, "--running=1,2", "--stopped=2").code());
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"act-now,0", "lost,0", "down,1", "at-risk,1", "uncertain,1"})
     void failOnTakesUrgencies(String urgency, int code) {

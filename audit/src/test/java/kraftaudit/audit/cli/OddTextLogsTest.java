@@ -20,6 +20,7 @@ import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.written.Batches;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -244,6 +245,7 @@ class OddTextLogsTest {
         assertTrue(logs(log).flat().contains("server.log.1.gz could not be read after line"), logs(log).out());
     }
 
+    @Slow
     @Test
     void aFloodOfDifferentEntriesHidesNoLaterError() throws IOException {
         StringBuilder log = new StringBuilder(running("02:00:00", 1));

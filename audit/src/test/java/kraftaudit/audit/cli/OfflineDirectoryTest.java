@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.audit.repair.Planned;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -62,6 +63,7 @@ class OfflineDirectoryTest {
         assertFalse(audit("--stopped=1").toString().contains("two of its log directories"));
     }
 
+    @Slow
     @Test
     void theRepairLeavesOneFolderOfEachPartitionAndSavesWhatTheLeaderLacks() throws Exception {
         assertHas(audit(STOPPED).get("diagnoses").toString(), "orders-2 offsets 256 to 271");
@@ -76,6 +78,7 @@ class OfflineDirectoryTest {
         }
     }
 
+    @Slow
     @Test
     void theLockOfAnotherDirectoryShowsThatTheBrokerIsRunning() throws Exception {
         JsonNode plan = writePlan();

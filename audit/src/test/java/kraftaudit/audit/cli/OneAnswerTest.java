@@ -35,8 +35,9 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every view gives the library's answer, for every high watermark of every branch. The window has a test of its own. */
 class OneAnswerTest {
-    private static final int HISTORIES = Integer.getInteger("histories", Sweep.of(30));
+    private static final int HISTORIES = Integer.getInteger("histories", 30);
 
     /** What all views can say of one high watermark of one branch. */
     private record Said(String voters, String status, boolean reached) {
@@ -55,20 +56,22 @@ class OneAnswerTest {
     private record At(String branch, long highWatermark) {
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void ofSamples(String sample, @TempDir Path folder) throws Exception {
         String path = Samples.folder(sample).toString();
         assertViewsAgree(Path.of(path));
-        Ran.run("audit", "--output", folder.resolve("case").toString(), path);
+        Ran.onLoaded("audit", "--output", folder.resolve("case").toString(), path);
         List<String> rows = new ArrayList<>(Files.readAllLines(folder.resolve("case/quorum.csv")));
         if (Files.exists(folder.resolve("case/quorum-branches.csv"))) {
             Files.readAllLines(folder.resolve("case/quorum-branches.csv")).stream().skip(1).forEach(rows::add);
         }
-        assertEquals(Ran.run("voters", "--table", "--branches", "--format", "csv", path).lines(), rows);
-        assertEquals(Ran.run("voters", "--format", "csv", path).out(), Files.readString(folder.resolve("case/voters.csv")));
+        assertEquals(Ran.onLoaded("voters", "--table", "--branches", "--format", "csv", path).lines(), rows);
+        assertEquals(Ran.onLoaded("voters", "--format", "csv", path).out(), Files.readString(folder.resolve("case/voters.csv")));
     }
 
+    @Slow
     @Test
     void ofSimulatedHistories() {
         SimulatedCapture.eachWithResizing(Simulated.FIRST_SEED, HISTORIES, (capture, replayed) -> {
@@ -88,7 +91,7 @@ class OneAnswerTest {
             List<QuorumSpan> spans = audit.quorum(cluster);
             assertTablesAgree(path, spans);
             assertLibraryAgrees(audit, cluster, spans);
-            List<CSVRecord> listed = Ran.run("voters", "--format", "csv", path.toString()).csv();
+            List<CSVRecord> listed = Ran.onLoaded("voters", "--format", "csv", path.toString()).csv();
             Timeline timeline = Timeline.of(cluster, List.of());
             CaptureInput input = Pipe.load(List.of(path), Pipe.Settings.defaults());
             for (QuorumSpan span : spans) {
@@ -106,7 +109,7 @@ class OneAnswerTest {
         spans.forEach(span -> put(expected, joined(span.branch().copies().stream().sorted()), span.first(), span.last(),
             said(span)));
         Map<At, Said> csv = new HashMap<>();
-        for (CSVRecord row : Ran.run("voters", "--table", "--branches", "--format", "csv", path.toString()).csv()) {
+        for (CSVRecord row : Ran.onLoaded("voters", "--table", "--branches", "--format", "csv", path.toString()).csv()) {
             if (!row.get("result").equals("NOT_EXAMINED")) {
                 put(csv, row.get("branch"), number(row, "high_watermark_from"), number(row, "high_watermark_to"),
                     new Said(row.get("committed_voters"), row.get("status"), row.get("reached").equals("PROVEN")));
@@ -114,7 +117,7 @@ class OneAnswerTest {
         }
         assertEquals(expected, csv);
         Map<At, Said> json = new HashMap<>();
-        JsonNode document = Ran.run("voters", "--table", "--format", "json", path.toString()).json();
+        JsonNode document = Ran.onLoaded("voters", "--table", "--format", "json", path.toString()).json();
         Stream.of("rows", "otherBranches").flatMap(name -> document.get(name).valueStream())
             .filter(row -> !row.get("reached").isNull())
             .forEach(row -> put(json, texts(row.get("branch")), row.get("highWatermarkFrom").asLong(),

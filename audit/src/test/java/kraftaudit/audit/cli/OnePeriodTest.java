@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import kraftaudit.written.WrittenLog;
 import org.apache.commons.csv.CSVRecord;
@@ -67,6 +68,7 @@ class OnePeriodTest {
         return all.stream();
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("captures")
     void allCommandsAndFormatsAgree(Path given) throws Exception {
@@ -102,6 +104,7 @@ class OnePeriodTest {
                 Arguments.of(Captures.folder("crash-after-reassignment"), "--running"));
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("capturesWithStates")
     void theyAgreeOnWhatIsOverWhateverTheNodesDoNow(Path given, String state) throws Exception {
@@ -197,6 +200,7 @@ class OnePeriodTest {
         assertEquals(List.of("CHECK"), audit.get("plan").findValuesAsText("action"));
     }
 
+    @Slow
     @Test
     void aNodeHasOneCauseEverywhere() {
         capture = Samples.folder("emergencies").resolve("power-loss.tar.xz");
@@ -223,7 +227,7 @@ class OnePeriodTest {
     }
 
     private Ran run(String words, String... paths) {
-        return Ran.run(Stream.of(words.split(" "), paths, new String[] {capture.toString()}).flatMap(Stream::of)
+        return Ran.onLoaded(Stream.of(words.split(" "), paths, new String[] {capture.toString()}).flatMap(Stream::of)
             .toArray(String[]::new));
     }
 }

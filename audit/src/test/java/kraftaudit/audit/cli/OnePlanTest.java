@@ -39,7 +39,10 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -54,10 +57,11 @@ class OnePlanTest {
     private static final Set<String> CAN_GO_ON = Set.of("KILLED", "FROZEN", "CUT_OFF", "SLOW_NETWORK");
 
     static Stream<Arguments> captures() throws IOException {
-        return Stream.concat(Samples.names().stream(), Captures.names().stream())
+        return Sweep.share(Stream.concat(Samples.names().stream(), Captures.names().stream()))
             .flatMap(name -> Stream.of(Arguments.of(name, false), Arguments.of(name, true)));
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("captures")
     void theOutputsAgreeAndTheStepsDoNotContradictEachOther(String name, boolean stopped) throws Exception {
@@ -119,6 +123,7 @@ class OnePlanTest {
         return diagnoses.stream().map(Diagnosis::summary).toList();
     }
 
+    @Slow
     @Test
     void soItIsInSimulatedHistories() {
         Simulated.each(Simulated.FIRST_SEED, Math.max(1, Simulated.HISTORIES / 10), (truth, capture) -> {
@@ -199,6 +204,6 @@ class OnePlanTest {
         if (stopped) {
             arguments.add("--stopped");
         }
-        return Ran.run(arguments.toArray(String[]::new));
+        return Ran.onLoaded(arguments.toArray(String[]::new));
     }
 }

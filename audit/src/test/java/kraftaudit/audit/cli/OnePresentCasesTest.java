@@ -18,6 +18,7 @@ import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.apache.kafka.common.utils.Utils;
@@ -34,6 +35,7 @@ class OnePresentCasesTest {
             .filter(argument -> !argument.isEmpty()).toArray(String[]::new));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         restore-read-backwards            | --expect-voters 2,3,4 --since 19:53:40 | INCOMPLETE
@@ -64,6 +66,7 @@ class OnePresentCasesTest {
         assertFalse(said.contains("separately"), said);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"collected-restore-passes, RESTORED, 19:30:42", "restore-old-side-current, RESTORED, 19:46:32",
         "restore-only-in-check, RESTORED, 19:37:00", "reformat-missed-by-audit/evidence, WIPED, 19:38:05"})
@@ -165,6 +168,7 @@ class OnePresentCasesTest {
     }
 
     /** In each capture, a node went on with another log in the middle of its own. */
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         packed/reformatted-2-epoch-overtaken | the log began again at offset 0 WIPED | Stop the new controllers now

@@ -32,7 +32,9 @@ import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.screen.AuditedFixtures;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,11 +53,11 @@ class OneValueTest {
                 files.map(Path::toString).filter(name -> name.endsWith(".tar.xz")).sorted().forEach(captures::add);
             }
         }
-        return captures.stream();
+        return Sweep.share(captures.stream(), path -> Path.of(path).getFileName().toString());
     }
 
     private static JsonNode ask(String command, String capture) throws Exception {
-        Ran ran = Ran.run(command, "--format=json", capture);
+        Ran ran = Ran.onLoaded(command, "--format=json", capture);
         return ran.out().startsWith("{") ? ran.json() : MissingNode.getInstance();
     }
 
@@ -78,12 +80,13 @@ class OneValueTest {
         }
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("captures")
     void allOutputsAgree(String given, @TempDir Path work) throws Exception {
         String capture = given.endsWith(".tar.xz") ? Captures.unpacked(Path.of(given)).toString() : given;
         Path folder = work.resolve("case");
-        Ran audited = Ran.run("audit", "--output", folder.toString(), capture);
+        Ran audited = Ran.onLoaded("audit", "--output", folder.toString(), capture);
         if (!Files.exists(folder)) {
             assertHas(audited.out() + audited.err(), "text logs");
             return;
@@ -111,7 +114,7 @@ class OneValueTest {
         assertSameStates(diagnoses, logs);
         assertSameFailures(diagnoses, capture);
         if (!logs.isMissingNode()) {
-            assertSameDroppedOffsets(audit.get("diagnoses") + " " + incidents + Ran.run("partitions", capture).flat(), logs);
+            assertSameDroppedOffsets(audit.get("diagnoses") + " " + incidents + Ran.onLoaded("partitions", capture).flat(), logs);
         }
     }
 
@@ -219,7 +222,7 @@ class OneValueTest {
             .flatMap(one -> dated.matcher(one.get("summary").asText() + " " + one.get("cause").asText()).results())
             .map(found -> Objects.requireNonNullElse(found.group(1), found.group(2))).toList();
         if (!times.isEmpty()) {
-            String incidents = Ran.run("incidents", capture).flat();
+            String incidents = Ran.onLoaded("incidents", capture).flat();
             times.forEach(time -> assertHas(incidents, time));
         }
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.replay.WrittenCopies;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ class OutdatedCopiesTest {
     }
 
     /** A folder that begins with a slash is of another capture. */
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         restore-before-start | after/node1 after/node2 before/node3                                   | 1, 2, 3 | 2

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ class OverlappingFaultsTest {
         assertEquals(List.of("CHECK [1]", "CHECK [1]", "CHECK [3]", "START [3]"), steps(audit));
     }
 
+    @Slow
     @Test
     void logsAndIncidentsNameTheSameCauses() {
         assertHas(Ran.run("logs", input("killed-and-frozen")).flat(), "20:22:51Z, node 1 froze", "20:22:42Z, node 3 was killed");
@@ -56,6 +58,7 @@ class OverlappingFaultsTest {
     }
 
     /** The last record that the node fetched is from 20:25:32Z, a moment before it went away. */
+    @Slow
     @Test
     void aKillHasOneTimeInAllDiagnoses() {
         String capture = input("killed-and-full-disk");
@@ -74,6 +77,7 @@ class OverlappingFaultsTest {
         assertEquals(List.of("CHECK [1]", "CHANGE_SETTING [3]", "START [1,3]"), steps(audit).subList(0, 3));
     }
 
+    @Slow
     @Test
     void theRestartForAFailedDirectoryWaitsUntilTheOtherNodeIsStarted() throws Exception {
         assertHas(steps(audit(input("failed-start-and-failed-directory"))).toString(), "START [3], RESTART [2]");
@@ -102,6 +106,7 @@ class OverlappingFaultsTest {
         }
     }
 
+    @Slow
     @Test
     void everyCommandNamesWhatAnUncleanElectionDropped() {
         for (String command : List.of("audit", "incidents", "partitions")) {
@@ -109,6 +114,7 @@ class OverlappingFaultsTest {
         }
     }
 
+    @Slow
     @Test
     void aSeriesOfKillsIsNotOneLongOutage() throws Exception {
         assertHas(audit(input("kills-and-unclean-election")).at("/diagnoses/1/cause").asText(), "n5/logs/server.log:2234",
@@ -126,6 +132,7 @@ class OverlappingFaultsTest {
     }
 
     /** The faults are those of each truth.md. Repeats on one node are one diagnosis. */
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         faults-in-a-row-over | FROZEN [2]; KILLED [1]; KILLED [3]; SETTING [1]; SETTING [2]
@@ -137,6 +144,7 @@ class OverlappingFaultsTest {
             .filter(told -> !told.startsWith("UNCERTAIN")).map(told -> told.substring(told.indexOf(' ') + 1)).sorted().toList());
     }
 
+    @Slow
     @Test
     void nodesThatVanishTogetherShareThePowerLoss() throws Exception {
         List<String> told = typedDiagnoses(audit("src/test/repairs/repair-overtaken.tar.xz"));

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.files.ArchiveWriter;
 import kraftaudit.audit.files.Packer;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,10 +83,11 @@ class PackedFormsTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Sweep.of(20));
+        return LongStream.range(0, 20);
     }
 
     /** A property: no choice of formats, names, banners, folders and nesting changes the answer. */
+    @Slow
     @ParameterizedTest
     @MethodSource("seeds")
     void anyPackingGivesTheCleanAnswer(long seed) throws IOException {
@@ -101,6 +102,7 @@ class PackedFormsTest {
         assertClean();
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource
     void everyFormatIsReadAndItsDamageNamed(Packer packer) throws IOException {

@@ -20,6 +20,7 @@ import kraftaudit.reader.Hashes;
 import kraftaudit.written.Captures;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
@@ -45,6 +46,7 @@ class PageOneTest {
     private Path folder;
 
     /** Each user has one rule, which comes and goes. That of user 0 is a DENY. */
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
     void everyStatementAboutAccessFollowsFromTheTwoEndsOfThePeriod(int seed) throws Exception {

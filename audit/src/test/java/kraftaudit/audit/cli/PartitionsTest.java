@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.NodeFiles;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +98,7 @@ class PartitionsTest {
                     (one, other) -> one + " " + other, TreeMap::new)).toString());
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         unclean-2-elected | audit | Do not start broker 13: it would discard
@@ -200,6 +202,7 @@ class PartitionsTest {
             .exists());
     }
 
+    @Slow
     @Test
     void damagedFoldersNeverStopTheReading() throws IOException {
         Path capture = copy("unclean-2-elected");

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import kraftaudit.audit.Simulated;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ class PeriodEndCasesTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         dynamic | 3*,4*                 | 1,2,3,4 --until 237      | INCOMPLETE | Controller 1 may have been unable
@@ -91,6 +93,7 @@ class PeriodEndCasesTest {
      * Standalone, Kafka 4.4: controller 1 led a log of its own from 12:31:36, and was replaced by 12:32:19. All nodes were wiped
      * at 12:33:41. Alone, Kafka 3.9: at 12:36:21, controller 1 started with only itself in its list, beside a working quorum.
      */
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         standalone | 2*                       | --since 12:31:34 --until 12:31:50 | FAIL       | led a second metadata log
@@ -140,6 +143,7 @@ class PeriodEndCasesTest {
         assertVerdict("INCOMPLETE", "Add the server.log of controller 1", Ran.run("check", "--strict", folder.toString()));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void noSubsetOfTheTextLogsHidesALostChangeOrANewDisk(int seed) throws IOException {

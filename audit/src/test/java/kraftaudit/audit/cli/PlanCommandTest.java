@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import kraftaudit.audit.recover.PrintedPlan;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ class PlanCommandTest {
     @TempDir
     private Path folder;
 
+    @Slow
     @Test
     void onKubernetesTheStepsNamePods() {
         String said = Ran.run("plan", "--stopped", "src/test/crashes/on-kubernetes.tar.xz").flat();
@@ -27,6 +29,7 @@ class PlanCommandTest {
     }
 
     /** Two of the three controllers have lost their logs, so what the third lacks is unknown. */
+    @Slow
     @Test
     void aLostQuorumGetsItsRecoveryWithoutNamingTheVoters() throws IOException {
         String capture = Captures.folder("stale-survivor").toString();
@@ -43,6 +46,7 @@ class PlanCommandTest {
     }
 
     /** No replica had all of orders-1. The one that has led since lacks two messages in the middle. */
+    @Slow
     @Test
     void aGapInALeaderIsReportedAfterwards() {
         String said = Ran.run("audit", "--details", "src/test/crashes/led-with-a-gap.tar.xz").flat();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import kraftaudit.audit.quote.Shell;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -52,13 +52,14 @@ class PodsScriptTest {
         assertEquals(List.of(), calls().stream().filter(call -> call.matches("(scale|delete|annotate) .*")).toList());
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"bash,SET=StatefulSet/k,k-0..1", "sh,SET=StrimziPodSet/k OPERATOR=a/b,k-0"})
     void noCallFollowsOneThatFailed(String shell, String variables, String pods) throws Exception {
         Shell whole = stop(variables, shell, pods);
         assertEquals(0, whole.code(), whole.printed());
         List<String> all = calls();
-        for (int failing : IntStream.rangeClosed(1, all.size()).filter(Sweep::takes).toArray()) {
+        for (int failing : IntStream.rangeClosed(1, all.size()).toArray()) {
             assertNotEquals(0, stop(variables + " FAIL=" + failing, shell, pods).code(), all.get(failing - 1));
             assertEquals(all.subList(0, failing), calls());
         }
@@ -95,6 +96,7 @@ class PodsScriptTest {
         refuses("PODS='k-0 k-1'", "k-0", "Name these pods too");
     }
 
+    @Slow
     @Test
     void aPodThatWasNotCreatedGetsItsManifestFromTheStatefulSet() throws Exception {
         assertEquals(0, stop("", "sh", "k-2 k-0").code());

@@ -13,12 +13,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.simulation.SimulatedPast;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applies {@link PresentLaws} to captured and to simulated clusters. */
 class PresentLawsTest {
@@ -37,17 +39,21 @@ class PresentLawsTest {
         }
     }
 
+    static Stream<String> captures() throws IOException {
+        return Sweep.share(Captures.archives().filter(name -> name.matches("audit/src/test/(histories|verdicts|voters)/.*")));
+    }
+
+    @Sampled
     @ParameterizedTest
-    @ValueSource(strings = {"histories", "verdicts", "voters"})
-    void allViewsOfACaptureAgree(String home) throws Exception {
-        for (Path archive : inside(Path.of("src/test", home))) {
-            Views views = new Views(List.of(Captures.unpacked(archive)));
-            laws.viewsAgree(views);
-            laws.timeRunsForward(views);
-        }
+    @MethodSource("captures")
+    void allViewsOfACaptureAgree(String archive) throws Exception {
+        Views views = new Views(List.of(Captures.unpacked(Path.of("..", archive))));
+        laws.viewsAgree(views);
+        laws.timeRunsForward(views);
         assertLawsHold();
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"restore-old-side-current, day1, day2", "restore-read-backwards, before, after",
         "restore-checked-separately, before, after", "reformat-missed-by-audit, before, after",
@@ -63,6 +69,7 @@ class PresentLawsTest {
         assertLawsHold();
     }
 
+    @Slow
     @Test
     void collectedFoldersHideNoDanger() throws Exception {
         Path real = Path.of(CollectedBesideDisksTest.history("collected-hides-crash"));
@@ -85,11 +92,12 @@ class PresentLawsTest {
         assertTrue(endangered >= 3, endangered + " crashes");
     }
 
+    @Sampled
     @Test
     void noViewContradictsTheSimulatedPresent() throws Exception {
         Map<SimulatedPast.Event, Integer> histories = new EnumMap<>(SimulatedPast.Event.class);
         int undecided = 0;
-        long first = Long.getLong("seed", 1);
+        long first = Long.getLong("seed", Sweep.seed(1));
         long count = Long.getLong("histories", Sweep.of(120));
         for (long seed = first; seed < first + count; seed++) {
             Optional<SimulatedPast.Outcome> past = SimulatedPast.of(seed, folder.resolve("seed" + seed));
@@ -100,7 +108,7 @@ class PresentLawsTest {
         }
         System.out.println("Histories: " + histories + "; with undecided voters: " + undecided);
         assertLawsHold();
-        int kinds = Sweep.takesAll() ? SimulatedPast.Event.values().length : 3;
+        int kinds = Sweep.isThorough() ? SimulatedPast.Event.values().length : 3;
         // Someone who repeats a single seed gets a single history.
         assertTrue(histories.size() >= Math.min(kinds, count), histories::toString);
     }

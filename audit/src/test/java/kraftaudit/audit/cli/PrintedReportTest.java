@@ -21,6 +21,7 @@ import kraftaudit.production.Production;
 import kraftaudit.production.SharedLog;
 import kraftaudit.production.Week;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.metadata.AccessControlEntryRecord;
 import org.apache.kafka.common.resource.ResourceType;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Page one of the quarterly report of a production week, as Chromium or Chrome prints it. */
+@Slow
 class PrintedReportTest {
     private static final List<String> ADMINS = IntStream.range(0, 5).mapToObj(i -> "User:admin-" + i).toList();
     /** What limits its lines, with the text inside. */

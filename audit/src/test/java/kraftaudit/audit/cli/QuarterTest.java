@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import kraftaudit.production.Agenda;
 import kraftaudit.production.Production;
 import kraftaudit.production.Quarter;
+import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Ninety days of a small cluster that keeps only its newest checkpoint. Two nodes that roll their segments on different days are
  * copied, except on ten days.
  */
+@Slow
 class QuarterTest {
     private static final String SINCE = "2026-12-15T00:00:00.000Z";
     private static final String UNTIL = "2027-03-14T00:00:00.000Z";

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,7 @@ class QuorumMembersTest {
         return Arguments.of(capture, urgency, cause, changes);
     }
 
+    @Slow
     @ParameterizedTest(name = "{0}")
     @MethodSource("cures")
     void theFirstDiagnosisHasTheCauseAndThePlanTheCure(String capture, String urgency, String cause,
@@ -138,6 +140,7 @@ class QuorumMembersTest {
         assertEquals(1, ran.code());
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"replacement-finished --running", "static-shrunk --stopped=1",
         "static-roll-finished", "static-grown-on-3.6.2 --running", "static-rolled-in-rounds --stopped=1,2",
@@ -157,6 +160,7 @@ class QuorumMembersTest {
     }
 
     /** The text logs show that a SIGTERM ended five of its six former leaders' terms. */
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"audit --details", "audit --format=json", "incidents", "incidents --format=csv",
         "timeline --format=csv"})
@@ -205,6 +209,7 @@ class QuorumMembersTest {
         assertTrue(logged.contains("Do not give it a list of voters"), logged);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         stale-bootstrap --running --voters 1,2          | 0 | START1 RESTART7 remove4 SHUT_DOWN4 SHUT_DOWN7
@@ -277,6 +282,7 @@ class QuorumMembersTest {
         assertEquals(1, ran.code());
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         1,1                | listed twice

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
@@ -47,8 +48,9 @@ class QuorumTableTest {
         assertTrue(row.get("from").compareTo(time) <= 0 && time.compareTo(row.get("until")) <= 0, row::toString);
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void rowsHaveNoHoleAndAgreeWithRules(String sample) throws Exception {
         String folder = Samples.folder(sample).toString();
         List<CSVRecord> rows = table(sample);
@@ -108,8 +110,9 @@ class QuorumTableTest {
         assertFalse(plan.flat().contains("You do not need a recovery"), plan.out());
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void theTextFitsOnOneScreen(String sample) {
         Ran voters = Ran.run("voters", Samples.folder(sample).toString());
         assertTrue(voters.lines().size() <= 24, voters.out());
@@ -126,8 +129,9 @@ class QuorumTableTest {
         assertTrue(String.join(" ", voters.lines().subList(0, 2)).contains(answer), voters.out());
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void auditAndVotersAgreeAboutTheClusterIdCheck(String sample) {
         Pattern check = Pattern.compile("Cluster id check:? (passes|FAILS|not applicable|undecided)");
         List<List<String>> results = Stream.of("voters", "audit").map(command -> Ran.run(command,

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A recovery that ends too early leaves nothing that Kafka, or a person in a hurry, would take for a log directory. */
 @EnabledOnOs(OS.LINUX)
+@Slow
 final class RecoverInterruptedTest {
     /** Long enough to be caught in the middle: 120 MB for each voter. */
     private static final String LONG = "10000000";

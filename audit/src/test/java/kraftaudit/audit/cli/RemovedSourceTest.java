@@ -21,6 +21,7 @@ import kraftaudit.audit.screen.Screen;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.replay.cluster.Coverage.Extent;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,9 +35,10 @@ class RemovedSourceTest {
     private Path folder;
 
     static Stream<String> captures() throws IOException {
-        return Stream.concat(Samples.names().stream(), Captures.names().stream()).filter(Sweep::takes);
+        return Sweep.share(Stream.concat(Samples.names().stream(), Captures.names().stream()));
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("captures")
     void whatIsRemovedIsNamedAsNotExamined(String name) throws Exception {

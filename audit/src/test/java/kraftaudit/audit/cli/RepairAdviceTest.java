@@ -19,6 +19,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.repair.Planned;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -68,6 +69,7 @@ class RepairAdviceTest {
     }
 
     @DisabledOnOs(OS.WINDOWS)
+    @Slow
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPaddedIndexBelowTheRecoveryPointIsFound(boolean collected) throws Exception {
@@ -92,6 +94,7 @@ class RepairAdviceTest {
     }
 
     /** The brokers advertise 127.0.0.1, and were killed at 08:28:32. */
+    @Slow
     @ParameterizedTest
     @CsvSource({"127.0.0.1, 06:00, false", "127.0.0.1, 08:30, true", "rescue, 06:00, true"})
     void afterAKillThePlanAsksUnlessTheMachinesStayedUp(String host, String upSince, boolean asks) throws Exception {
@@ -108,11 +111,13 @@ class RepairAdviceTest {
         has(said, "Start nodes 1, 2 and 3");
     }
 
+    @Slow
     @Test
     void logsThatShowLostWritesLeaveNoQuestion() {
         assertFalse(plan(Path.of("src/test/crashes/broker-metadata-tails.tar.xz")).contains(QUESTION));
     }
 
+    @Slow
     @Test
     void aNodeThatKeepsTheOthersBlockedCanBeGivenUp() throws Exception {
         has(plan(Planned.unpack("no-way-back-from-block", folder)), "To continue without node 3");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * <p>Observer, dynamic: the restore at 15:32:56 undid the addition of controller 4, which nodes 4 and 5 still have.
  */
 class RestoreCasesTest {
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         gap      | 1*,3*                | ''                                | FAIL       | restored from a backup or wiped

@@ -30,6 +30,7 @@ import kraftaudit.replay.crash.RepairPlanner;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -76,6 +77,7 @@ class SecondDefectTest {
     }
 
     /** The brokers' metadata logs end up to 21 seconds before the controller's. A plain start lost 98 messages. */
+    @Slow
     @Test
     void brokersThatLostTheEndOfTheirMetadataLogsStillCrashedTogether() {
         has(plan(crash("broker-metadata-tails")), "If brokers 1, 2 and 3 are down, do not start them yet",
@@ -83,6 +85,7 @@ class SecondDefectTest {
     }
 
     /** Node 2's ledger-0 has 0-55 and 64-79, and node 3's ledger-2 has 0-47 and 62-79. Only node 1 has all of ledger-2. */
+    @Slow
     @Test
     void aReplicaWithAGapIsCutThereUnlessItEndsLastAndNobodyAcceptsTheLoss() throws Exception {
         assertEquals(List.of(2), repair(crash("gap-before-last-segment")).batch().elections().get("ledger-0").isr());
@@ -98,6 +101,7 @@ class SecondDefectTest {
     }
 
     /** Node 3's orders-0 lacks 172 and 173. No replica of events-0 has 158 to 173, but they lie behind a hole. */
+    @Slow
     @Test
     void twoHalfReplicasLoseNothingThatCanBeSaved() throws Exception {
         assertTrue(repair(crash("two-half-replicas")).rescues().stream().anyMatch(step -> step instanceof Step.Cut cut
@@ -107,6 +111,7 @@ class SecondDefectTest {
         assertFalse(said.contains("LOST"), said);
     }
 
+    @Slow
     @Test
     void kafka3LogsNoWarningButStillShowsALoss() {
         has(Ran.run("audit", "--details", crash("restarted-before-the-copy").toString()).flat(), "events-2 offsets 426 to 465");
@@ -183,6 +188,7 @@ class SecondDefectTest {
     }
 
     /** The topic profiles is compacted, so Kafka never deletes the first segment of one of its logs. */
+    @Slow
     @Test
     void aCompactedLogWithoutItsFirstSegmentIsFetchedAgainOnRequest() throws Exception {
         Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), folder);
@@ -194,6 +200,7 @@ class SecondDefectTest {
     }
 
     /** Node 3 has the longest profiles-1. Compaction can shorten a segment, but not in the middle of a batch. */
+    @Slow
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void onlyAGapThatCompactionDoesNotExplainLeavesAChoice(boolean torn) throws Exception {
@@ -215,6 +222,7 @@ class SecondDefectTest {
         assertEquals(torn, repair.choices().stream().anyMatch(choice -> choice.partition().equals("profiles-1")));
     }
 
+    @Slow
     @Test
     void aRecoveryPutsNoLogInPlaceWhileTheNodesAreHeld() throws IOException {
         Captures.unpack(crash("broker-metadata-tails"), folder.resolve("copies"));
@@ -224,6 +232,7 @@ class SecondDefectTest {
         assertFalse(said.contains("Put the new metadata log in place"), said);
     }
 
+    @Slow
     @Test
     void aRecoveryListsTheOffsetsThatItSaves() throws IOException {
         Ran.run("recover", "--voters", "1,2,3", "--accept-loss", "--output", folder.resolve("out").toString(),
@@ -236,6 +245,7 @@ class SecondDefectTest {
         has(script, awaited.toArray(String[]::new));
     }
 
+    @Slow
     @Test
     void theQuorumIsRecoveredIfMostMetadataLogsAreCutShort() throws IOException {
         Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), folder);
@@ -260,6 +270,7 @@ class SecondDefectTest {
         assertFalse(batch.elections().get("profiles-0").isr().contains(2), batch::toString);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"power-loss-before,node3,24870,1 and 2", "short-tail-before,node1,18937,2 and 3"})
     void theOtherVotersFormAQuorumWithoutADamagedOne(String capture, String node, int position, String others)
@@ -273,6 +284,7 @@ class SecondDefectTest {
             "Start nodes " + others);
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"gap-before-last-segment", "two-half-replicas"})
     @DisabledOnOs(OS.WINDOWS)
@@ -283,6 +295,7 @@ class SecondDefectTest {
     }
 
     /** Real Kafka took the log directory offline for such a file. A shell does not see zeros when it reads one. */
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {0, 4})
     @DisabledOnOs(OS.WINDOWS)
@@ -297,6 +310,7 @@ class SecondDefectTest {
         assertEquals(summaries(folder), summaries(archives));
     }
 
+    @Slow
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void theScriptAndTheProgramListFoldersAlike(@TempDir Path archives) throws Exception {
@@ -340,6 +354,7 @@ class SecondDefectTest {
             "Start broker 13");
     }
 
+    @Slow
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void verifiedArchivesShowTheLossOfAnUncleanElection(@TempDir Path archives) throws Exception {
@@ -361,6 +376,7 @@ class SecondDefectTest {
     }
 
     /** Kafka 3.9 logged that events-2 was truncated from 466 to 426. */
+    @Slow
     @Test
     void aLossThatOnlyTextLogsShowIsTroubleForItsPartition() {
         has(Ran.run("partitions", "--topic", "events-2", crash("restarted-before-the-copy").toString()).flat(), "1 with problems",

@@ -16,6 +16,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.replay.Status;
 import kraftaudit.written.Captures;
 import kraftaudit.written.NodeFiles;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,7 @@ class SeriesTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"2026-12-17/node#, 2026-12-18/node#, 2026-12-18", "n#/kraft-20261217/data, n#/kraft-20261218/data, 2026-12-18",
         "2026/12/17/n#, 2026/12/18/n#, 2026-12-18", "n#-20261217T0636Z, n#-20261217T0637Z, 2026-12-17T0637",

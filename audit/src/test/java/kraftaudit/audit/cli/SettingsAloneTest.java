@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopies;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +86,7 @@ class SettingsAloneTest {
         return files;
     }
 
+    @Slow
     @Test
     void lessOfAFaultyProjectIsNeverAllClear() throws IOException {
         for (int seed = 0; seed < 16; seed++) {
@@ -245,6 +247,7 @@ class SettingsAloneTest {
         assertEquals(List.of("all.yaml (a/x)", "all.yaml (b/x)"), document.findValuesAsText("source"));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"localhost, '', '', N01 IRREGULAR", "c, '', '', ''",
         "c, '', advertised.listeners=PLAINTEXT://c:9002, N01 IRREGULAR",

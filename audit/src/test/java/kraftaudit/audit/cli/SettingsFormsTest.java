@@ -14,6 +14,7 @@ import kraftaudit.KraftAudit;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,7 @@ class SettingsFormsTest {
     }
 
     /** KafkaConfig refuses each of these. */
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"node.id=11 # first | is not a number", "process.roles=Broker | only broker and",
         "inter.broker.listener.name=INTERNAL | no advertised listener has that name",
@@ -77,6 +79,7 @@ class SettingsFormsTest {
         assertTrue(said.contains("settings of broker 11") && !said.contains("refuses"), said);
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"KAFKA_NODE_ID=21", "export KAFKA_CFG_NODE_ID=\"21\"", "KAFKA_NODE_ID=21 # one for each",
         "{\"data\": {\"KAFKA_NODE_ID\": \"21\"}}",
@@ -126,6 +129,7 @@ class SettingsFormsTest {
             .flat().matches(".*No invalid value was found in \\S+ for Kafka 3\\.9\\..*"));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"User:CN=a,OU=b c;User:CN=d, O=e,1.2.840.113549.1.9.1=#16",
         "User\\:CN\\=a,\\\n  OU\\=b c;User:CN=d, O=e,1.2.840.113549.1.9.1=#16"})
@@ -141,6 +145,7 @@ class SettingsFormsTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"super.users=User:admin;\\\nssl.truststore.password=CANARY",
         "super.users=User:admin;\\\n  ssl.key.password : CAN\\\n  CANARY",
@@ -175,6 +180,7 @@ class SettingsFormsTest {
     }
 
     /** KafkaRaftServer refuses a log directory without meta.properties, whatever else it holds. */
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"README | @/capture/node11,@/other | '' | 0 | other had no meta.properties",
         "README | @/capture/node11,@/other | other | 1 | other had no meta.properties",

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Where a screen has several nodes, logs or events, it says which one each sentence is about. */
 class SeveralTroublesTest {
     /** The disk of node 1 was filled. After its restart, all three nodes were killed. */
+    @Slow
     @Test
     void twoCausesAreTwoDiagnoses() throws Exception {
         JsonNode audit = audit("src/test/causes/full-disk-then-all-killed.tar.xz");
@@ -31,6 +33,7 @@ class SeveralTroublesTest {
             "On node 1: Separately, find out why Kafka froze");
     }
 
+    @Slow
     @Test
     void anEmergencyPutsOffTheSearchForEarlierKills() throws Exception {
         String plan = audit("src/test/crashes/restarted-before-the-copy.tar.xz").get("plan").toString();

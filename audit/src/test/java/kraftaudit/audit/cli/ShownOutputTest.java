@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -75,6 +76,7 @@ class ShownOutputTest {
     }
 
     /** Runs the recipe's calls of fix.sh as they are printed. */
+    @Slow
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void theRepairInTheRecipeLetsNoShortReplicaLead(@TempDir Path folder) throws Exception {

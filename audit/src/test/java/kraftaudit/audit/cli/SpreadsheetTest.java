@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ class SpreadsheetTest {
         return Ran.run(Stream.concat(Stream.of(command.split(" ")), Stream.of("--format=csv", sample)).toArray(String[]::new));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"voters", "voters --table", "voters --changes"})
     void listsAreQuotedAndKeepTheirValues(String command) throws Exception {
@@ -41,6 +43,7 @@ class SpreadsheetTest {
         assertEquals(raw.csv().stream().map(CSVRecord::toMap).toList(), usual.csv().stream().map(CSVRecord::toMap).toList());
     }
 
+    @Slow
     @Test
     void noTableOfACaseFolderShifts(@TempDir Path folder) throws Exception {
         Ran.run("audit", "--output", folder.resolve("case").toString(), SAMPLE);

@@ -22,6 +22,7 @@ import kraftaudit.written.Batches;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.AbortTransactionRecord;
@@ -101,6 +102,7 @@ final class TextStaysTextTest {
             .map(record -> DataValues.of(record, 0)).toArray(byte[][]::new));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void inEveryOutput(int seed) throws Exception {

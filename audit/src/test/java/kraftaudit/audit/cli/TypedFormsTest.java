@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.typed.ArgumentFiles;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ class TypedFormsTest {
             .toArray(String[]::new));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         changes --since 1797498420000                   | changes --since 2026-12-17T09:07Z
@@ -55,6 +57,7 @@ class TypedFormsTest {
         assertEquals(expected.out(), run(form + " --format CSV").out());
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         changes --since 9000                | beyond the end of the log. It covers offsets 0 to 479, from 2026-12-17 09:06:02Z to
@@ -73,6 +76,7 @@ class TypedFormsTest {
         assertTrue(ran.err().contains(message), ran.err());
     }
 
+    @Slow
     @Test
     void everyNameThatChangedIsKnown() throws Exception {
         Map<String, String> oneOfEachKind = new TreeMap<>();
@@ -88,6 +92,7 @@ class TypedFormsTest {
     }
 
     /** Covers every command, those that are added later too. */
+    @Slow
     @Test
     void allTextShowsTheZone() {
         int times = 0;

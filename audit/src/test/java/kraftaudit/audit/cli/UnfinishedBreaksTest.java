@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.replay.WrittenCopies;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class UnfinishedBreaksTest {
         assertTrue(ran.flat().contains(expected), ran.out());
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         audit --stopped | restored spare
@@ -75,6 +77,7 @@ class UnfinishedBreaksTest {
         assertTrue(run("check --at 78", RESTORE, "collected-after").err().contains("High watermark 78 occurred twice"));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"before during", "during collected"})
     void anEarlierCopyDoesNotChangeTheRepairOfAStandaloneController(String folders) throws Exception {
@@ -104,6 +107,7 @@ class UnfinishedBreaksTest {
         assertSays("Began 2027-01-02 06:47:36Z", run("incidents --details", "standalone-repaired", "repaired"));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         wipe-broker-halts   | after
@@ -137,6 +141,7 @@ class UnfinishedBreaksTest {
         assertTrue(steps.get(0).startsWith("HOLD") && steps.stream().noneMatch(one -> one.startsWith("START")), steps::toString);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"audit, after", "check, after", "audit, before after"})
     void theTopicsThatARestoreLostDoNotMakeItAWipe(String command, String folders) {
@@ -145,6 +150,7 @@ class UnfinishedBreaksTest {
         assertFalse(ran.flat().matches(".*(wiped|formatted again).*"), ran.out());
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"node8, wiped", "node8@wiped, before wiped", "node8, wiped collected", "node1@before/node1/data, before wiped"})
     void aRecoveryExpectsTheDisksAsTheWipeLeftThem(String source, String folders, @TempDir Path output) throws Exception {
@@ -178,6 +184,7 @@ class UnfinishedBreaksTest {
             .findFirst().orElseThrow();
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"wiped wipe-recovered/recovered", "before wiped collected wipe-recovered/recovered"})
     void theLogOfAWipeIsOverAfterTheRecovery(String folders) {
@@ -186,6 +193,7 @@ class UnfinishedBreaksTest {
         assertTrue(run("check --since 07:24:45", RECOVERED, folders).out().startsWith("PASS"));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"wipe-recovered/recovered", "before wiped collected wipe-recovered/recovered"})
     void aWipeIsStillAWipeAfterTheRecovery(String folders) throws Exception {
@@ -195,6 +203,7 @@ class UnfinishedBreaksTest {
     }
 
     /** Both brokers halted when they met the new quorum, each with another exception. That quorum had a leader. */
+    @Slow
     @Test
     void theHaltsAfterAWipeArePartOfIt() {
         Ran audit = run("audit", "wipe-recovered", "recovered");
@@ -238,6 +247,7 @@ class UnfinishedBreaksTest {
     }
 
     /** No election or snapshot falls into the undone time. The leader logged its high watermark when it was stopped. */
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"after", "before after"})
     void theChangesThatOnlyABrokerHasKeptWereCommitted(String folders) {
@@ -247,6 +257,7 @@ class UnfinishedBreaksTest {
         assertSays("LeaderId: 3 LeaderEpoch: 3", run("describe", QUIET, folders));
     }
 
+    @Slow
     @Test
     void aCaseFolderHasTheSameIncidentsAsTheCommand(@TempDir Path output) throws IOException {
         run("audit --output " + output.resolve("case"), RESTORE, "before after");

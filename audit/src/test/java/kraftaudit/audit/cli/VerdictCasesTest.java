@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ class VerdictCasesTest {
     }
 
     /** Only the leader's log names the epoch of a change. It was written at 07:34:55, and controller 3 took over at 07:35:24. */
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
     void aLostChangeIsOpenUntilTheNextElectionWhicheverLogIsMissing(int node) throws Exception {
@@ -56,6 +58,7 @@ class VerdictCasesTest {
         assertEquals("PASS", result("changes-completed", "--since 07:35:30 --until 07:35:40", folder));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         zeroed-segments-pass        | ''                            | files-intact      | INCOMPLETE | Replace node2
@@ -93,6 +96,7 @@ class VerdictCasesTest {
         assertSays(words, run("check " + options, capture(name)));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         aged-static                  | --strict --expect-voters 1,2,3 | The voters were 1, 2, 3.
@@ -124,6 +128,7 @@ class VerdictCasesTest {
         assertSays(words, ran);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         static-leader-list-ignored | voters                 | Committed voters: 1, 2, 3

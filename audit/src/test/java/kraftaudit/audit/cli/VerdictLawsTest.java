@@ -3,6 +3,7 @@ package kraftaudit.audit.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -15,6 +16,8 @@ import kraftaudit.audit.cli.VerdictLaws.Law;
 import kraftaudit.audit.cli.VerdictLaws.Trial;
 import kraftaudit.simulation.SimulatedCapture;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -33,23 +36,26 @@ class VerdictLawsTest {
     private final Map<Law, Integer> broken = new EnumMap<>(Law.class);
     private final List<String> violations = new ArrayList<>();
 
+    @Sampled
     @Test
     void theyHoldOnRealCaptures() {
         List<String> homes = IS_CAMPAIGN ? List.of("verdicts", "voters", "members", "packed") : List.of("verdicts", "voters");
-        homes.stream().flatMap(home -> Stream.of(Path.of("src/test", home).toFile().listFiles())).sorted()
-            .filter(archive -> Sweep.takes(archive.getName()))
+        Stream<File> archives = homes.stream().flatMap(home -> Stream.of(Path.of("src/test", home).toFile().listFiles()));
+        Sweep.share(archives.sorted(), File::getName)
             .forEach(archive -> judge(Captures.unpacked(archive.toPath()), archive.getName()));
         report();
     }
 
+    @Slow
     @Test
     void theyHoldOnSimulatedCaptures() {
-        SimulatedCapture.eachAged(Simulated.FIRST_SEED, Long.getLong("histories", Sweep.of(15)),
+        SimulatedCapture.eachAged(Simulated.FIRST_SEED, Long.getLong("histories", 15),
             capture -> judge(capture.folder(), capture.toString().split(" \\(")[0]));
         report();
     }
 
     /** In these histories, a change before a gap is undecided, and later voters are proven. */
+    @Slow
     @ParameterizedTest
     @ValueSource(longs = {12607, 12612})
     void theyHoldForASupersededChange(long seed) {
@@ -76,6 +82,6 @@ class VerdictLawsTest {
             tried.forEach((law, count) -> System.out.println(law + " broke in " + broken.get(law) + " of " + count));
         }
         assertEquals("", String.join("\n", violations));
-        assertTrue(tried.size() >= (Sweep.takesAll() ? Law.values().length : 4), tried::toString);
+        assertTrue(tried.size() >= (Sweep.isThorough() ? Law.values().length : 4), tried::toString);
     }
 }

@@ -20,11 +20,13 @@ import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A case folder and its evidence, after each kind of change. */
+@Slow
 class VerifyCommandTest {
     private static final String SEGMENT = "00000000000000000000.log";
     private static final String PARTITION = "node11/data/ledger-0/";

@@ -19,6 +19,7 @@ import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.replay.Status;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,7 @@ class VoterChangesTest {
         }
     }
 
+    @Slow
     @Test
     void aLostChangeStaysLostAfterItWasTruncated() throws Exception {
         Path capture = unpacked("lost-addition-healed");
@@ -80,6 +82,7 @@ class VoterChangesTest {
         assertFalse(text.contains("If you still want"), text);
     }
 
+    @Slow
     @Test
     void theCaseFolderHasTheSameList() throws Exception {
         Ran.run("audit", SAMPLE, "--output", folder.resolve("case").toString());
@@ -89,6 +92,7 @@ class VoterChangesTest {
         assertTrue(pageOne.matches("(?s).*aborted: .*LOST: .*added controller 4.*removed controller 3.*"), pageOne);
     }
 
+    @Slow
     @Test
     void rotatedFilesAndTheConsoleOutputGiveTheSameList() throws Exception {
         Path capture = unpacked("changes-after-retention");
@@ -173,6 +177,7 @@ class VoterChangesTest {
     }
 
     /** Five committed changes follow the two that were lost. */
+    @Slow
     @Test
     void pageOneKeepsTheLostChangesAndCountsWhatItLeavesOut() throws Exception {
         Ran.run("audit", unpacked("two-lost-changes").toString(), "--output", folder.resolve("case").toString());
@@ -190,6 +195,7 @@ class VoterChangesTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"voters", "voters --format csv", "voters --format json", "voters --table --format csv",
         "voters --table --format json", "voters --details", "describe", "describe --format csv", "describe --format json"})
@@ -262,6 +268,7 @@ class VoterChangesTest {
             .at("/answers/clusters/0/kip1262/state").asText());
     }
 
+    @Slow
     @Test
     void theClusterIdLineSaysWhetherTheNodesAgree() {
         assertTrue(Ran.run("voters", SAMPLE).flat().contains("all 4 nodes have the same id"));
@@ -284,6 +291,7 @@ class VoterChangesTest {
         assertTrue(Terms.usedIn(standing.word()).stream().anyMatch(term -> term.get(0).equalsIgnoreCase(standing.word())));
     }
 
+    @Slow
     @Test
     void oneNodeSaysWhatItCannotShow() throws Exception {
         String node = unpacked("two-lost-changes").resolve("node4").toString();

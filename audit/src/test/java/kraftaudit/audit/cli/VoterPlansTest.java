@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ class VoterPlansTest {
             "On broker 11: Check that the running process has controllers 1 and 4", "add-controller");
     }
 
+    @Slow
     @Test
     void aNewVoterGetsEveryListenerAndABrokerKeepsItsOwn() throws Exception {
         given("second-listener");
@@ -99,6 +101,7 @@ class VoterPlansTest {
             "On broker 11: Put this", "Start controllers 1 and 2 and broker 11", "Remove controller 2");
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         stopped-broker-lists-leaver | 2,3,4=kafka-4:23193     | On broker 11: Put this; and broker 11, in any order; Remove
@@ -137,6 +140,7 @@ class VoterPlansTest {
             "remove-controller");
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         static-at-low-level               | --voters=1,2,4=kafka-4:25004 | advertised.listeners=CONTROLLER://kafka-4:25004
@@ -156,6 +160,7 @@ class VoterPlansTest {
         assertInOrder(plan(options), words);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         scram-single-voter    | --voters=1,2=kafka-2:25012 | with SCRAM cannot elect a leader
@@ -205,6 +210,7 @@ class VoterPlansTest {
         assertInOrder(plan("--running"), "Correct log.retention.hours", "The quorum has no leader meanwhile");
     }
 
+    @Slow
     @Test
     void theSettingsThatAPlanLeavesBehindAreChecked() throws Exception {
         given("second-listener");
@@ -213,6 +219,7 @@ class VoterPlansTest {
         assertInOrder(plan("--stopped=3 --voters=2,3"), "Node 1 would not start with its new settings", "early.start.listeners");
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"advertised.listeners=PLAINTEXT://${env:HOST}:25092,CONTROLLER://localhost:25093",
         "listeners=PLAINTEXT://${env:HOST}:25092,CONTROLLER://:25093"})
@@ -243,6 +250,7 @@ class VoterPlansTest {
         assertEquals("", changes("--stopped"));
     }
 
+    @Slow
     @Test
     void aRecoveryCanDoWithoutBrokersThatAreGone() throws Exception {
         given("brokers-gone");

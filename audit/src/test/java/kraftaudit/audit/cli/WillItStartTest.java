@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class WillItStartTest {
         assertTrue(said.substring(0, said.indexOf("What to do")).contains(words), said);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"new-broker-other-id, N01", "offsets-rf-3, N15", "authorizer-no-super-user, N16"})
     void theTextLogAndTheSettingsMakeOneDiagnosis(String name, String rule) throws IOException {
@@ -106,6 +108,7 @@ class WillItStartTest {
     }
 
     /** Node 1 is the controller, and 11 and 12 are brokers. A semicolon separates the lines that are added. */
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "11 | listener.security.protocol.map=CONTROLLER:SSL,PLAINTEXT:PLAINTEXT | but controller 1 listens with PLAINTEXT",

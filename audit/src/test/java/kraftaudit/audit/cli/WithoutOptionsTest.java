@@ -6,6 +6,7 @@ import java.lang.reflect.Field;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,7 @@ class WithoutOptionsTest {
     }
 
     /** The argument {@code --} has no effect, except that picocli reads it. */
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"../samples/reconfiguration", "../samples/emergencies/lost-quorum.tar.xz", "no such folder", "",
         "src/test/logs/disk-full", "src/test/logs/disk-full/node1/logs"})

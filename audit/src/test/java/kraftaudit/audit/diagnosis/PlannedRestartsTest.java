@@ -11,15 +11,18 @@ import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.simulation.restart.RestartCampaign;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PlannedRestartsTest {
+    @Sampled
     @Test
     void theMergedPlanLosesNothingAndEndsInARunningCluster() {
-        assertEquals(List.of(), RestartCampaign.run(-Sweep.of(1500), Sweep.of(3000), new PlannedRestarts()).faults());
+        long first = Sweep.seed(-1500);
+        assertEquals(List.of(), RestartCampaign.run(first, Sweep.of(3000), new PlannedRestarts()).faults());
     }
 
     /**

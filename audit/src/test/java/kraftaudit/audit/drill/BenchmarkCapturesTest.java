@@ -10,12 +10,14 @@ import kraftaudit.audit.drill.Truth.Injected;
 import kraftaudit.audit.faults.Heard;
 import kraftaudit.audit.faults.Heard.Command;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Captures of {@link CauseBenchmark} with faults for which Kafka logs no error. Only the power loss has partition folders. */
+@Slow
 class BenchmarkCapturesTest {
     @TempDir
     private static Path unpacked;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ class VoterScoreTest {
     }
 
     /** The second is of Kafka 3.9.1, and retention has deleted the segments with its changes. */
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"../samples/voter-changes", "src/test/voters/changes-after-retention"})
     void theListIsWhatTheLiveQuorumSaid(String archive) throws Exception {

@@ -17,6 +17,7 @@ import java.util.Set;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.NodeFiles;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Sweep;
 import org.apache.commons.csv.CSVFormat;
@@ -114,10 +115,11 @@ class DumpDamageTest {
         return Arrays.copyOf(bytes, end);
     }
 
+    @Sampled
     @ParameterizedTest
     @EnumSource(Sort.class)
     void everyByteIsThereOnceAndEveryLineCanBeRead(Sort sort) throws IOException {
-        Random random = new Random(sort.ordinal());
+        Random random = new Random(Sweep.seed(sort.ordinal()));
         List<byte[]> sound = new ArrayList<>();
         for (String sample : List.of("static-3.9/node2/__cluster_metadata-0/00000000000000000000.log",
             "static-3.3.2/node1/__cluster_metadata-0/00000000000000000000.log",

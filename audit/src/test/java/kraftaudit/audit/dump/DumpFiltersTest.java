@@ -26,6 +26,7 @@ import kraftaudit.written.Batches;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class DumpFiltersTest {
     }
 
     /** Every pair of offsets in a log with several segments, compared with the whole dump. */
+    @Slow
     @Test
     void everyStartAgreesWithTheWholeDump() {
         List<JsonNode> whole = Dumped.json(SNAPSHOTS.resolve("__cluster_metadata-0")).all("record").stream()
@@ -266,6 +268,7 @@ class DumpFiltersTest {
     }
 
     /** The dump finds every place in the audit of a sample, as the audit prints it. */
+    @Slow
     @Test
     void placesAsTheAuditPrintsThem() {
         Set<String> places = new TreeSet<>();
@@ -295,6 +298,7 @@ class DumpFiltersTest {
 
     // ---- commit status ----
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"lost-voter-change", "unclean-stop", "reconfiguration", "static-3.9", "snapshots"})
     void statusIsThatOfTheReplay(String sample) throws Exception {

@@ -24,7 +24,9 @@ import kraftaudit.written.Batches;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeFiles;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -105,8 +107,9 @@ class DumpFormatsTest {
         assertEquals(json.all("zeros").size(), text.lines().stream().filter(l -> l.startsWith("zeros ")).count());
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void formatsTellTheSame(String name) throws IOException {
         Path sample = Samples.folder(name);
         assertSameRows(Dumped.json(sample), Dumped.fine("--format", "csv", sample), Dumped.fine(sample));
@@ -120,8 +123,9 @@ class DumpFormatsTest {
         }
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void linesFitTheirSchema(String name) throws IOException {
         Path sample = Samples.folder(name);
         JsonSchema schema = schema();
@@ -199,6 +203,7 @@ class DumpFormatsTest {
 
     // ---- foreign text ----
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"\u001b[31m", "\u009b31m", "a\nb", "a\r\nb", "\u0000", "\u202e\u2066", "\u200b", "\u2028", "\ufeff",
         "\u007f", "=1+1", "@x", "\"quoted\"", "a,b", "\\x41", "\u00e9\ud83d\ude00"})

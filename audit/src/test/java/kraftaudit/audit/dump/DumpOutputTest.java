@@ -25,6 +25,7 @@ import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.written.BigLogs;
 import kraftaudit.written.Damaging;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class DumpOutputTest {
         return out.toByteArray();
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(DumpOptions.Format.class)
     void threadsMakeNoDifference(DumpOptions.Format format) throws Exception {

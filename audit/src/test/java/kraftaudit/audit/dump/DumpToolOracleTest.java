@@ -11,11 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeFiles;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,8 +32,13 @@ class DumpToolOracleTest {
     @TempDir
     Path folder;
 
+    static Stream<Path> files() {
+        return Sweep.share(Dumped.samples().stream(), file -> Samples.all().relativize(file).toString());
+    }
+
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.audit.dump.Dumped#samples")
+    @MethodSource("files")
     void printsWhatTheToolPrints(Path file) throws IOException {
         DumpTool.Comparison comparison = DumpTool.compare(DumpTool.print(DumpTool.named(file, folder)), file);
         assertEquals(List.of(), comparison.others());

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.faults.Judge.Invariant;
 import kraftaudit.production.Agenda;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -37,9 +39,10 @@ class FaultSimulationTest {
     @TempDir
     Path folder;
 
+    @Sampled
     @Test
     void everyFaultIsToldOnceAndRightly() throws Exception {
-        for (long seed = 0; seed < HISTORIES; seed++) {
+        for (long seed = Sweep.seed(0); seed < Sweep.seed(0) + HISTORIES; seed++) {
             History history = new History(seed);
             assertEquals(List.of(), FaultCampaign.judge(history, FaultCampaign.less(seed), folder, UnaryOperator.identity()),
                 seed + ": " + history);
@@ -66,6 +69,7 @@ class FaultSimulationTest {
             mistake(Invariant.COMMANDS_DIFFER, told -> List.of()));
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("mistakes")
     void theJudgeNoticesAMistakeOfTheAudit(Invariant broken, UnaryOperator<List<Told>> change) throws Exception {
@@ -85,6 +89,7 @@ class FaultSimulationTest {
     }
 
     /** Each of these once broke an invariant. */
+    @Slow
     @ParameterizedTest
     @ValueSource(longs = {10161, 10275, 10860, 10954, 11116, 11202, 11302, 20469, 20473, 20528, 20813, 21107, 30365, 30981,
         40269, 40501, 40800, 50103, 51900, 51931, 60421, 61049, 61121, 61304, 61420, 61722, 61984, 62433, 63649, 65076, 105842,
@@ -96,6 +101,7 @@ class FaultSimulationTest {
             UnaryOperator.identity()));
     }
 
+    @Slow
     @Test
     void everySimulatedLineIsInARealCapture() throws IOException {
         String real = textLogs("faults-in-a-row-over") + textLogs("killed-and-full-disk") + textLogs("killed-in-shutdown");

@@ -25,6 +25,7 @@ import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +89,7 @@ class ArchivesTest {
         return files;
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"copies.zip", "copies.tar", "copies.tar.gz", "copies.tgz", "copies.bin"})
     void anArchiveIsReadLikeTheFolderItWasMadeOf(String name) throws Exception {
@@ -260,6 +262,7 @@ class ArchivesTest {
         assertEquals("entry node1/a: encrypted", refusal("x.zip", encrypted, SMALL));
     }
 
+    @Slow
     @Test
     void cutAtEveryLength() throws IOException {
         ArchiveWriter writer = new ArchiveWriter().file("node1/" + SEGMENT, "0123456789".repeat(30))
@@ -301,6 +304,7 @@ class ArchivesTest {
         return both;
     }
 
+    @Slow
     @Test
     void mutantsAreUnpackedOrRefused() throws IOException {
         long seed = 20_261_129L;
@@ -367,6 +371,7 @@ class ArchivesTest {
         }
     }
 
+    @Slow
     @Test
     void theTemporaryFolderGoesAwayWhenJavaEnds() throws Exception {
         Path archive = write("a.zip", new ArchiveWriter().file("node1/" + SEGMENT, "x").zip());

@@ -23,6 +23,7 @@ import kraftaudit.reader.Hashes;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.stored.StoredFiles;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class SharedFilesTest {
         }
     }
 
+    @Slow
     @Test
     void growingAndDamagedFilesKeepTheirOwnBytesInLessSpace() throws Exception {
         Random random = new Random(2);

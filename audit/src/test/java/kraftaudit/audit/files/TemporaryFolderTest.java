@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class TemporaryFolderTest {
     }
 
     /** One thread creates files as long as it can while another closes the folder. Nothing is left, whichever is faster. */
+    @Slow
     @Test
     void nothingComesToBeBehindTheDeletion() throws Exception {
         for (int round = 0; round < 20; round++) {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ends the repair program before each of its writes, as a kill or a full disk does, and runs the step again. */
 @DisabledOnOs(OS.WINDOWS)
+@Slow
 class InterruptedFixTest {
     private static final String LOG = "__cluster_metadata-0/";
 

@@ -10,6 +10,7 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.NodeFiles;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.PartitionRecord;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The system limits the arguments of a program, and dash the words of a command. */
+@Slow
 class ManyReplicasTest {
     private static final int PARTITIONS = 2001;
     private static final Uuid TOPIC = new Uuid(7, 7);

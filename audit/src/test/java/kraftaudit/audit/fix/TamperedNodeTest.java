@@ -25,7 +25,7 @@ import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.reader.folder.SoundBatches;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -37,13 +37,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Changes, adds or removes a file of a node, or of what it has saved, before any of the calls that the plan makes there. */
 @DisabledOnOs(OS.WINDOWS)
 class TamperedNodeTest {
-    private static final int TRIALS = Sweep.of(60);
+    private static final int TRIALS = 60;
     private static final Writes.Hook NOTHING = () -> { };
 
     @TempDir
     private Path folder;
 
     /** The result is right if the files on which the plan depends are those of an undisturbed run. */
+    @Slow
     @ParameterizedTest
     @CsvSource({"two-half-replicas,false", "gap-before-last-segment,false", "gap-before-last-segment,true"})
     void theProgramStopsOrTheResultIsStillRight(String capture, boolean finishesEarlierRepair) throws IOException {
@@ -87,6 +88,7 @@ class TamperedNodeTest {
     }
 
     /** Kafka would skip its recovery, delete the first segments, or swap a part of the metadata log. */
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {".kafka_cleanshutdown", "log-start-offset-checkpoint",
         MetadataRepair.FOLDER + "/00000000000000000000.log.swap"})
@@ -101,6 +103,7 @@ class TamperedNodeTest {
     }
 
     /** The broker would refuse to start, and the partitions that only it may lead would stay offline. */
+    @Slow
     @Test
     void aForeignFolderOrAnotherNodeIdStopsTheProgram() throws IOException {
         unpack("two-half-replicas");

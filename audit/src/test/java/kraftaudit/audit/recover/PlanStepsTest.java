@@ -24,7 +24,7 @@ import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +91,7 @@ final class PlanStepsTest {
         return plan.step(words).command();
     }
 
+    @Slow
     @Test
     void theStartWaitsUntilEveryVoterHasTheNewLog() throws Exception {
         recover("static-3.9", "1,2");
@@ -119,6 +120,7 @@ final class PlanStepsTest {
         refuses(node(1, "node1"), verdict, "not verified on these nodes: 2");
     }
 
+    @Slow
     @Test
     void aVoterWhoseQuorumStateHasChangedIsNotReleased() throws Exception {
         recover("static-3.9", "1,2");
@@ -129,6 +131,7 @@ final class PlanStepsTest {
             "has changed since it was put in place");
     }
 
+    @Slow
     @Test
     void aBlockedVoterGoesBack() throws Exception {
         recover("static-3.9", "1,2");
@@ -142,6 +145,7 @@ final class PlanStepsTest {
         return List.of("sh", "bash");
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("shells")
     void aCombinedNodeGoesForwardAndBack(String name) throws Exception {
@@ -173,6 +177,7 @@ final class PlanStepsTest {
         assertEquals(before, files(""));
     }
 
+    @Slow
     @Test
     void goingBackIsRefusedOnceAPartitionHasTakenMessages() throws Exception {
         recover("reformatted-1-one-copy-left", "1");
@@ -188,6 +193,7 @@ final class PlanStepsTest {
         works(node, "ACCEPT_LOSS=yes " + PrintedPlan.back("restore"));
     }
 
+    @Slow
     @Test
     void aDryRunChangesNothingAndEveryStepNeedsItsVariables() throws Exception {
         recover("reformatted-1-one-copy-left", "1");
@@ -204,6 +210,7 @@ final class PlanStepsTest {
         }
     }
 
+    @Slow
     @Test
     void aStepChecksWhatItReliesOn() throws Exception {
         recover("reconfiguration", "1,7=new:9093");
@@ -229,6 +236,7 @@ final class PlanStepsTest {
     }
 
     /** A process that was killed has no command line any more while it still has its lock. */
+    @Slow
     @Test
     void aStopWaitsUntilTheLockIsFree() throws Exception {
         recover("reconfiguration", "1");
@@ -238,6 +246,7 @@ final class PlanStepsTest {
             + command("Make sure that none restarts automatically"));
     }
 
+    @Slow
     @Test
     void noOrderOfStepsLosesAFile() throws Exception {
         recover("reformatted-1-one-copy-left", "1");
@@ -246,7 +255,7 @@ final class PlanStepsTest {
         List<String> moving = List.of(command(PLACE), command(TAKE_BACK), command(REJOIN), PrintedPlan.back("restore"));
         Random random = new Random(1);
         List<Integer> missing = new ArrayList<>(files("the nodes").values());
-        for (int i = 0; i < Sweep.of(40); i++) {
+        for (int i = 0; i < 40; i++) {
             Shell.run(shell, folder, nodes.get(random.nextInt(nodes.size())), moving.get(random.nextInt(moving.size())));
         }
         assertFalse(files("set aside").isEmpty());
@@ -254,6 +263,7 @@ final class PlanStepsTest {
         assertEquals(List.of(), missing);
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"signups", "si"})
     void strayFoldersComeBackUnderTheNameOfTheirTopicAndWithoutTheirIndexes(String shortened) throws Exception {
@@ -278,6 +288,7 @@ final class PlanStepsTest {
             "node.id=${env:NODE_ID}\nlog.dirs=@/data1,@/data2");
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("oddSettings")
     void settingsAreReadAsKafkaReadsThem(String settings) throws Exception {
@@ -290,6 +301,7 @@ final class PlanStepsTest {
         works(node, "! ls -d 'the nodes'/node12/data?/signups-0.*-stray");
     }
 
+    @Slow
     @Test
     void aStaleSurvivorNeedsNoReplicaFromTheOthers() throws Exception {
         recover("stale-survivor", "1");
@@ -300,12 +312,14 @@ final class PlanStepsTest {
         assertEquals(partition, files("the nodes/node1/data/orders-0"));
     }
 
+    @Slow
     @Test
     void segmentsThatKafkaIsDeletingDoNotCount() throws Exception {
         recover("deleted-segments", "1");
         works(node(1, "node1"), command(PLACE));
     }
 
+    @Slow
     @Test
     void aStartDoesNotEndAMigration() throws Exception {
         recover("migration-2-dual-write", "1");

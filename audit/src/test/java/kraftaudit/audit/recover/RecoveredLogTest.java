@@ -22,6 +22,7 @@ import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +131,7 @@ final class RecoveredLogTest {
     }
 
     /** Kafka starts from the newest checkpoint, and does not look for voters in a log that ends below it. */
+    @Slow
     @Test
     void aCheckpointBeyondTheKeptLogHidesTheNewVoters() throws Exception {
         Path capture = Samples.folder("snapshots").resolve("node1");

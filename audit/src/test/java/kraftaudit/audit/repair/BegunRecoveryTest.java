@@ -15,6 +15,7 @@ import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ class BegunRecoveryTest {
     @TempDir
     private Path folder;
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"--margin=10", "--dynamic"})
     void noNodeIsStartedAndNoRepairIsWritten(String option) throws Exception {
@@ -69,6 +71,7 @@ class BegunRecoveryTest {
     }
 
     /** The step was killed after it had moved the old log away, so only the block says what happened. */
+    @Slow
     @Test
     void aSwapThatWasInterruptedIsKnownByItsBlock() throws Exception {
         Path copies = Planned.unpack("old-plan-says-complete", folder).resolve("crash");
@@ -81,6 +84,7 @@ class BegunRecoveryTest {
         assertEquals(List.of(1), planned.first().nodes());
     }
 
+    @Slow
     @Test
     void votersWithoutALogGetNoSecondRecovery() throws Exception {
         Path copies = folder.resolve("copies");
@@ -92,6 +96,7 @@ class BegunRecoveryTest {
     }
 
     /** The topic clicks allows unclean election, and the recovery turns that off. */
+    @Slow
     @Test
     void theSettingThatAFinishedRecoveryHasChangedIsPutBack() throws Exception {
         Path copies = folder.resolve("copies");

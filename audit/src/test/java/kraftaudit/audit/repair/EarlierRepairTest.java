@@ -22,6 +22,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,6 +37,7 @@ class EarlierRepairTest {
     private Path folder;
 
     /** Kafka 4.1.0 left six partitions offline for good when their new ISR had two fenced brokers. */
+    @Slow
     @Test
     void aFencedBrokerIsAloneInTheNewIsr() throws Exception {
         RepairBatch batch = Planned.stopped(Planned.unpack("offline-after-repair-4.1.0", folder).resolve("copies-1")).batch();
@@ -43,6 +45,7 @@ class EarlierRepairTest {
             .collect(Collectors.toSet()));
     }
 
+    @Slow
     @Test
     void nodesThatKeptUncommittedRecordsFetchTheLogAgainFromCuredControllers() throws Exception {
         Planned planned = Planned.of(Planned.unpack("repair-hides-divergence", folder).resolve("after"));
@@ -54,6 +57,7 @@ class EarlierRepairTest {
             .flatMap(step -> step.commands().stream()).anyMatch(command -> command.endsWith("--stopped=3,7")));
     }
 
+    @Slow
     @Test
     void anOvertakenRepairIsOneDiagnosis() throws Exception {
         Planned planned = Planned.stopped(Planned.unpack("loss-before-unclean-election", folder).resolve("copies"));
@@ -86,6 +90,7 @@ class EarlierRepairTest {
     }
 
     /** Broker 1 fetched the whole log, so Kafka itself wrote its file of epochs. */
+    @Slow
     @Test
     void aControllerWithoutItsOlderEpochsIsAtRiskUntilItHasThemBack() throws Exception {
         Path after = Planned.unpack("repair-hides-divergence", folder).resolve("after");
@@ -100,6 +105,7 @@ class EarlierRepairTest {
     }
 
     /** These six partitions had no leader, no ISR, no ELR, and -1 as their last known leader. */
+    @Slow
     @Test
     void partitionsThatNoBrokerMayLeadGetTheRepairOnceTheControllerIsStopped() throws Exception {
         Path after = Planned.unpack("offline-after-repair-4.1.0", folder).resolve("after");
@@ -109,6 +115,7 @@ class EarlierRepairTest {
         assertTrue(Planned.stopped(after).batch().elections().keySet().containsAll(running.first().partitions()));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"steps-node-by-node,1", "block-never-lifted,1", "repair-overtaken,7"})
     void whatTheQuorumWentOnWithoutIsTakenOutBeforeTheStart(String capture, int node) throws Exception {
@@ -129,6 +136,7 @@ class EarlierRepairTest {
     }
 
     /** The quorum committed other records from offset 107 on. */
+    @Slow
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void takingTheRepairOutLeavesTheLogThatTheQuorumContinued() throws Exception {
@@ -141,6 +149,7 @@ class EarlierRepairTest {
     }
 
     /** Started after the first plan's all-clear, this cluster lost 298 acknowledged messages. */
+    @Slow
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void aPlanIsSpentOnceKafkaHasRunOnIt() throws Exception {
@@ -165,6 +174,7 @@ class EarlierRepairTest {
             planned.with(Urgency.LOST).stream().flatMap(lost -> lost.partitions().stream()).toList());
     }
 
+    @Slow
     @Test
     void plansForTheSameMetadataLogsHaveFoldersOfTheirOwn() throws Exception {
         Path copies = Planned.unpack("loss-before-unclean-election", folder).resolve("copies");

@@ -15,6 +15,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class OddCrashesTest {
         assertEquals(List.of(), planned.effects(Step.Cut.class));
     }
 
+    @Slow
     @Test
     void neitherASwapFileNorTheHighWatermarkOfADeletedTopicIsALoss() throws Exception {
         Planned planned = Planned.of(Planned.unpack("swap-file-and-recreated-topic", folder).resolve("crash"));
@@ -38,6 +40,7 @@ class OddCrashesTest {
     }
 
     /** Nodes 2 and 3 were frozen five seconds before the power failed, and invoices-0 lost a commit marker. */
+    @Slow
     @Test
     void votersThatDiedAMomentEarlierGetTheOrdinaryRepair() throws Exception {
         Planned planned = Planned.of(Planned.unpack("hanging-transaction-and-needless-recovery", folder).resolve("crash"));

@@ -14,6 +14,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class UnseenSourcesTest {
     }
 
     /** With that file, Kafka would load the torn log as it is. */
+    @Slow
     @Test
     void aCleanShutdownFileBesideATornLogIsMovedAwayAndTheLogsAreVerified() throws Exception {
         Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), folder);

@@ -18,6 +18,7 @@ import kraftaudit.audit.Finding;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
@@ -70,8 +71,9 @@ class AuditHtmlTest {
         }
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void samples(String sample) throws Exception {
         AuditReport report = report(Samples.all().resolve(sample));
         String html = render(report, CaseFile.NONE);

@@ -26,6 +26,7 @@ import kraftaudit.audit.compare.Comparison;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,8 +100,9 @@ class CsvAgainstJsonTest {
         return String.join(";", StreamSupport.stream(array.spliterator(), false).map(JsonNode::asText).toList());
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void voters(String sample) throws Exception {
         CaptureInput capture = Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         List<List<String>> told = new ArrayList<>(List.of(VotersCsv.HEADER));
@@ -128,8 +130,9 @@ class CsvAgainstJsonTest {
             parse(VotersCsv.render(capture, OptionalLong.empty(), true)).stream().map(row -> row.subList(0, columns)).toList());
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void audit(String sample) throws Exception {
         AuditReport report = Rules.check(Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults()));
         JsonNode document = JSON.readTree(Json.write(Documents.audit(report)));
@@ -141,8 +144,9 @@ class CsvAgainstJsonTest {
         assertEquals(told, parse(AuditCsv.render(report, true)));
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void findings(String sample) throws Exception {
         AuditReport report = Rules.check(Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults()));
         List<List<String>> rows = parse(AuditCsv.findings(report, true));
@@ -169,8 +173,9 @@ class CsvAgainstJsonTest {
         return rows.stream().map(Object::toString).sorted().toList();
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void timeline(String sample) throws Exception {
         List<Timeline> timelines = Rules.check(Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults()))
             .clusters().stream()
@@ -190,8 +195,9 @@ class CsvAgainstJsonTest {
         assertEquals(told, parse(TimelineCsv.render(timelines, true)));
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void describe(String sample) throws Exception {
         CaptureInput capture = Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         List<Described> described = Described.of(Rules.checkStrains(capture), OptionalLong.empty());
@@ -218,8 +224,9 @@ class CsvAgainstJsonTest {
             r.get(10), r.get(11), r.get(15), r.get(16))).toList());
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void compare(String sample) throws Exception {
         CaptureInput capture = Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         Schemas schemas = Schemas.builtIn().with(capture.profile());

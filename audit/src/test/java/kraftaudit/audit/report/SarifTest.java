@@ -26,6 +26,7 @@ import kraftaudit.audit.Finding;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,8 +51,9 @@ class SarifTest {
         return Rules.check(Pipe.load(CaptureFinder.find(List.of(folder)), Pipe.Settings.defaults(), Pipe.Progress.NONE, true));
     }
 
+    @Sampled
     @ParameterizedTest
-    @MethodSource("kraftaudit.written.Samples#names")
+    @MethodSource("kraftaudit.written.Samples#share")
     void samplesFitTheSchemaAndTheReport(String sample) throws Exception {
         Path folder = Samples.all().resolve(sample);
         AuditReport report = report(folder);

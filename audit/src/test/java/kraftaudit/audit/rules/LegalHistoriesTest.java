@@ -22,6 +22,8 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,9 +37,10 @@ class LegalHistoriesTest {
     private final List<String> faults = new ArrayList<>();
     private final Map<String, Long> examined = new TreeMap<>();
 
+    @Sampled
     @Test
     void breakNoRuleOfWeight() {
-        Simulated.each(Simulated.FIRST_SEED, Simulated.SWEPT_HISTORIES, (capture, input) -> {
+        Simulated.each(Simulated.SWEPT_SEED, Simulated.SWEPT_HISTORIES, (capture, input) -> {
             if (!capture.isRaced()) {
                 check(capture, input);
             }
@@ -66,6 +69,7 @@ class LegalHistoriesTest {
     }
 
     /** A former leader has nothing of its epoch: it truncated these records, or the copy is of its next disk. */
+    @Slow
     @ParameterizedTest
     @ValueSource(longs = {10_817, 10_384})
     void aLeaderNeedNotKeepItsEpoch(long seed) {
@@ -77,6 +81,7 @@ class LegalHistoriesTest {
      * Of two voter changes, the second was made from the set before the first. Kafka's checks do not prevent this, but it is
      * not legal.
      */
+    @Slow
     @Test
     void theRaceOfTwoChangesIsNoticed() {
         for (long seed = 1; faults.stream().noneMatch(fault -> fault.startsWith("V16")); seed++) {

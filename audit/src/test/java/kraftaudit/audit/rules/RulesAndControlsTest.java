@@ -25,7 +25,10 @@ import kraftaudit.audit.check.Checked;
 import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.screen.AuditedFixtures;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
+import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +43,7 @@ class RulesAndControlsTest {
     private Path folder;
 
     /** A rule can choose the severity of each finding, so this includes rules that are usually less severe. */
+    @Slow
     @Test
     void everyMutantWithAViolationFails() throws Exception {
         Set<String> violated = new TreeSet<>();
@@ -55,6 +59,7 @@ class RulesAndControlsTest {
         return Rules.ALL.stream().filter(rule -> isAboutMetadataLog(rule) && rule.severity() == Severity.VIOLATION).map(Rule::id);
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("safetyRules")
     void theCheckAppliesEverySafetyRuleAndFailsOnItsViolation(String id) throws Exception {
@@ -68,10 +73,11 @@ class RulesAndControlsTest {
             failingRules(new AuditReport(healthy.capture(), healthy.profile(), healthy.clusters(), broken, healthy.files()), id));
     }
 
-    static List<String> captures() {
-        return Captures.names();
+    static Stream<String> captures() {
+        return Sweep.share(Captures.names().stream());
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("captures")
     void theCheckAgreesWithTheFullAudit(String name) throws Exception {

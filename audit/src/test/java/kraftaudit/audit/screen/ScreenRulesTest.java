@@ -1,6 +1,8 @@
 package kraftaudit.audit.screen;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +20,9 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Sampled;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
@@ -33,31 +37,38 @@ class ScreenRulesTest {
     private static final Path ROOT = Samples.all().getParent();
 
     static Stream<String> captures() throws IOException {
-        try (Stream<Path> tests = Files.walk(ROOT.resolve("audit/src/test")); Stream<Path> samples = Files.walk(Samples.all(),
-            2)) {
-            List<String> packed = Stream.concat(tests, samples).map(path -> ROOT.relativize(path).toString())
-                .filter(name -> name.endsWith(".tar.xz") && !name.contains("resources")).sorted().toList();
-            return packed.stream();
-        }
+        return Sweep.share(Captures.archives());
     }
 
+    @Sampled
     @ParameterizedTest
     @MethodSource("captures")
-    void everyCaptureObeysTheRules(String archive) throws Exception {
-        assertEquals(List.of(), AuditedFixtures.of(Captures.unpacked(ROOT.resolve(archive))).stream()
-            .flatMap(screen -> ScreenRules.check(screen).stream()).toList());
-    }
-
-    static Stream<String> variedCaptures() throws IOException {
-        return captures().filter(archive -> Sweep.takes(Path.of(archive).getFileName()));
-    }
-
-    @ParameterizedTest
-    @MethodSource("variedCaptures")
-    void everyVariantOfACaptureObeysTheRules(String archive, @TempDir(factory = BesideCaptures.class) Path work)
-            throws Exception {
+    void everyCaptureObeysTheRules(String archive, @TempDir(factory = BesideCaptures.class) Path work) throws Exception {
         Path capture = Captures.unpacked(ROOT.resolve(archive));
-        assertEquals(List.of(), CaptureVariants.violations(capture, Long.getLong("seed", 1), work));
+        Optional<Screen> screen = AuditedFixtures.of(capture);
+        FatalErrors fatal = FatalErrors.in(capture);
+
+        assertAll(
+            () -> assertEquals(List.of(), screen.stream().flatMap(whole -> ScreenRules.check(whole).stream()).toList()),
+            () -> assertEquals(List.of(), screen.stream().flatMap(whole -> fatal.missingFrom(whole).stream()).toList()),
+            () -> assertEquals(List.of(), CaptureVariants.violations(capture, Long.getLong("seed", 1), work)));
+    }
+
+    @Slow
+    @Test
+    void manyLogsEndWithAFatalError() throws Exception {
+        int found = 0;
+        for (String archive : Captures.archives().toList()) {
+            Path capture = Captures.unpacked(ROOT.resolve(archive));
+            int logs = FatalErrors.in(capture).logs();
+            if (logs > 0 && AuditedFixtures.of(capture).isPresent()) {
+                found += logs;
+            }
+            if (found > 50) {
+                return;
+            }
+        }
+        fail("only " + found + " logs end with a fatal error");
     }
 
     /** The variants are hard links, so they have to be on the same file system. */

@@ -24,6 +24,7 @@ import kraftaudit.written.Captures;
 import kraftaudit.written.Control;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class ControllerLanesTest {
         assertEquals("observer", labels(timeline, "controller 4").get(0));
     }
 
+    @Slow
     @Test
     void anIdleLeaderLeadsUntilItsLastAct(@TempDir Path folder) throws Exception {
         Captures.unpack(Path.of("src/test/voters/leader-drawn-as-voter.tar.xz"), folder);

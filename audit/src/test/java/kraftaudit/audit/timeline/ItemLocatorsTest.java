@@ -13,6 +13,7 @@ import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.dump.Look;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ class ItemLocatorsTest {
         return locators;
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"lost-voter-change", "snapshots", "unclean-stop", "made/other-in-meta-properties"})
     void everyLocatorLeadsSomewhere(String sample) throws Exception {

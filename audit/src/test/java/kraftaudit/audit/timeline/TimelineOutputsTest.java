@@ -24,6 +24,7 @@ import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.TimelineCsv;
 import kraftaudit.audit.report.TimelineDocuments;
 import kraftaudit.audit.report.TimelineText;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -145,6 +146,7 @@ class TimelineOutputsTest {
         return factory.newDocumentBuilder().parse(new ByteArrayInputStream(svg.getBytes(StandardCharsets.UTF_8)));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"lost-voter-change", "snapshots", "static-3.9", "unclean-stop", "made/open"})
     void svgIsWellFormedSelfContainedAndTold(String sample) throws Exception {

@@ -27,6 +27,7 @@ import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenBatch;
 import kraftaudit.written.WrittenLog;
 import org.apache.kafka.common.record.internal.FileLogInputStream.FileChannelRecordBatch;
@@ -60,6 +61,7 @@ class BatchesTest {
     }
 
     /** Only sound batches are compared here, because Kafka's reader does not check most of what can be wrong. */
+    @Slow
     @ParameterizedTest
     @MethodSource("samples")
     void asKafkaReadsThem(Path file) throws IOException {

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import kraftaudit.written.Batches;
 import kraftaudit.written.BigLogs.Shape;
 import kraftaudit.written.BigLogs;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.record.internal.FileLogInputStream.FileChannelRecordBatch;
@@ -53,6 +54,7 @@ class BigLogsTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource
     void scanCountsWhatKafkaReads(Shape shape, @TempDir Path folder) throws IOException {

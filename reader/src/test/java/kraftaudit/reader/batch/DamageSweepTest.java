@@ -13,6 +13,7 @@ import kraftaudit.written.Batches;
 import kraftaudit.written.Control;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +64,7 @@ class DamageSweepTest {
         }
     }
 
+    @Slow
     @Test
     void everyByteOfALogTurned() {
         flipAll(Scans.log(), Scans::segment);
@@ -168,6 +170,7 @@ class DamageSweepTest {
         assertTrue(last.found().endsWith("not read further"), last::toString);
     }
 
+    @Slow
     @Test
     void damagedBatchesBeforeSoundOnesThatGoBackCostNoSquare() {
         byte[] sound = Batches.data(0, 1, 1_700_000_000_000L, DataValues.noOp());

@@ -15,6 +15,8 @@ import kraftaudit.written.BigLogs;
 import kraftaudit.written.BigLogs.Shape;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,12 +41,14 @@ class FastPathsTest {
         assertEquals(slow, fast, what);
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource
     void soundLogs(Shape shape, @TempDir Path folder) throws IOException {
         assertSame(Scans.bytes(BigLogs.write(folder, shape, 9, 2_000_000, 1 << 30).get(0)), shape.name());
     }
 
+    @Sampled
     @ParameterizedTest
     @EnumSource
     void logsWithOneByteChangedUnderASoundChecksum(Shape shape, @TempDir Path folder) throws IOException {
@@ -54,7 +58,7 @@ class FastPathsTest {
         for (int at = 0; at < log.length; at += 12 + buffer.getInt(at + 8)) {
             batches.add(at);
         }
-        Random random = new Random(shape.ordinal());
+        Random random = new Random(Sweep.seed(shape.ordinal()));
         for (int i = 0; i < Sweep.of(3000); i++) {
             int batch = batches.get(random.nextInt(batches.size()));
             int length = 12 + buffer.getInt(batch + 8);
@@ -85,6 +89,7 @@ class FastPathsTest {
     }
 
     /** A new metadata.version makes every type count as not yet seen, also in the middle of a batch. */
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 70, 199})
     void longBatchesWithOneOtherRecord(int place) {
@@ -118,11 +123,12 @@ class FastPathsTest {
         }
     }
 
+    @Sampled
     @ParameterizedTest
     @EnumSource
     void logsWithOneByteChanged(Shape shape, @TempDir Path folder) throws IOException {
         byte[] log = Scans.bytes(BigLogs.write(folder, shape, 9, 20_000, 1 << 30).get(0));
-        Random random = new Random(shape.ordinal());
+        Random random = new Random(Sweep.seed(shape.ordinal()));
         for (int i = 0; i < Sweep.of(1000); i++) {
             int position = random.nextInt(log.length);
             int mask = random.nextBoolean() ? 1 << random.nextInt(8) : 1 + random.nextInt(255);
@@ -134,10 +140,11 @@ class FastPathsTest {
      * The timestamps of an idle log may differ in any byte, but a single wrong bit in a timestamp or checksum must be
      * noticed.
      */
+    @Sampled
     @Test
     void idleLogsWithStepsOfAnySize() {
         long[] steps = {0, 1, 255, 500, 65_536, 1_000_000, 20_000_000, 4_294_967_296L};
-        Random random = new Random(4);
+        Random random = new Random(Sweep.seed(4));
         byte[][] batches = new byte[400][];
         long time = TIME;
         for (int i = 0; i < batches.length; i++) {
@@ -172,9 +179,10 @@ class FastPathsTest {
     }
 
     /** Records with all lengths around the limits of the fast path, in runs of one type and alternating. */
+    @Sampled
     @Test
     void recordsOfAllLengths() {
-        Random random = new Random(8);
+        Random random = new Random(Sweep.seed(8));
         for (int round = 0; round < Sweep.of(60); round++) {
             List<byte[]> batches = new ArrayList<>();
             int offset = 0;

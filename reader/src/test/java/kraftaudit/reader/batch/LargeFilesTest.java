@@ -13,6 +13,7 @@ import java.util.List;
 import kraftaudit.reader.event.Event;
 import kraftaudit.written.Batches;
 import kraftaudit.written.DataValues;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class LargeFilesTest {
         assertEquals(32, scan.recordCounts().get(201));
     }
 
+    @Slow
     @Test
     void whatLiesBehindTheLargestPosition(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("00000000000000000000.log");

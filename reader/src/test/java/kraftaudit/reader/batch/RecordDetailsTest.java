@@ -20,6 +20,7 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -152,6 +153,7 @@ class RecordDetailsTest {
         assertFalse(thrown.getMessage().isEmpty());
     }
 
+    @Slow
     @Test
     void everyRecordOfEverySampleIsShown() throws Exception {
         int shown = 0;

@@ -16,6 +16,7 @@ import kraftaudit.reader.event.KafkaScan;
 import kraftaudit.reader.event.ScanText;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.metadata.MetadataRecordSerde;
@@ -50,6 +51,7 @@ class SamplesOracleTest {
                 && Samples.isOfReleasedKafka(file)).toList();
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("files")
     void batchesAndRecordsAreThoseOfKafka(Path file) throws IOException {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ class CaptureFinderTest {
             .length());
     }
 
+    @Slow
     @Test
     void samplesAreFoundInOneFolder() throws Exception {
         List<String> expected = new ArrayList<>();

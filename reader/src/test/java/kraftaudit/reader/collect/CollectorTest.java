@@ -27,6 +27,7 @@ import java.util.zip.GZIPOutputStream;
 import kraftaudit.reader.collect.Notice.Kind;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.NodeDirectory;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
 import kraftaudit.written.WrittenVoter;
 import org.apache.kafka.common.utils.Utils;
@@ -53,6 +54,7 @@ class CollectorTest {
         assertLogs(LOG.bytes());
     }
 
+    @Slow
     @Test
     void continuesAfterAKillAtAnyByteOfAWrite() throws Exception {
         collect(node(LOG.upTo(10)));

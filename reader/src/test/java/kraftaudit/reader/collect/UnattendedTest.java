@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.written.Checkpoints;
+import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenVoter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,6 +120,7 @@ class UnattendedTest {
         assertEquals(List.of("day 0", "day 1", "day 2", "first"), lines(host.into));
     }
 
+    @Slow
     @Test
     void keepsDatedLogsAndManyThatBeginAlike() throws Exception {
         host.log("server-2023-11-14-1.log", "dated\n");

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +123,7 @@ class CursorTest {
     }
 
     /** Kafka's ByteUtils decides which varints are valid. The test uses random bytes, most of them with the high bit set. */
+    @Slow
     @Test
     void readsTheVarintsThatKafkaReads() {
         Random random = new Random(20260101);

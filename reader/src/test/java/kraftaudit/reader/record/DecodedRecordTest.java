@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.DecoderOracleTest.TypeVersion;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.metadata.MetadataJsonConverters;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,7 @@ class DecodedRecordTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("dataRecords")
     void holdOfDamagedRecordsWhatIsPrinted(TypeVersion is) throws IOException {

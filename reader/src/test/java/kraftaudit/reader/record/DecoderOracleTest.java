@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.message.KRaftVersionRecord;
 import org.apache.kafka.common.message.KRaftVersionRecordJsonConverter;
 import org.apache.kafka.common.message.LeaderChangeMessage;
@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DecoderOracleTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int INSTANCES = 2_000;
-    private static final int MUTANTS = Sweep.of(4_000);
+    private static final int MUTANTS = 4_000;
 
     private final Decoder decoder = new Decoder(Schemas.builtIn(), true);
 
@@ -98,6 +98,7 @@ class DecoderOracleTest {
         return (ObjectNode) MAPPER.readTree(text);
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("dataRecords")
     void findsEveryCut(TypeVersion is) {
@@ -122,6 +123,7 @@ class DecoderOracleTest {
      * Random damage to sound records: what Kafka reads must be read and printed alike, and what Kafka refuses must be
      * refused. The only exceptions are rules about the tag buffer that Kafka never breaks and does not check.
      */
+    @Slow
     @ParameterizedTest
     @MethodSource("dataRecords")
     void agreesWithKafkaOnDamagedRecords(TypeVersion is) throws IOException {
@@ -163,7 +165,7 @@ class DecoderOracleTest {
         }
         stricter.remove("tag buffer");
         assertEquals(Set.of(), stricter);
-        assertTrue(read > Sweep.of(50), "no test at all: " + read);
+        assertTrue(read > 50, "no test at all: " + read);
     }
 
     static byte[] damage(byte[] value, Random random) {
@@ -217,6 +219,7 @@ class DecoderOracleTest {
         }
     }
 
+    @Slow
     @Test
     void decodesControlRecordsOfEveryVersion() throws IOException {
         RandomRecords records = new RandomRecords(new Random(7));

@@ -7,9 +7,11 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class EntryReaderTest {
     private static final String TWO_ENTRIES = """
         [2026-03-02 10:00:00,000] INFO KafkaConfig values:

@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The catalogue's text against the constants in Kafka's own classes. The build copies the jars, and names their folder. */
 @EnabledIfSystemProperty(named = "kafka.jars", matches = ".+")
+@Slow
 class CatalogueJarsTest {
     static List<String> releases() {
         return List.of("4.4", "3.9", "3.6");

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import kraftaudit.replay.crash.Restart.Stage;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
@@ -126,6 +127,7 @@ class RestartOracleTest {
         assertTrue(unclean > STATES / 20, "too few unclean elections: " + unclean);
     }
 
+    @Slow
     @Test
     void thePossibleLeadersAreThoseOfAllOrders() {
         int several = 0;

@@ -25,6 +25,8 @@ import kraftaudit.replay.members.Quorum.Ability;
 import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.members.Route.Obstacle;
 import kraftaudit.replay.members.States.Sort;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,17 +34,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each state gets the target that its files suggest and a seeded one. With {@code -Dsweep=whole}, this goes through all states,
- * and through all targets for up to three controllers. Without it, a seeded part stands for the states with more than two.
+ * Each state gets the target that its files suggest and a seeded one. For up to three controllers, it gets all targets.
  */
 class RoutePlannerTest {
-    private static final boolean WHOLE = Sweep.isCampaign();
     private static final List<Sort> SOUND = List.of(Sort.FOLLOWING, Sort.FOLLOWING, Sort.FOLLOWING);
 
-    private final Random random = new Random(853);
+    private final Random random = new Random(Sweep.seed(853));
     private final Map<String, String> faults = new TreeMap<>();
     private final Map<String, Integer> outcomes = new TreeMap<>();
 
+    @Slow
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void allStatesOfUpToThreeVotersAndTwoFurtherControllers(boolean dynamic) {
@@ -50,18 +51,18 @@ class RoutePlannerTest {
             for (List<Sort> voters : States.choices(Sort.ofVoters(dynamic), size)) {
                 for (int further = 0; further <= 2; further++) {
                     int controllers = size + further;
-                    States.choices(Sort.ofOthers(dynamic), further).stream().filter(any -> WHOLE || controllers <= 2
-                        || random.nextInt(80) == 0)
-                        .forEach(others -> judge(dynamic, voters, others, controllers <= (WHOLE ? 3 : 2)));
+                    States.choices(Sort.ofOthers(dynamic), further)
+                        .forEach(others -> judge(dynamic, voters, others, controllers <= 3));
                 }
             }
         }
         assertSafeAndRarelyBlocked();
     }
 
+    @Sampled
     @Test
     void seededStatesOfFourAndFiveVoters() {
-        for (int i = 0; i < (WHOLE ? 3_000 : 200); i++) {
+        for (int i = 0; i < Sweep.of(3_000); i++) {
             boolean dynamic = random.nextBoolean();
             judge(dynamic, some(Sort.ofVoters(dynamic), i % 4 == 0 ? 4 : 5), some(Sort.ofOthers(dynamic), random.nextInt(3)),
                 false);
@@ -69,9 +70,10 @@ class RoutePlannerTest {
         assertSafeAndRarelyBlocked();
     }
 
+    @Slow
     @Test
     void seededStatesOfCombinedNodesAndHiddenLeaders() {
-        for (int i = 0; i < (WHOLE ? 20_000 : 1_000); i++) {
+        for (int i = 0; i < 20_000; i++) {
             boolean dynamic = random.nextBoolean();
             List<Sort> voters = some(Sort.ofVoters(dynamic), 1 + random.nextInt(3));
             List<Sort> others = some(Sort.ofOthers(dynamic), random.nextInt(3));
@@ -87,12 +89,13 @@ class RoutePlannerTest {
         assertSafeAndRarelyBlocked();
     }
 
+    @Slow
     @Test
     void seededStatesWithEveryTraitRoleAndPhase() {
         Set<Object> unseen = new HashSet<>();
         Stream.of(Trait.values(), Role.values(), Phase.values(), Process.values(), Disk.values(), Log.values(), Kind.values())
             .forEach(all -> unseen.addAll(List.of(all)));
-        for (int i = 0; i < (WHOLE ? 60_000 : 3_000); i++) {
+        for (int i = 0; i < 60_000; i++) {
             Quorum quorum = anyState();
             int sets = 1 << quorum.ids(Member::isController).size();
             Target chosen = States.target(quorum, random.nextInt(1, sets),

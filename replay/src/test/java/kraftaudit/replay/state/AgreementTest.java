@@ -21,6 +21,7 @@ import kraftaudit.written.Batches;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A record that agreed in one checkpoint is not trusted in the next if the log has overtaken it. */
+@Slow
 class AgreementTest {
     private final List<byte[]> log = new ArrayList<>();
     /** What a sound checkpoint holds, by topic number and a part of it. */

@@ -21,6 +21,7 @@ import kraftaudit.written.Batches;
 import kraftaudit.written.BigLogs;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
+import kraftaudit.written.Slow;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records that say what an earlier one said have the same effect as if they were decoded, on one thread or two. */
 class KnownRecordsTest {
+    @Slow
     @ParameterizedTest
     @ValueSource(longs = {4, 5, 6, 7})
     void sameStateAndChanges(long seed, @TempDir Path folder) throws IOException {
@@ -39,6 +41,7 @@ class KnownRecordsTest {
         assertSame(folder);
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(names = {"TOPICS", "TOPIC_STORM", "MIXED", "RESTARTS"})
     void sameStateAndChangesOfLargeClusters(BigLogs.Shape shape, @TempDir Path folder) throws IOException {

@@ -21,6 +21,7 @@ import kraftaudit.replay.cluster.ClusterWalk;
 import kraftaudit.replay.cluster.Observer;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.HealthObserver;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RoutineChangeTest {
     private int routine;
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"1,WHOLE,0", "2,WHOLE,0", "3,WHOLE,9000", "4,BEGINS_LATE,0", "5,BEGINS_LATE,0", "6,WITH_GAP,0", "7,WITH_GAP,0"})
     void sameAnswers(long seed, RandomChurn.Copy copy, long uncappedUntil) throws IOException {

@@ -7,7 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import kraftaudit.written.Sweep;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,9 +17,10 @@ class RestartSimulationTest {
     private static final int HISTORIES = 5_000;
 
     /** Only a node that cannot be copied may leave the cluster down; any other hold that does not end is a fault. */
+    @Slow
     @Test
     void followingThePlanLosesNothingAndEndsInARunningCluster() {
-        RestartCampaign.Summary summary = RestartCampaign.run(-Sweep.of(HISTORIES) / 2, Sweep.of(HISTORIES));
+        RestartCampaign.Summary summary = RestartCampaign.run(-HISTORIES / 2, HISTORIES);
         assertEquals(List.of(), summary.faults());
         assertEquals(EnumSet.allOf(Trial.Ending.class), summary.endings().keySet());
     }
@@ -33,6 +34,7 @@ class RestartSimulationTest {
         assertTrue(new Trial(seed, canary).run().fault().isPresent());
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NONE", "UNCOMMITTED_CHANGES_ARE_TRUSTED",
         "LEADER_EPOCHS_ARE_NOT_COMPARED", "UNSEEN_SHUTDOWN_IS_TRUSTED"})
@@ -41,11 +43,12 @@ class RestartSimulationTest {
     }
 
     /** The other traps cost availability and no message, so they are the planner's to avoid. */
+    @Slow
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NONE", "ISR_HAS_A_BROKER_THAT_NEVER_RETURNS",
         "CHECKPOINT_BEYOND_THE_LOG_IS_IGNORED", "LEADER_EPOCHS_ARE_NOT_COMPARED"})
     void theGateRefusesEveryPlanThatTheSimulationFindsHarmful(Canary canary) {
-        List<Long> passed = LongStream.range(0, Sweep.of(HISTORIES / 10)).boxed().filter(seed -> {
+        List<Long> passed = LongStream.range(0, HISTORIES / 10).boxed().filter(seed -> {
             Trial.Result result = new Trial(seed, canary).run();
             return !result.refused() && result.fault().filter(fault -> !fault.contains("offline")).isPresent();
         }).toList();

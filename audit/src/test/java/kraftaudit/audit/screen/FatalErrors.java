@@ -1,8 +1,5 @@
 package kraftaudit.audit.screen;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,22 +9,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.nodefacts.NodeFact;
 import kraftaudit.audit.report.AnswersText;
 import kraftaudit.audit.report.Style;
-import kraftaudit.written.Captures;
-import kraftaudit.written.Samples;
-import org.junit.jupiter.api.Test;
 
 /**
  * If a server.log ends with a fatal error, the first screen shows it. The errors are found as grep would find them, without the
  * product's parser or its catalogue.
  */
-class FatalErrorsTest {
+record FatalErrors(Map<Path, List<String>> placesByLog) {
 
     private static final Pattern START = Pattern.compile("Log4jController.? MBean|Kafka Server started");
     private static final Pattern FATAL = Pattern.compile("\\] (ERROR|FATAL) .*(Exiting Kafka|fatal fault|[Ff]atal error|Halting"
@@ -39,22 +33,27 @@ class FatalErrorsTest {
         "twin-of-the-leader/node19", "Two machines have acted as controller 1",
         "block-never-lifted/second/node1", "node 1 is still blocked");
 
-    @Test
-    void everyLastFatalErrorIsOnTheFirstScreen() throws Exception {
-        List<String> missed = new ArrayList<>();
-        int found = 0;
-        for (String archive : ScreenRulesTest.captures().toList()) {
-            Path capture = Captures.unpacked(Samples.all().resolveSibling(archive));
-            for (Path log : serverLogs(capture)) {
-                List<String> errors = lastErrors(capture, log);
-                Optional<Screen> screen = errors.isEmpty() ? Optional.empty() : AuditedFixtures.of(capture);
-                found += screen.isPresent() ? 1 : 0;
-                screen.filter(one -> !shows(one.answers(), errors) && !explains(one.answers(), log))
-                    .ifPresent(any -> missed.add(archive + " " + errors.get(0)));
+    static FatalErrors in(Path capture) throws IOException {
+        Map<Path, List<String>> places = new TreeMap<>();
+        for (Path log : serverLogs(capture)) {
+            List<String> errors = lastErrors(capture, log);
+            if (!errors.isEmpty()) {
+                places.put(log, errors);
             }
         }
-        assertEquals(List.of(), missed, "of " + found);
-        assertTrue(found > 50, found + " logs end with a fatal error");
+        return new FatalErrors(places);
+    }
+
+    /** How many logs end with a fatal error. */
+    int logs() {
+        return placesByLog.size();
+    }
+
+    /** The place of each such error that the screen neither shows nor explains. */
+    List<String> missingFrom(Screen screen) {
+        return placesByLog.entrySet().stream()
+            .filter(log -> !shows(screen.answers(), log.getValue()) && !explains(screen.answers(), log.getKey()))
+            .map(log -> log.getValue().get(0)).toList();
     }
 
     private static boolean explains(Answers answers, Path log) {
