@@ -1,9 +1,11 @@
-# Add this container to the controllers' pods. IMAGE is built from the Containerfile of the packages, and runs as Kafka's user.
+# Add this to the initContainers of the controllers' pods, on Kubernetes 1.29 or later. With restartPolicy: Always it keeps running,
+# and is stopped only after Kafka has ended. An ordinary container would miss the last lines of a shutdown.
+# IMAGE is built from the Containerfile of the packages, and runs as Kafka's user.
 # "data" is Kafka's volume. "evidence" is a second volume for each pod, which has to outlive the first.
 # If Kafka writes its text logs to files, mount them too and add --logs.
 #
 # - Strimzi has no field for a sidecar, so an admission webhook has to add the container and its volume.
-# - The Bitnami chart takes sidecars, but has no claim template for another volume. Add one by patching the StatefulSet, or mount
+# - The Bitnami chart takes initContainers, but has no claim template for another volume. Add one by patching the StatefulSet, or mount
 #   one ReadWriteMany claim with a subPathExpr for each pod.
 #
 # Alert on this command. Do not make it a probe, because a failing probe would take Kafka's pod out of service:
@@ -13,6 +15,7 @@
 # The collector was run beside real Kafka, but not on Kubernetes.
 - name: kraft-collect
   image: IMAGE
+  restartPolicy: Always
   args: [collect, --into, /evidence, --follow, /var/lib/kafka]
   volumeMounts:
     - {name: data, mountPath: /var/lib/kafka, readOnly: true}

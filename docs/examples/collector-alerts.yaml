@@ -1,10 +1,30 @@
-# Alerts on the metrics that kraft-collect.cron exports. They passed `promtool check rules`, but were not run in a server.
+# Alerts on the metrics that kraft-collect.cron exports. They suit a collector with --follow, and one that runs daily.
+# They are tested with `promtool test rules`, but were not run in a server.
 groups:
   - name: kraft-collect
     rules:
       - alert: KRaftCollectorFails
-        expr: kraft_audit_collector_up == 0 or absent(kraft_audit_collector_up)
+        expr: kraft_audit_collector_up == 0
         for: 5m
-      # This also fires if the job that exports the status has stopped.
+        annotations:
+          summary: "Collecting fails for node {{ $labels.node_id }}. Run: kraft-audit collect --status {{ $labels.folder }}"
+      # After you retire a controller, silence this for a week.
+      - alert: KRaftCollectorIsMissing
+        expr: (last_over_time(kraft_audit_collector_up[7d]) unless kraft_audit_collector_up) or absent(kraft_audit_collector_up)
+        for: 5m
+        annotations:
+          summary: The status of a collector is no longer exported.
+      # This also fires if the job that exports the status has stopped, and its last file is still read.
       - alert: KRaftEvidenceIsOld
-        expr: time() - kraft_audit_collector_last_good_round_timestamp_seconds > 600
+        expr: time() - kraft_audit_collector_last_good_round_timestamp_seconds > kraft_audit_collector_max_age_seconds
+        for: 5m
+        annotations:
+          summary: "The evidence of node {{ $labels.node_id }} is out of date."
+      - alert: KRaftEvidenceHasNewGap
+        expr: kraft_audit_collector_gaps > min_over_time(kraft_audit_collector_gaps[1d])
+        annotations:
+          summary: "The collector of node {{ $labels.node_id }} has missed records."
+      - alert: KRaftNodeWritesNoRecords
+        expr: kraft_audit_collector_last_good_round_timestamp_seconds - kraft_audit_collector_newest_record_timestamp_seconds > 86400
+        annotations:
+          summary: "Node {{ $labels.node_id }} has had no new metadata record for a day."

@@ -14,6 +14,7 @@ public final class StatusMetrics {
         new Gauge("up", "1 if collecting works, and otherwise 0.", status -> Optional.of(status.state().works() ? 1L : 0L)),
         new Gauge("last_good_round_timestamp_seconds", "When the collector last had all of the node's records.",
             status -> status.node().goodRound().map(Instant::getEpochSecond)),
+        new Gauge("max_age_seconds", "How old the last round may be.", status -> Optional.of(status.maxAge().toSeconds())),
         new Gauge("newest_record_timestamp_seconds", "When the newest collected record was written.",
             status -> status.node().newest().map(record -> record.time().getEpochSecond())),
         new Gauge("newest_record_offset", "The offset of the newest collected record.",
