@@ -212,7 +212,7 @@ final class AuditCommand extends CaptureCommand {
             page.line(0, 2, "Compliance verdict: " + Checked.verdictOf(audited.verdicts()) + ". "
                 + ComplianceWords.summary(audited.verdicts().stream().map(Checked::compliance).toList()));
             writing.commit();
-            tellOfMissing(caseFolder.leftOver());
+            tellOfMissing(caseFolder.warnings());
             print(page.line(0, 2, "written to " + caseFolder.path() + "; SHA-256 of its manifest.json: " + audited.hash())
                 .toString());
             return audited.code();

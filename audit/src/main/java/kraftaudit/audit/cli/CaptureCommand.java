@@ -87,6 +87,11 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         return false;
     }
 
+    /** How to examine several captures separately. */
+    String eachHint() {
+        return "`audit --each` audits every folder on its own";
+    }
+
     /** Whether to show progress while a capture is read. */
     boolean drawsProgress() {
         return output.progress();
@@ -210,8 +215,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         boolean oneLargeCluster = loaded.clusters().size() == 1 && loaded.clusters().get(0).copies().stream()
             .map(copy -> copy.id().nodeId()).distinct().count() == loaded.clusters().get(0).copies().size();
         if (capture.directories().size() >= MANY && !oneSeries && !oneLargeCluster) {
-            tellOfMissing(List.of(capture.directories().size()
-                + " log directories are treated as one capture; `audit --each` audits every folder on its own"));
+            tellOfMissing(List.of(capture.directories().size() + " log directories are treated as one capture; " + eachHint()));
         }
         return loaded;
     }

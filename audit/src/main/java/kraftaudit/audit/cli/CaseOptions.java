@@ -82,8 +82,17 @@ final class CaseOptions {
             .readWith(CaptureCommand.readingOptions(command));
     }
 
+    /** What the user may not expect of the written folder. */
+    List<String> warnings() throws IOException {
+        List<String> warnings = new ArrayList<>(leftOver());
+        if (path().toString().matches("(?i).*\\.(pdf|html|csv)")) {
+            warnings.add(path() + " is a folder. The report in it is report.html, which a browser can print or save as a PDF");
+        }
+        return warnings;
+    }
+
     /** Files that the folder had before are kept, such as a table that only an earlier audit was asked for. */
-    List<String> leftOver() throws IOException {
+    private List<String> leftOver() throws IOException {
         if (!overwrite) {
             return List.of();
         }

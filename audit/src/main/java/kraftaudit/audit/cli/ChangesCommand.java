@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What changed in the cluster. */
-@Command(addMethodSubcommands = false, name = "changes", header = "what changed in the cluster, with the value before and after",
+@Command(addMethodSubcommands = false, name = "changes", header = "each change of a topic, setting or ACL, before and after",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit changes [options] PATH...",
     description = {"", "Every change of topics, partitions, settings, ACLs, quotas, users, nodes and features, with the",
         "value before and after. Routine or related changes share a line; --details lists each.",

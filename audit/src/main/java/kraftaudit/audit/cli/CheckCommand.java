@@ -109,6 +109,11 @@ final class CheckCommand extends CaptureCommand {
     }
 
     @Override
+    String eachHint() {
+        return "`check --each` checks every folder on its own";
+    }
+
+    @Override
     boolean drawsProgress() {
         return super.drawsProgress() && !each;
     }
@@ -217,7 +222,7 @@ final class CheckCommand extends CaptureCommand {
         }
         finished.commit();
         if (!each) {
-            tellOfMissing(report.leftOver());
+            tellOfMissing(report.warnings());
         }
         List<String> sentences = new ArrayList<>(List.of("Wrote " + English.and(Stream.of(each ? "captures" : "report.html",
             "controls.csv", "quorum-history.csv").map(report.path()::resolve).toList()) + "."));

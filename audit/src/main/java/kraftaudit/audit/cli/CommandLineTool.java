@@ -27,6 +27,7 @@ import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.typed.ArgumentFiles;
+import kraftaudit.audit.typed.UnquotedIds;
 import kraftaudit.audit.typed.UnquotedTimes;
 import kraftaudit.audit.typed.ZoneOption;
 import kraftaudit.audit.words.Zone;
@@ -140,7 +141,7 @@ public final class CommandLineTool {
         Loader loader) {
         int code;
         try {
-            String[] args = UnquotedTimes.joined(withoutHelpCommand(ArgumentFiles.expand(given)));
+            String[] args = UnquotedIds.joined(UnquotedTimes.joined(withoutHelpCommand(ArgumentFiles.expand(given))));
             code = Zone.within(ZoneOption.given(args), () -> execute(args, out, bytes, err, terminal, loader));
         } catch (IOException argumentFile) {
             code = usage(err, argumentFile.getMessage());

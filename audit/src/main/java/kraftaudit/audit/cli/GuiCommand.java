@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Opens the timeline window. */
-@Command(addMethodSubcommands = false, name = "gui", header = "the same answers in a window", synopsisHeading = "Usage: ",
+@Command(addMethodSubcommands = false, name = "gui", header = "the audit and the timeline in a window",
+    synopsisHeading = "Usage: ",
     customSynopsis = "kraft-audit gui [options] [PATH... [LOCATOR]]",
     description = {"", "Opens the window, which is empty if no PATH is given. Press ? in it to see its keys.",
         "A LOCATOR (node1:offset=1609 or node1:00000000000000000000.log@8543, as other commands and the",

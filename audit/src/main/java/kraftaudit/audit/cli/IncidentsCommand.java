@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 
 /** What went wrong in the cluster. */
 @Command(addMethodSubcommands = false, name = "incidents", header =
-    "what went wrong in the cluster, worst first",
+    "each outage in detail, with its trigger and impact, worst first",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit incidents [options] PATH...",
     description = {"", "Outages, unclean elections, failed brokers and quorum problems: when each began, what triggered",
         "it, what it affected, what ended it and what changed just before. Routine events share one line.", ""},

@@ -40,7 +40,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What to do, in order. */
-@Command(addMethodSubcommands = false, name = "plan", header = "what to do, in order, and the repair after a crash",
+@Command(addMethodSubcommands = false, name = "plan", header = "only the audit's steps, and the files for a repair",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit plan [options] PATH...",
     description = {"", "Prints the steps of the audit's plan. Each plan is first applied to a model of the cluster. If it",
         "could lose messages, you are told to keep the nodes stopped instead.",

@@ -18,7 +18,8 @@ final class Slips {
     /** What people call a command, and the command that does it here. */
     private static final Map<String, String> COMMANDS = Map.ofEntries(Map.entry("compliance", "check"),
         Map.entry("analyze", "audit"),
-        Map.entry("status", "audit"), Map.entry("report", "audit --output DIR"), Map.entry("quorum", "voters"),
+        Map.entry("status", "audit"), Map.entry("quorum", "voters"),
+        Map.entry("report", "check --output DIR (for compliance) or audit --output DIR (for an incident)"),
         Map.entry("fix", "plan"), Map.entry("repair", "plan"), Map.entry("restore", "recover"), Map.entry("diff", "compare"),
         Map.entry("acls", "access"), Map.entry("topics", "state --kind topic"), Map.entry("history", "changes"),
         Map.entry("version", "--version"));
@@ -48,6 +49,9 @@ final class Slips {
                     + NextCommand.paths(List.of(Path.of(word))) : ofCommand(word, commands));
             }
         }
+        if (wrong.getArgSpec() instanceof OptionSpec option && wrong.getValue() != null) {
+            line += ofValue(option.longestName(), wrong.getValue(), wrong.getCommandLine().getCommandSpec());
+        }
         return Character.toLowerCase(line.charAt(0)) + line.substring(1);
     }
 
@@ -73,8 +77,20 @@ final class Slips {
         if (List.of("--files", "--snapshot", "--directory", "--log-dir", "--path").contains(word)) {
             return "; give the files or folders without an option";
         }
+        if (List.of("--output", "-o").contains(word) && options.containsKey("--format")) {
+            String format = takes(options.get("--format"), "svg") ? "svg" : "csv";
+            return "; this command prints its answer, so redirect that, as in --format " + format + " > FILE";
+        }
         Optional<String> synonym = Optional.ofNullable(OPTIONS.get(word)).filter(options::containsKey);
         return synonym.map(Slips::meant).orElseGet(() -> Suggestions.didYouMean(word, options.keySet()));
+    }
+
+    private static String ofValue(String option, String value, CommandSpec command) {
+        boolean asksForDocument = option.equals("--format") && value.matches("(?i)html|pdf");
+        if (asksForDocument && List.of("check", "audit").contains(command.name())) {
+            return "; `--output DIR` writes report.html, which a browser can print";
+        }
+        return "";
     }
 
     private static boolean takes(OptionSpec option, String value) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The history as lanes over the log. */
-@Command(addMethodSubcommands = false, name = "timeline", header = "elections, voters and other events in the order of the log",
+@Command(addMethodSubcommands = false, name = "timeline", header = "leaders, voters and events over time, as text or SVG",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit timeline [options] PATH...",
     description = {"", "Leaders, controllers, voter changes, copies and findings as lanes, as text, CSV, JSON or SVG.",
         "At high watermark h, what is shown at offset h - 1 is in force.",
