@@ -12,16 +12,11 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.audit.dump.OutputFailed;
-import kraftaudit.audit.files.ArchiveRefused;
-import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.files.WriterStream;
 import kraftaudit.audit.process.StandardOutput;
-import kraftaudit.audit.recover.RecoveryRefused;
 import kraftaudit.audit.report.Escape;
 import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Style;
@@ -31,7 +26,6 @@ import kraftaudit.audit.typed.UnquotedIds;
 import kraftaudit.audit.typed.UnquotedTimes;
 import kraftaudit.audit.typed.ZoneOption;
 import kraftaudit.audit.words.Zone;
-import kraftaudit.reader.NothingFound;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -68,8 +62,6 @@ public final class CommandLineTool {
     }
 
     static final String OWN_FAULT = "this is a bug in kraft-audit: ";
-    private static final int DEEPEST_CAUSE = 16;
-    private static final String OUTPUT_FAILED = "the output could not be written";
 
     private CommandLineTool() {
     }
@@ -144,15 +136,15 @@ public final class CommandLineTool {
             String[] args = UnquotedIds.joined(UnquotedTimes.joined(withoutHelpCommand(ArgumentFiles.expand(given))));
             code = Zone.within(ZoneOption.given(args), () -> execute(args, out, bytes, err, terminal, loader));
         } catch (IOException argumentFile) {
-            code = usage(err, argumentFile.getMessage());
+            code = Failures.usage(err, argumentFile.getMessage());
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError fault) {
-            code = fault(err, fault, List.of(given).contains("--verbose"));
+            code = Failures.fault(err, fault, List.of(given).contains("--verbose"));
         }
         err.flush();
         out.flush();
         boolean readerIsGone = bytes instanceof StandardOutput stdout && stdout.isFine();
         if (out.checkError() && code != ExitCode.FAULT && !readerIsGone) {
-            problem(err, OUTPUT_FAILED + (bytes instanceof StandardOutput stdout
+            problem(err, Failures.OUTPUT_FAILED + (bytes instanceof StandardOutput stdout
                 ? stdout.failure().map(e -> ": " + e.getMessage()).orElse("") : ""));
             code = ExitCode.INPUT;
         }
@@ -185,7 +177,7 @@ public final class CommandLineTool {
         try {
             return command.withoutOptions(paths, out, err);
         } catch (Exception thrown) {
-            return thrown(err, thrown, false);
+            return Failures.thrown(err, thrown, false);
         }
     }
 
@@ -264,7 +256,7 @@ public final class CommandLineTool {
         public int execute(CommandLine.ParseResult parsed) {
             if (isRoot(parsed.commandSpec().commandLine()) && !parsed.hasSubcommand() && !parsed.isUsageHelpRequested()
                 && !parsed.isVersionHelpRequested()) {
-                return usage(err, "a command is missing, such as " + String.join(", ", CommandGroup.START.commands())
+                return Failures.usage(err, "a command is missing, such as " + String.join(", ", CommandGroup.START.commands())
                     + " (--help lists all of them)");
             }
             return Zone.within(ZoneOption.shown(parsed), () -> new CommandLine.RunLast().execute(parsed));
@@ -272,12 +264,13 @@ public final class CommandLineTool {
 
         @Override
         public int handleParseException(CommandLine.ParameterException wrong, String[] given) {
-            return usage(err, Slips.message(wrong, isRoot(wrong.getCommandLine()), COMMANDS.keySet()));
+            return Failures.usage(err, Slips.message(wrong, isRoot(wrong.getCommandLine()), COMMANDS.keySet()));
         }
 
         @Override
         public int handleExecutionException(Exception thrown, CommandLine command, CommandLine.ParseResult parsed) {
-            return thrown(err, thrown, command.getCommand() instanceof OutputOptions.Has has && has.output().verbose());
+            boolean verbose = command.getCommand() instanceof OutputOptions.Has has && has.output().verbose();
+            return Failures.thrown(err, thrown, verbose);
         }
     }
 
@@ -317,50 +310,6 @@ public final class CommandLineTool {
         COMMANDS.keySet().forEach(name -> root.addSubcommand(name, command(name)));
         root.getSubcommands().forEach(CommandLineTool::tellFormats);
         return root;
-    }
-
-    private static int usage(PrintWriter err, String line) {
-        problem(err, line);
-        return ExitCode.USAGE;
-    }
-
-    private static int thrown(PrintWriter err, Exception thrown, boolean verbose) {
-        if (thrown instanceof NothingFound nothing) {
-            nothing.lines().forEach(line -> problem(err, line));
-            return ExitCode.INPUT;
-        }
-        if (thrown instanceof OutputFailed failed) {
-            problem(err, OUTPUT_FAILED + ": " + failed.getMessage());
-            return ExitCode.INPUT;
-        }
-        if (thrown instanceof ArchiveRefused refused) {
-            problem(err, refused.getMessage());
-            return ExitCode.INPUT;
-        }
-        if (thrown instanceof OutputRefused refused) {
-            problem(err, refused.getMessage());
-            return refused.isUsage() ? ExitCode.USAGE : ExitCode.INPUT;
-        }
-        if (thrown instanceof RecoveryRefused refused) {
-            problem(err, refused.getMessage());
-            return refused.isUsage() ? ExitCode.USAGE : ExitCode.INPUT;
-        }
-        return thrown instanceof WrongUsage ? usage(err, thrown.getMessage()) : fault(err, thrown, verbose);
-    }
-
-    private static int fault(PrintWriter err, Throwable fault, boolean verbose) {
-        if (Stream.iterate(fault, Objects::nonNull, Throwable::getCause).limit(DEEPEST_CAUSE)
-            .anyMatch(OutOfMemoryError.class::isInstance)) {
-            problem(err, "out of memory: Java may use " + (Runtime.getRuntime().maxMemory() >> 20)
-                + " MiB, and this input needs more; to give 4 GiB, set JDK_JAVA_OPTIONS=-Xmx4g");
-            return ExitCode.INPUT;
-        }
-        problem(err, OWN_FAULT + fault + (verbose ? "; please report it with what follows"
-            : "; please report it with the output of --verbose"));
-        if (verbose) {
-            fault.printStackTrace(err);
-        }
-        return ExitCode.FAULT;
     }
 
     static void problem(PrintWriter err, String line) {

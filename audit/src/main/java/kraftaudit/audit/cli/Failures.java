@@ -1,0 +1,66 @@
+package kraftaudit.audit.cli;
+
+import static kraftaudit.audit.cli.CommandLineTool.OWN_FAULT;
+import static kraftaudit.audit.cli.CommandLineTool.problem;
+
+import java.io.PrintWriter;
+import java.util.Objects;
+import java.util.stream.Stream;
+import kraftaudit.audit.dump.OutputFailed;
+import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.audit.files.OutputRefused;
+import kraftaudit.audit.recover.RecoveryRefused;
+import kraftaudit.reader.NothingFound;
+
+/** Says why a command ended without an answer. Each method returns the exit code. */
+final class Failures {
+    static final String OUTPUT_FAILED = "the output could not be written";
+    private static final int DEEPEST_CAUSE = 16;
+
+    private Failures() {
+    }
+
+    static int usage(PrintWriter err, String line) {
+        problem(err, line);
+        return ExitCode.USAGE;
+    }
+
+    static int thrown(PrintWriter err, Exception thrown, boolean verbose) {
+        if (thrown instanceof NothingFound nothing) {
+            nothing.lines().forEach(line -> problem(err, line));
+            return ExitCode.INPUT;
+        }
+        if (thrown instanceof OutputFailed failed) {
+            problem(err, OUTPUT_FAILED + ": " + failed.getMessage());
+            return ExitCode.INPUT;
+        }
+        if (thrown instanceof ArchiveRefused refused) {
+            problem(err, refused.getMessage());
+            return ExitCode.INPUT;
+        }
+        if (thrown instanceof OutputRefused refused) {
+            problem(err, refused.getMessage());
+            return refused.isUsage() ? ExitCode.USAGE : ExitCode.INPUT;
+        }
+        if (thrown instanceof RecoveryRefused refused) {
+            problem(err, refused.getMessage());
+            return refused.isUsage() ? ExitCode.USAGE : ExitCode.INPUT;
+        }
+        return thrown instanceof WrongUsage ? usage(err, thrown.getMessage()) : fault(err, thrown, verbose);
+    }
+
+    static int fault(PrintWriter err, Throwable fault, boolean verbose) {
+        if (Stream.iterate(fault, Objects::nonNull, Throwable::getCause).limit(DEEPEST_CAUSE)
+            .anyMatch(OutOfMemoryError.class::isInstance)) {
+            problem(err, "out of memory: Java may use " + (Runtime.getRuntime().maxMemory() >> 20)
+                + " MiB, and this input needs more; to give 4 GiB, set JDK_JAVA_OPTIONS=-Xmx4g");
+            return ExitCode.INPUT;
+        }
+        problem(err, OWN_FAULT + fault + (verbose ? "; please report it with what follows"
+            : "; please report it with the output of --verbose"));
+        if (verbose) {
+            fault.printStackTrace(err);
+        }
+        return ExitCode.FAULT;
+    }
+}
