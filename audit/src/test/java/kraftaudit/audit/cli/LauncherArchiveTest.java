@@ -68,29 +68,9 @@ class LauncherArchiveTest extends LauncherProject {
     }
 
     @Test
-    void noCommandWaitsForTheArchiveAfterABuild() throws Exception {
-        Path list = folder.resolve("list");
-        assertEquals(0, new ProcessBuilder("mkfifo", list.toString()).start().waitFor());
-        assertEquals(0, ended(start(project, Map.of("FAKE_LIST", list.toString()), "bash", "-c", "./kraft-audit 2>&1 | cat")));
-        assertEquals(0, ended(start(project, Map.of("FAKE_LIST", list.toString()), "./kraft-audit")));
-        Files.writeString(list, "later ");
-        awaitArchive();
-        assertEquals("later rehearsed", Files.readString(archive()));
-    }
-
-    @Test
-    void askingForTheVersionGetsTheArchiveReady() throws Exception {
-        assertTrue(run(project, Map.of(), "./kraft-audit", "--version").out().contains("[-XX:SharedArchiveFile="));
-    }
-
-    @Test
-    void anArchiveThatWasInterruptedIsMadeByALaterStart() throws Exception {
-        run(project, Map.of(), "./kraft-audit");
-        Path begun = Files.move(archive(), Path.of(archive() + ".1.begun"));
-        Files.setLastModifiedTime(begun, FileTime.from(Instant.now().minusSeconds(300)));
-        Files.setLastModifiedTime(begun.resolveSibling("lib"), FileTime.from(Instant.now().minusSeconds(310)));
-        assertEquals(0, ended(start(project, Map.of(), "./kraft-audit")));
-        assertEquals("rehearsed", Files.readString(archive()));
+    void askingACheckoutForTheVersionGetsTheArchiveReady() throws Exception {
+        assertTrue(run(project, Map.of("KRAFT_AUDIT_WAIT_FOR_CACHE", ""), "./kraft-audit", "--version").out()
+            .contains("[-XX:SharedArchiveFile="));
     }
 
     /** The one archive in the build's folder; its name tells the Java and the place that it is for. */

@@ -3,7 +3,6 @@ package kraftaudit.audit.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,16 +54,23 @@ abstract class LauncherProject {
                 esac
                 printf 'locale %s\\n' "${LC_ALL:-}"
                 printf 'name %s\\n' "$KRAFT_AUDIT_NAME"
+                dump() {
+                    echo dump >>"$FAKE_DUMPS"
+                    cat >"$1"
+                    if [ -p "${FAKE_DUMP_GATE:-}" ]; then cat "$FAKE_DUMP_GATE" >/dev/null; fi
+                    exit ${FAKE_DUMP_EXIT:-0}
+                }
                 for argument in "$@"; do
                     case $argument in
                         -Xshare:dump) dump=1 ;;
                         -XX:AOTCacheOutput=*) printf trained >"${argument#*=}"; exit 0 ;;
-                        -XX:DumpLoadedClassList=*) cat "${FAKE_LIST:-/dev/null}" <(printf rehearsed) >"${argument#*=}"; exit 0 ;;
-                        -XX:SharedArchiveFile=*) if [ -n "$dump" ]; then cat >"${argument#*=}"; exit 0; fi ;;
+                        -XX:DumpLoadedClassList=*) printf rehearsed >"${argument#*=}"; exit 0 ;;
+                        -XX:SharedArchiveFile=*) if [ -n "$dump" ]; then dump "${argument#*=}"; fi ;;
                     esac
                     [ -n "$dump" ] || printf '[%s]\\n' "$argument"
                 done
                 printf 'in %s\\n' "$PWD"
+                if [ -n "${FAKE_READS_INPUT:-}" ]; then cat; fi
                 exit ${FAKE_EXIT:-0}
                 """);
         write(folder.resolve("jdk/release"), "IMPLEMENTOR=\"Nobody\"\nJAVA_VERSION=\"17.0.15\"\n");
@@ -79,11 +85,15 @@ abstract class LauncherProject {
                 """);
     }
 
-    /** After a build, the archive is made in the background. */
-    void awaitArchive() throws InterruptedException {
-        File target = project.resolve("audit/target").toFile();
+    /** The processes that the launcher has left in the background. Each has the test's folder in its command line. */
+    List<ProcessHandle> background() {
+        return ProcessHandle.allProcesses()
+            .filter(process -> process.info().commandLine().orElse("").contains(folder.getFileName().toString())).toList();
+    }
+
+    void awaitBackground() throws InterruptedException {
         Instant deadline = Instant.now().plusSeconds(60);
-        while (target.exists() && target.list((parent, name) -> name.endsWith(".begun")).length > 0) {
+        while (!background().isEmpty()) {
             assertTrue(Instant.now().isBefore(deadline), "the archive is still being made");
             Thread.sleep(10);
         }
@@ -109,7 +119,6 @@ abstract class LauncherProject {
         Path err = folder.resolve("err");
         ProcessBuilder builder = builder(in, environment, command).redirectOutput(out.toFile()).redirectError(err.toFile());
         int code = ended(builder.start());
-        awaitArchive();
         return new Outcome(code, Files.readString(out), Files.readString(err));
     }
 
@@ -125,7 +134,7 @@ abstract class LauncherProject {
         builder.environment().clear();
         builder.environment().putAll(Map.of("PATH", tools.toString(), "JAVA_HOME", folder.resolve("jdk").toString(),
                 "FAKE_CALLS", folder.resolve("calls").toString(), "FAKE_GATE", folder.resolve("gate").toString(), "FAKE_FAIL",
-                ""));
+                "", "KRAFT_AUDIT_WAIT_FOR_CACHE", "1", "FAKE_DUMPS", folder.resolve("dumps").toString()));
         builder.environment().putAll(environment);
         return builder;
     }
@@ -152,7 +161,7 @@ abstract class LauncherProject {
         Files.writeString(file, text);
     }
 
-    private static void script(Path file, String text) throws IOException {
+    static void script(Path file, String text) throws IOException {
         write(file, text);
         assertTrue(file.toFile().setExecutable(true));
     }

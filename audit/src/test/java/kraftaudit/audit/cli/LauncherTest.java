@@ -215,7 +215,6 @@ class LauncherTest extends LauncherProject {
                 Files.writeString(gate, "go");
                 assertEquals(0, ended(first));
                 assertEquals(0, ended(second));
-                awaitArchive();
             }
         }
         assertEquals(1, builds());
