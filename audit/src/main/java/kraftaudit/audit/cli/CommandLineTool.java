@@ -194,10 +194,11 @@ public final class CommandLineTool {
         Terminal terminal) {
         CommandLine root = new CommandLine(new Root());
         String wanted = args.stream().filter(COMMANDS::containsKey).findFirst().orElse("");
+        // Only the help lists every command. It can also be asked for as -Vh or --help=true.
         boolean help = args.stream().takeWhile(arg -> !COMMANDS.containsKey(arg))
-            .anyMatch(arg -> arg.equals("--help") || arg.equals("-h"));
+            .anyMatch(arg -> arg.startsWith("-") && arg.contains("h"));
         for (String name : COMMANDS.keySet()) {
-            if (help || wanted.isEmpty() || wanted.equals(name)) {
+            if (help || wanted.equals(name)) {
                 root.addSubcommand(name, command(name));
             }
         }
