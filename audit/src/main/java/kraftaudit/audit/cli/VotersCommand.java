@@ -97,7 +97,7 @@ final class VotersCommand extends CaptureCommand {
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
         tellOfMissing(at.outside(capture.clusters()));
         tellOfMissing(at.beforeChange(capture.clusters()));
-        AuditReport report = Rules.auditQuorum(chosen.capture());
+        AuditReport report = Rules.auditQuorumWithoutAdvice(chosen.capture());
         List<QuorumTable> tables = tables(report);
         AskedFor asked = at.asked(capture.analyses(), high);
         List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(asked)),

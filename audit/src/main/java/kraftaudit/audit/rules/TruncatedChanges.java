@@ -40,9 +40,10 @@ final class TruncatedChanges {
             if (change.outcome() == Reconfiguration.Outcome.LOST) {
                 // Its offset now belongs to another record, so only its time places it.
                 Where when = new Where("", OptionalLong.empty(), change.epoch(), change.timestamp(), Optional.empty(), false);
+                List<Reconfiguration> later = written.subList(i + 1, written.size());
                 verdict.broken(Severity.NOTE, when, subject, "",
                     "was lost: " + change.summary() + "; " + change.evidence(),
-                    List.of(assess(analysis, change, written.subList(i + 1, written.size()))));
+                    verdict.ifWanted(() -> assess(analysis, change, later)));
             } else if (change.outcome() == Reconfiguration.Outcome.UNDECIDED
                     && Reconfigurations.undoing(change, analysis).isEmpty()) {
                 verdict.undecided("what became of " + subject + ", which only a text log shows");

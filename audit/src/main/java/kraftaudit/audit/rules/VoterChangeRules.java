@@ -137,7 +137,7 @@ final class VoterChangeRules {
                     .filter(t -> t.change() instanceof Transition.Voters).forEach(t -> verdict.broken(Severity.NOTE,
                         Where.cause(t.appended()), "the voter change at offset " + t.offset(), "",
                         lost((Transition.Voters) t.change(), t),
-                        List.of(LostBranches.voterChange(input.analysis(), own.branch(), t))));
+                        verdict.ifWanted(() -> LostBranches.voterChange(input.analysis(), own.branch(), t))));
             }
         }
         TruncatedChanges.report(input.analysis(), verdict);
