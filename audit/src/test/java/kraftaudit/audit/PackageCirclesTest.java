@@ -83,7 +83,7 @@ class PackageCirclesTest {
     void theClassesOnTheWayToTheAnswersExist() throws IOException {
         List<String> names = Pattern.compile("(?m)^\\| `([a-z.]+[A-Z]\\w+)`")
             .matcher(Files.readString(Path.of("../docs/architecture.md"))).results().map(at -> at.group(1)).toList();
-        assertTrue(names.contains("replay.copy.StateBuilder"), names::toString);
+        assertTrue(names.contains("replay.copy.ControlRecordStateMachine"), names::toString);
         names.forEach(name -> assertTrue(product.contain("kraftaudit." + name), name));
     }
 

@@ -1,6 +1,5 @@
 package kraftaudit.replay.copy;
 
-import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.reader.batch.Sorted;
 
@@ -33,29 +32,5 @@ public record Steps<T>(List<Step<T>> steps) {
 
     private int firstAtOrAbove(long offset) {
         return Sorted.first(steps.size(), i -> steps.get(i).offset() >= offset);
-    }
-
-    /** Collects steps in ascending order. If two have the same offset, the later one replaces the earlier. */
-    static final class Builder<T> {
-        private final List<Step<T>> steps = new ArrayList<>();
-
-        Builder(Step<T> first) {
-            steps.add(first);
-        }
-
-        Step<T> last() {
-            return steps.get(steps.size() - 1);
-        }
-
-        void add(Step<T> step) {
-            if (last().offset() == step.offset()) {
-                steps.remove(steps.size() - 1);
-            }
-            steps.add(step);
-        }
-
-        Steps<T> build() {
-            return new Steps<>(steps);
-        }
     }
 }
