@@ -24,21 +24,12 @@ public final class Audit {
 
     /** Applies rules to a capture. */
     public static AuditReport audit(List<Rule> rules, CaptureInput whole) {
-        return audit(rules, whole, true);
-    }
-
-    /** The same findings, for a caller that makes no diagnoses from them. They can lack their assessments, which saves time. */
-    public static AuditReport withoutAdvice(List<Rule> rules, CaptureInput whole) {
-        return audit(rules, whole, false);
-    }
-
-    private static AuditReport audit(List<Rule> rules, CaptureInput whole, boolean wantsAdvice) {
         List<ClusterReport> reports = whole.clusters().stream().map(cluster -> {
             ClusterInput input = new ClusterInput(cluster, whole);
             Analysis period = input.period();
             Optional<PeriodFilter> filter = period == period.whole() ? Optional.empty() : Optional.of(new PeriodFilter(period));
             List<RuleOutcome> outcomes = rules.stream().filter(r -> !r.onCapture())
-                .map(r -> new RuleOutcome(r, onCluster(r, input, filter, wantsAdvice))).toList();
+                .map(r -> new RuleOutcome(r, onCluster(r, input, filter))).toList();
             return new ClusterReport(cluster, outcomes, findingsOf(outcomes), PartitionLeaders.UNKNOWN,
                 filter.map(PeriodFilter::reported).orElse(period), input.textLogs());
         }).toList();
@@ -47,14 +38,13 @@ public final class Audit {
         return new AuditReport(whole.capture(), whole.profile(), reports, shared, whole.files());
     }
 
-    static Outcome onCluster(Rule rule, ClusterInput input, Optional<PeriodFilter> filter, boolean wantsAdvice) {
+    static Outcome onCluster(Rule rule, ClusterInput input, Optional<PeriodFilter> filter) {
         for (Need need : rule.needs()) {
             if (!need.isMet(input.cluster())) {
                 return new Outcome.NotApplicable("needs " + need.thing());
             }
         }
-        return guarded(rule, input.profile(), filter, wantsAdvice,
-            verdict -> ((Check.OnCluster) rule.check()).check(input, verdict));
+        return guarded(rule, input.profile(), filter, verdict -> ((Check.OnCluster) rule.check()).check(input, verdict));
     }
 
     static Outcome onCapture(Rule rule, CaptureInput input) {
@@ -63,14 +53,13 @@ public final class Audit {
                 return new Outcome.NotApplicable("needs " + need.thing());
             }
         }
-        return guarded(rule, input.profile(), Optional.empty(), true,
+        return guarded(rule, input.profile(), Optional.empty(),
             verdict -> ((Check.OnCapture) rule.check()).check(input, verdict));
     }
 
     /** If one rule fails, the others still run. */
-    private static Outcome guarded(Rule rule, Profile profile, Optional<PeriodFilter> filter, boolean wantsAdvice,
-        Consumer<Verdict> check) {
-        Verdict verdict = new Verdict(rule, profile.tentative() && rule.needs().contains(Need.PROFILE), filter, wantsAdvice);
+    private static Outcome guarded(Rule rule, Profile profile, Optional<PeriodFilter> filter, Consumer<Verdict> check) {
+        Verdict verdict = new Verdict(rule, profile.tentative() && rule.needs().contains(Need.PROFILE), filter);
         try {
             check.accept(verdict);
         } catch (CancellationException cancelled) {

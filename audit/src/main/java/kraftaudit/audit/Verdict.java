@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Assessment;
@@ -25,7 +24,6 @@ public final class Verdict {
     private final Rule rule;
     private final boolean tentative;
     private final Optional<PeriodFilter> filter;
-    private final boolean wantsAdvice;
     private final List<Finding> findings = new ArrayList<>();
     private final Set<String> doubts = new LinkedHashSet<>();
     private final Set<String> absences = new LinkedHashSet<>();
@@ -40,8 +38,7 @@ public final class Verdict {
      * @param tentative whether the rule depends on a profile that no release follows yet; then no finding is worse than
      *                  IRREGULAR
      */
-    Verdict(Rule rule, boolean tentative, Optional<PeriodFilter> filter, boolean wantsAdvice) {
-        this.wantsAdvice = wantsAdvice;
+    Verdict(Rule rule, boolean tentative, Optional<PeriodFilter> filter) {
         this.filter = filter;
         this.rule = rule;
         this.tentative = tentative;
@@ -72,12 +69,6 @@ public final class Verdict {
     public void broken(Severity severity, Where where, String subject, String expected, String found,
         List<Assessment> assessments) {
         add(finding(severity, where, subject, expected, found, assessments, List.of()), Optional.empty());
-    }
-
-    /** For an assessment that takes long to work out. It is only computed if the caller or the period's filter will read it. */
-    @SuppressWarnings("exports")
-    public List<Assessment> ifWanted(Supplier<Assessment> assessment) {
-        return wantsAdvice || filter.isPresent() ? List.of(assessment.get()) : List.of();
     }
 
     /** A finding about a fault that was present for some time. */

@@ -24,7 +24,7 @@ import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.VotersCsv;
 import kraftaudit.audit.report.VotersText;
-import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.rules.QuorumFindings;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.voters.ChangeListText;
 import kraftaudit.audit.voters.ChangesDocument;
@@ -97,7 +97,7 @@ final class VotersCommand extends CaptureCommand {
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
         tellOfMissing(at.outside(capture.clusters()));
         tellOfMissing(at.beforeChange(capture.clusters()));
-        AuditReport report = Rules.auditQuorumWithoutAdvice(chosen.capture());
+        AuditReport report = QuorumFindings.of(chosen.capture());
         List<QuorumTable> tables = tables(report);
         AskedFor asked = at.asked(capture.analyses(), high);
         List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(asked)),

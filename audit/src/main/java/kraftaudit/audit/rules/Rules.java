@@ -70,17 +70,12 @@ public final class Rules {
         return Audit.audit(ALL.stream().filter(Rules::isAboutQuorum).toList(), capture);
     }
 
-    /** Like {@link #auditQuorum}, for a caller that prints the findings but no diagnoses. */
-    public static AuditReport auditQuorumWithoutAdvice(CaptureInput capture) {
-        return Audit.withoutAdvice(ALL.stream().filter(Rules::isAboutQuorum).toList(), capture);
-    }
-
     /** Only the rules about the ClusterIdRecord. */
     public static List<ClusterReport> checkClusterIds(CaptureInput capture) {
         return Audit.audit(ALL.stream().filter(rule -> rule.needs().contains(Need.PROFILE)).toList(), capture).clusters();
     }
 
-    private static boolean isAboutQuorum(Rule rule) {
+    static boolean isAboutQuorum(Rule rule) {
         if (rule.onCapture()) {
             return RuleId.M16.is(rule.id());
         }

@@ -24,7 +24,7 @@ final class TruncatedChanges {
     private TruncatedChanges() {
     }
 
-    static void report(Analysis analysis, Verdict verdict) {
+    static void report(Analysis analysis, Verdict verdict, boolean assessed) {
         if (analysis.textLogs().nodes().isEmpty()) {
             return;
         }
@@ -40,10 +40,9 @@ final class TruncatedChanges {
             if (change.outcome() == Reconfiguration.Outcome.LOST) {
                 // Its offset now belongs to another record, so only its time places it.
                 Where when = new Where("", OptionalLong.empty(), change.epoch(), change.timestamp(), Optional.empty(), false);
-                List<Reconfiguration> later = written.subList(i + 1, written.size());
                 verdict.broken(Severity.NOTE, when, subject, "",
                     "was lost: " + change.summary() + "; " + change.evidence(),
-                    verdict.ifWanted(() -> assess(analysis, change, later)));
+                    assessed ? List.of(assess(analysis, change, written.subList(i + 1, written.size()))) : List.of());
             } else if (change.outcome() == Reconfiguration.Outcome.UNDECIDED
                     && Reconfigurations.undoing(change, analysis).isEmpty()) {
                 verdict.undecided("what became of " + subject + ", which only a text log shows");

@@ -114,6 +114,11 @@ final class VoterChangeRules {
     // ---- V10 ----
 
     static void notLost(ClusterInput input, Verdict verdict) {
+        notLost(input, verdict, true);
+    }
+
+    /** @param assessed whether the findings also say why each change was lost, for which the whole cluster is replayed */
+    static void notLost(ClusterInput input, Verdict verdict, boolean assessed) {
         for (ClusterInput.Own own : input.lineages()) {
             Set<Long> lost = new HashSet<>();
             Set<Long> first = inFirstBatches(own);
@@ -137,10 +142,10 @@ final class VoterChangeRules {
                     .filter(t -> t.change() instanceof Transition.Voters).forEach(t -> verdict.broken(Severity.NOTE,
                         Where.cause(t.appended()), "the voter change at offset " + t.offset(), "",
                         lost((Transition.Voters) t.change(), t),
-                        verdict.ifWanted(() -> LostBranches.voterChange(input.analysis(), own.branch(), t))));
+                        assessed ? List.of(LostBranches.voterChange(input.analysis(), own.branch(), t)) : List.of()));
             }
         }
-        TruncatedChanges.report(input.analysis(), verdict);
+        TruncatedChanges.report(input.analysis(), verdict, assessed);
         verdict.otherwise("no voter change is recorded");
     }
 

@@ -1,0 +1,30 @@
+package kraftaudit.audit.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.Profiles;
+import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.ReplayOptions;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+
+class QuorumFindingsTest {
+    @Test
+    void theFindingsAreThoseOfTheFullRules() throws Exception {
+        CaptureInput capture = Pipe.load(List.of(Samples.folder("lost-voter-change")),
+            new Pipe.Settings(Profiles.builtIn().get(0), Schemas.builtIn(), ReplayOptions.NONE, 1));
+        AuditReport quick = QuorumFindings.of(capture);
+        assertTrue(quick.findings().stream().anyMatch(finding -> finding.ruleId().equals("V10")));
+        assertEquals(findings(Rules.auditQuorum(capture)), findings(quick));
+    }
+
+    private static List<List<Object>> findings(AuditReport report) {
+        return report.findings().stream()
+            .map(finding -> List.<Object>of(finding.ruleId(), finding.severity(), finding.where(), finding.message())).toList();
+    }
+}
