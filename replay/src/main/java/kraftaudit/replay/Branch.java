@@ -27,7 +27,7 @@ public final class Branch {
     private final List<Long> contradictions;
     private final List<BranchRecords> parts;
     private final Series series;
-    private final Map<Integer, StaticList> loggedLists;
+    private final LoggedByLeaders logged;
     private Map<Integer, StaticList> staticLists;
     private final ProofIndex index;
     private final long provenEnd;
@@ -38,8 +38,8 @@ public final class Branch {
 
     Branch(HeldOffsets held, LogState state, List<String> copies, List<String> holders, OptionalLong forkOffset, boolean apart,
         List<Proof> proofs, List<VoterSpan> spans, StaticVoters staticVoters, List<Long> contradictions,
-        List<BranchRecords> parts, Series series, Map<Integer, StaticList> loggedLists) {
-        this.loggedLists = Map.copyOf(loggedLists);
+        List<BranchRecords> parts, Series series, LoggedByLeaders logged) {
+        this.logged = logged;
         this.series = series;
         this.parts = List.copyOf(parts);
         this.held = held;
@@ -171,7 +171,11 @@ public final class Branch {
 
     /** The voters that leaders wrote to their text logs, by epoch. */
     Map<Integer, StaticList> loggedLists() {
-        return loggedLists;
+        return logged.lists();
+    }
+
+    LoggedByLeaders logged() {
+        return logged;
     }
 
     /** Found once, because that looks at the files of every leader. */
@@ -182,10 +186,10 @@ public final class Branch {
         return staticLists;
     }
 
-    /** This branch with the lists from text logs, and without spans. */
-    Branch with(Map<Integer, StaticList> logged) {
+    /** This branch with what the text logs add, and without spans. */
+    Branch with(LoggedByLeaders added) {
         return new Branch(held, state, copies, copies, OptionalLong.empty(), false, proofs, List.of(), staticVoters,
-            contradictions, parts, series, logged);
+            contradictions, parts, series, added);
     }
 
     /** All copies of the cluster, by time. */

@@ -3,7 +3,6 @@ package kraftaudit.replay;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -13,7 +12,6 @@ import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.StaticList;
 
 /** Builds the history of a cluster: its branches, each with its proofs and voters. */
 final class BranchBuilder {
@@ -48,7 +46,7 @@ final class BranchBuilder {
     }
 
     /** Finds the voters again. No proof depends on a text log. */
-    static CaptureHistory withLoggedLists(CaptureHistory history, Map<Integer, StaticList> logged) {
+    static CaptureHistory withLogged(CaptureHistory history, LoggedByLeaders logged) {
         if (logged.isEmpty()) {
             return history;
         }
@@ -75,13 +73,13 @@ final class BranchBuilder {
     private static Branch byItself(Branch branch, CaptureHistory all) {
         List<CopyHistory> own = all.copies().stream().filter(copy -> branch.copies().contains(copy.id().name())).toList();
         if (own.isEmpty()) {
-            return branch.with(branch.loggedLists());
+            return branch.with(branch.logged());
         }
         Branch alone = history(all.clusterIds(), own, List.of(), List.of(), all.options(),
             BranchFinder.of(own, branch.parts().get(0).clusterIdKey()), List.of()).main().orElseThrow();
         return new Branch(branch.held(), branch.state(), branch.copies(), branch.copies(), OptionalLong.empty(), false,
             alone.proofs(), List.of(), branch.staticVoters(), alone.contradictions(), branch.parts(), branch.series(),
-            branch.loggedLists());
+            branch.logged());
     }
 
     private static CaptureHistory with(CaptureHistory history, List<Branch> branches) {
@@ -93,7 +91,7 @@ final class BranchBuilder {
         Series series) {
         List<String> on = records.on().stream().map(r -> r.id().name()).toList();
         return new Branch(records.held(), records.state(), on, on, OptionalLong.empty(), false, ProofReach.needed(proofs),
-            List.of(), fixed, records.contradictions(), parts, series, Map.of());
+            List.of(), fixed, records.contradictions(), parts, series, LoggedByLeaders.NOTHING);
     }
 
     /** Old copies of a majority are an earlier capture. One old copy may only be that of a node which has been down since. */
@@ -147,7 +145,7 @@ final class BranchBuilder {
             }
             branches.add(new Branch(branch.held(), branch.state(), branch.copies(), holders(half, branch, fork), fork,
                 fork.isPresent() && !parts(branch, branches), branch.proofs(), spans, branch.staticVoters(),
-                branch.contradictions(), branch.parts(), branch.series(), branch.loggedLists()));
+                branch.contradictions(), branch.parts(), branch.series(), branch.logged()));
         }
         return branches;
     }

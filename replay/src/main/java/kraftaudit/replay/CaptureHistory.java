@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Checkpoints;
 import kraftaudit.replay.copy.CopyHistory;
@@ -80,6 +82,25 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     /** The main branch. */
     public Optional<Branch> main() {
         return branches.stream().findFirst();
+    }
+
+    /** The logged resignations that show whether a voter change was committed in time, as far as the proofs leave that open. */
+    public List<Resignation> resignations() {
+        return LoggedByLeaders.in(this).resignations();
+    }
+
+    /**
+     * The offset from which a voter is known to lack the records of the main branch. It is empty unless the voter was stopped
+     * and its whole log was copied, because a running node can have fetched more since it was copied.
+     */
+    public OptionalLong lacksFrom(Voter voter) {
+        List<CopyHistory> own = series().copiesOf(voter);
+        if (branches.isEmpty() || !options.wasStopped(voter.id())
+            || !own.stream().allMatch(copy -> Quorum.isComplete(copy, copies))) {
+            return OptionalLong.empty();
+        }
+        HeldOffsets main = branches.get(0).held();
+        return own.stream().mapToLong(copy -> copy.held().divergence(main).orElse(copy.held().endOffset())).max();
     }
 
     /** Whether the log has the cluster id at its end, so that brokers and observers need not be formatted (KIP-1262). */

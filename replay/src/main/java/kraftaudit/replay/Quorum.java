@@ -92,6 +92,10 @@ final class Quorum {
 
     /** A log that was not copied or read to its end can hold records that the others lack. */
     boolean isComplete(CopyHistory copy) {
+        return isComplete(copy, copies);
+    }
+
+    static boolean isComplete(CopyHistory copy, List<CopyHistory> copies) {
         HeldOffsets held = copy.held();
         boolean broken = held.firstBreak().orElse(held.endOffset()) < held.endOffset();
         return copy.scan().readWholeLog() && !broken && !MissingRecords.of(copy, copies).atEnd();

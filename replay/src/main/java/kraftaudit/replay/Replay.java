@@ -90,8 +90,8 @@ public final class Replay {
         Optional<String> inUse = history.main().filter(main -> history.conflict())
             .flatMap(main -> main.copies().stream().findFirst())
             .filter(copy -> !replayed.conflict() || !replayed.main().orElseThrow().copies().contains(copy));
-        return withLoggedLists(inUse.map(copy -> withMain(replayed, copy)).orElse(replayed),
-            history.main().map(Branch::loggedLists).orElse(Map.of()));
+        return BranchBuilder.withLogged(inUse.map(copy -> withMain(replayed, copy)).orElse(replayed),
+            LoggedByLeaders.in(history));
     }
 
     /**
@@ -105,7 +105,14 @@ public final class Replay {
     /** The same history with the static voters that its leaders wrote to their text logs, by epoch. */
     @SuppressWarnings("exports")
     public static CaptureHistory withLoggedLists(CaptureHistory history, Map<Integer, StaticList> logged) {
-        return BranchBuilder.withLoggedLists(history, logged);
+        return logged.isEmpty() ? history
+            : BranchBuilder.withLogged(history, new LoggedByLeaders(logged, history.resignations()));
+    }
+
+    /** The same history with what its leaders wrote to their text logs when they stopped leading. */
+    public static CaptureHistory withResignations(CaptureHistory history, List<Resignation> logged) {
+        return logged.isEmpty() ? history
+            : BranchBuilder.withLogged(history, new LoggedByLeaders(LoggedByLeaders.in(history).lists(), logged));
     }
 
     /** The election that replaces a {@link StrayElection} at the start of a log. */

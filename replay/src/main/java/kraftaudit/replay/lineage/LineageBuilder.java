@@ -9,6 +9,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lives.LoggedLists;
+import kraftaudit.replay.lives.LoggedResignations;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.traces.RaftMessage;
 
@@ -75,7 +76,8 @@ final class LineageBuilder {
     }
 
     private Generation generation(CaptureHistory replayed, TextLogs logs, Optional<Break> endedBy, List<Break> open) {
-        CaptureHistory history = LoggedLists.areWanted(replayed) ? LoggedLists.addedTo(replayed, logs) : replayed;
+        CaptureHistory listed = LoggedLists.areWanted(replayed) ? LoggedLists.addedTo(replayed, logs) : replayed;
+        CaptureHistory history = LoggedResignations.addedTo(listed, logs);
         Stream<Break> logged = LoggedBreaks.of(history, logs).stream()
             .filter(one -> copied.stream().noneMatch(known -> one.time() < 0 || areAtOneTime(known, one)));
         return new Generation(history, logs, endedBy, Stream.concat(open.stream(), logged).toList());
