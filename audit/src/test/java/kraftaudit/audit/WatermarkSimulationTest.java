@@ -61,20 +61,20 @@ class WatermarkSimulationTest {
     @Test
     void todaysStaticVotersForAllTimesAreCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.branch().asConfigured(answer.span()), answer.below(),
-            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn()));
+            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
     }
 
     @Slow
     @Test
     void theProofOfTheVotersRecordForAllHighWatermarksIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.span().status().orElse(answer.below()),
-            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn()));
+            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
     }
 
     @Test
     void takingDurableRecordsForAReachedHighWatermarkIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.below(), answer.below() == Status.PROVEN,
-            answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn()));
+            answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
     }
 
     @Test
@@ -87,7 +87,8 @@ class WatermarkSimulationTest {
     @Test
     void votersThatWereOnlyWrittenByThenAreCaught() {
         clock = (cluster, time) -> Watermarks.atTime(cluster, time).stream().map(then -> new AnswerThen(
-            then.latest().span().from(), then.atMost(), then.earliest(), then.latest(), then.onTrack(), then.pending())).toList();
+            then.latest().span().from(), then.atMost(), then.earliest(), then.latest(), then.onTrack(), then.pending(),
+            then.stall())).toList();
         assertIsCaught(UnaryOperator.identity());
     }
 

@@ -12,6 +12,9 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.SecondLogs;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -104,9 +107,12 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         Branch main = history.main().get();
         Optional<VoterSpan> last = main.spans().isEmpty() ? Optional.empty()
             : Optional.of(main.spans().get(main.spans().size() - 1));
-        // A recovery goes by the latest settings of a static quorum, but the log was committed under those of its time.
-        Optional<VoterSpan> span = new Watermarks(history, main).at(recovery.provenEnd()).map(VoterAnswer::span)
-            .filter(then -> then.source() == VoterSource.STATIC && recovery.provenEnd() > 0).or(recovery::lastProven);
+        // A recovery goes by the last final record, even if it has stalled, and by the latest settings of a static quorum.
+        Optional<Stall> stall = Stalls.ongoing(history);
+        long committedEnd = Math.min(recovery.provenEnd(), stall.map(Stall::highWatermark).orElse(Long.MAX_VALUE));
+        Optional<VoterSpan> span = new Watermarks(history, main).at(committedEnd).map(VoterAnswer::span)
+            .filter(then -> committedEnd > 0 && (then.source() == VoterSource.STATIC || committedEnd < recovery.provenEnd()))
+            .or(recovery::lastProven);
         String settings = main.staticVoters().claim().filter(claim -> span.filter(then -> then.source() == VoterSource.STATIC
                 && !then.voters().map(set -> List.copyOf(set.ids())).equals(Optional.of(claim.ids()))).isPresent())
             .map(claim -> (Set.copyOf(history.options().staticVoters()).equals(Set.copyOf(claim.ids()))
@@ -124,6 +130,9 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             .filter(set -> !set.ids().equals(voters.get().ids()))
             .map(set -> "; a change to " + English.list(List.copyOf(set.ids()))
                 + (last.flatMap(VoterSpan::record).filter(isLost).isPresent() ? " was lost" : " is undecided")).orElse("");
+        if (stall.isPresent()) {
+            pending = "; " + StallWords.clause(stall.get()) + ": " + StallWords.outlook(stall.get());
+        }
         VoterSpan first = firstOfSame(main, span.get());
         return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, first, brief, isSplit)
             + (isSplit ? sideOfSplit(history, first) : "") + pending + settings

@@ -13,6 +13,7 @@ import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.Outside;
+import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -90,7 +91,7 @@ public final class Describe {
         List<Description> answers = new ArrayList<>();
         for (AnswerThen then : Watermarks.atTime(history, time)) {
             Describe describe = new Describe(history, then.latest().branch());
-            answers.add(describe.byThen(describe.atTime(time, then.atMost()), then));
+            answers.add(describe.byThen(describe.atTime(time, then), then));
         }
         if (answers.isEmpty() && history.main().isPresent()) {
             Describe describe = new Describe(history, history.main().get());
@@ -126,13 +127,15 @@ public final class Describe {
 
     /**
      * The high watermark is the one that a leader is proven to have exposed, unless the voters have changed since.
-     * Records that can no longer be lost are committed by whoever leads, so it is then the end of those.
+     * Records that can no longer be lost are committed by whoever leads, so it is then the end of those, as far as a majority
+     * of the voters can hold them.
      */
     private Description now() {
         OptionalInt epoch = latestEpoch();
+        long finalEnd = Math.min(branch.provenEnd(), Stalls.highestPossible(history, branch));
         boolean isOutdated = !span(branch.exposedEnd()).flatMap(VoterSpan::voters)
-            .equals(span(branch.provenEnd()).flatMap(VoterSpan::voters));
-        long highWatermark = isOutdated ? branch.provenEnd() : branch.exposedEnd();
+            .equals(span(finalEnd).flatMap(VoterSpan::voters));
+        long highWatermark = isOutdated ? finalEnd : branch.exposedEnd();
         Description.Committed committed = emptyUntilExposed(epoch, branch.exposedEnd())
             .<Description.Committed>map(Description.Empty::new).orElseGet(() -> committed(highWatermark));
         return description(OptionalLong.empty(), highWatermark, epoch, committed, current(branch, end(branch) - 1),
@@ -140,14 +143,19 @@ public final class Describe {
     }
 
     private Description at(long highWatermark) {
+        return at(highWatermark, committed(highWatermark));
+    }
+
+    private Description at(long highWatermark, Description.Committed committed) {
         OptionalInt epoch = highWatermark > 0 ? branch.held().epochAt(highWatermark - 1) : OptionalInt.empty();
-        return description(OptionalLong.of(highWatermark), highWatermark, epoch, committed(highWatermark),
+        return description(OptionalLong.of(highWatermark), highWatermark, epoch, committed,
             current(branch, watermarks.at(highWatermark).orElseThrow().lastAppended(highWatermark)), OptionalLong.empty());
     }
 
     /** Between two epochs, the old leader is only known to be there while it writes, even if its records were lost later. */
-    private Description atTime(long time, long highWatermark) throws IOException {
-        Description plain = at(highWatermark);
+    private Description atTime(long time, AnswerThen then) throws IOException {
+        long highWatermark = then.atMost();
+        Description plain = at(highWatermark, committed(then.highWatermark()));
         OptionalInt epoch = plain.leaderEpoch();
         List<EpochSpan> spans = history.copies().stream().flatMap(copy -> copy.epochs().stream())
             .filter(span -> epoch.equals(OptionalInt.of(span.epoch()))).toList();

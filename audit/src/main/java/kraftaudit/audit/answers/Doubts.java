@@ -17,9 +17,12 @@ import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.event.Voter;
@@ -49,7 +52,7 @@ final class Doubts {
         List<Assessment> doubts = new ArrayList<>();
         Unread.sentence(findings).ifPresent(unread -> doubts.add(
             Assessment.of(Urgency.AT_RISK, RuleId.F01.rootCause(), unread).as(Assessment.Role.CAUSE)));
-        openChange(report.analysis(), recovery).ifPresent(doubts::add);
+        Stalls.ongoing(history).map(Doubts::stalled).or(() -> openChange(report.analysis(), recovery)).ifPresent(doubts::add);
         BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, BeyondCopies.class,
             IncidentWords.sentence(Nodes.of(report.analysis()).name(List.of(leader.id())) + " led epoch " + leader.epoch()
                 + ", but the files contain no record of that epoch"))
@@ -79,6 +82,11 @@ final class Doubts {
         }
         outsideLog(report.analysis()).ifPresent(doubts::add);
         return doubts;
+    }
+
+    private static Assessment stalled(Stall stall) {
+        return Assessment.of(Urgency.UNCERTAIN, Reconfiguration.class, StallWords.sentences(stall))
+            .at(stall.record().timestamp());
     }
 
     /** The last recorded change, if it is undecided and leaves open which nodes vote. */

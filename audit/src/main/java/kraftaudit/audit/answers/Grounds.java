@@ -10,7 +10,9 @@ import java.util.Set;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Attempt.Fate;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.watermarks.ProofNames;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Evidence;
@@ -53,6 +55,12 @@ final class Grounds {
 
     static Fate perhapsCommitted(String evidence) {
         return new Fate(Outcome.UNDECIDED, true, "dropped, but it may have been committed first", evidence);
+    }
+
+    static Fate stalled(String record, Stall stall) {
+        return new Fate(Outcome.UNDECIDED, "stalled; " + StallWords.outlook(stall), record + "; "
+            + Names.nodes("controller", stall.waitsFor()) + Names.verb(stall.waitsFor().size(), "was", "were")
+            + " stopped without it");
     }
 
     static Fate open(String record) {

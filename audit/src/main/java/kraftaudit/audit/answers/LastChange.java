@@ -43,17 +43,18 @@ public record LastChange(String answer, Optional<Transition> change, String reas
         }
         String answer = record.map(LastChange::what).filter(words -> !words.isEmpty())
             .orElseGet(() -> VoterChangeWords.what(copied.get()));
-        String reason = record.map(LastChange::reason)
+        String reason = record.map(last -> reason(last, copied.get()))
             .orElse("controller.quorum.voters was changed before offset " + copied.get().offset().orElseThrow());
         return new LastChange(answer, record, reason + logged.map(last -> "; the text logs show a later change: " + last.summary()
             + ", " + outcome.orElseThrow()).orElse(""));
     }
 
-    private static String reason(Transition change) {
+    private static String reason(Transition change, Reconfiguration listed) {
         String at = (change.appended().kind() == Cause.Kind.CHECKPOINT ? "at or before offset " : "at offset ")
             + change.offset() + When.text(", ", change.appended().timestamp());
         return switch (change.status()) {
-            case PROVEN -> "committed; written " + at;
+            case PROVEN -> (listed.outcome() == Reconfiguration.Outcome.UNDECIDED ? listed.reason() : "committed") + "; written "
+                + at;
             case LOST -> "LOST at offset " + change.offset() + "; still on " + English.and(change.holders())
                 + ", until a restart truncates it";
             case UNPROVEN -> "UNPROVEN " + at + "; nothing here shows that it was committed";

@@ -13,6 +13,8 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.answers.Attempt.Fate;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Source;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
@@ -37,12 +39,14 @@ final class RecordedChanges {
     private final CaptureHistory cluster;
     private final Branch branch;
     private final LoggedChanges logged;
+    private final List<Stall> stalls;
 
     /** @param logged can show the voters before a record, if the segments before it are gone */
     RecordedChanges(CaptureHistory cluster, Branch branch, LoggedChanges logged) {
         this.cluster = cluster;
         this.branch = branch;
         this.logged = logged;
+        stalls = Stalls.of(cluster);
     }
 
     List<Attempt> among(List<Transition> records) {
@@ -161,8 +165,10 @@ final class RecordedChanges {
                 proofs);
             case UNPROVEN -> main.excludes(at.offset(), at.epoch()) ? excluded(where, main) : Grounds.open(where);
         };
+        Optional<Stall> stall = stalls.stream().filter(one -> one.isOngoing() && one.isOf(at.offset(), at.epoch())).findFirst();
         return new Attempt(at.offset(), at.timestamp(), LongStream.of(at.timestamp()).filter(TimeWords::isTime).findFirst(),
-            OptionalInt.of(at.epoch()), effect, Source.METADATA_LOG, Optional.empty(), fate);
+            OptionalInt.of(at.epoch()), effect, Source.METADATA_LOG, Optional.empty(),
+            stall.map(stalled -> Grounds.stalled(where, stalled)).orElse(fate));
     }
 
     private Fate excluded(String record, Branch main) {

@@ -41,6 +41,8 @@ public final class Terms {
         new Term("quorum, voter", "voter", "The voters are the controllers that must agree on each change. Together they are "
             + "the quorum."),
         new Term("split", "split", "Two groups of controllers committed different records."),
+        new Term("stalled", "stalled", "A voter change was written, but too few of the new voters had it, so nothing could be "
+            + "committed."),
         new Term("topic", "topic", "A named stream of messages."),
         new Term("unclean election", "unclean", "A replica that was not up to date became the leader, which can lose messages."),
         new Term("undecided", "undecided", "The copies do not contain enough evidence for an answer. That is neither good nor "

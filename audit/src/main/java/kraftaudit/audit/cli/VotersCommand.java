@@ -103,7 +103,7 @@ final class VotersCommand extends CaptureCommand {
         List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(asked)),
             report.sharedFindings().stream()));
         if (format.format() != FormatOption.Format.TEXT) {
-            tellOfMissing(asked.then().stream().filter(AnswerThen::isOpen).map(QuorumWords::bounds).toList());
+            tellOfMissing(asked.then().stream().filter(AnswerThen::isChanging).map(QuorumWords::bounds).toList());
             tellOfMissing(QuorumText.whyItFails(failing));
             tellOfMissing(tables.stream().flatMap(whole -> whole.breaks().stream()).filter(event -> event.kind().isSuccession())
                 .map(BreakWords::sentence).toList());

@@ -8,6 +8,9 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Series;
@@ -30,7 +33,7 @@ final class RecoveryText {
         page.line(best.holdsProven() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 4,
             recommended(recovery, best, comparison.cluster().series()));
         proven(page, recovery, best, comparison.cluster().conflict());
-        voters(page, recovery);
+        voters(page, recovery, Stalls.ongoing(comparison.cluster()).filter(Stall::isFinal));
         if (comparison.cluster().conflict()) {
             page.line(Page.Mark.BAD, "CONFLICT", 2, 4, ": Both branches have committed records, so every choice loses some "
                 + "of them. The quorum was split, or files were edited or formatted again.");
@@ -88,7 +91,7 @@ final class RecoveryText {
         }
     }
 
-    private static void voters(Page page, Recovery recovery) {
+    private static void voters(Page page, Recovery recovery, Optional<Stall> stall) {
         Optional<VoterSet> set = recovery.lastProven().flatMap(VoterSpan::voters);
         if (set.isEmpty()) {
             page.line(2, 4, "The voters are not proven, so it is not known whether a majority of them was copied.");
@@ -97,7 +100,9 @@ final class RecoveryText {
         String here = recovery.missing().isEmpty() ? "Each has a copy here."
             : "There are copies of " + recovery.present().size() + " of the " + set.get().voters().size() + " (missing: "
                 + ids(recovery.missing()) + "), and a majority is " + set.get().majority() + ".";
-        page.line(2, 4, "Last committed voters: " + Words.ids(set.get()) + ". " + here
+        stall.ifPresent(stalled -> page.line(2, 4, StallWords.sentences(stalled)));
+        page.line(2, 4, (stall.isPresent() ? "Voters after that change: " : "Last committed voters: ") + Words.ids(set.get())
+            + ". " + here
             + (recovery.majorityHere() ? "" : " A voter that was not copied may hold committed records that no copy has."));
     }
 

@@ -48,7 +48,7 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
         }
         OptionalLong until = end.table().period().lastTime();
         if (until.isPresent() && answer.span().source() == VoterSource.VOTERS_RECORD && !isCommitLogged()
-            && Watermarks.atTime(end.analysis().cluster(), until.getAsLong()).stream().anyMatch(AnswerThen::isOpen)) {
+            && Watermarks.atTime(end.analysis().cluster(), until.getAsLong()).stream().anyMatch(AnswerThen::isChanging)) {
             return Optional.of(unproven(NextStep.of("End the period after the next snapshot and add a server.log, which shows "
                 + "its time, or give --until as a high watermark.")));
         }

@@ -24,6 +24,9 @@ import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
@@ -105,7 +108,17 @@ final class OpenChanges {
         return Reconfigurations.undoing(change, analysis).filter(event -> event.basis() == Break.Basis.TEXT_LOG);
     }
 
+    static Judgement stalled(Stall stall) {
+        return Judgement.incomplete(StallWords.sentences(stall), NextStep.of("Bring the quorum back with the steps of "
+            + "`kraft-audit audit`, and then copy all controllers again."));
+    }
+
     static Judgement undecided(Reconfiguration change, Analysis analysis) {
+        Optional<Stall> stall = Stalls.ongoing(analysis.cluster())
+            .filter(one -> one.isOf(change.offset().orElse(-1), change.epoch().orElse(-1)));
+        if (stall.isPresent()) {
+            return stalled(stall.get()).shownBy(change.evidence());
+        }
         return Judgement.incomplete("The copies do not show whether a voter change was completed: " + describe(change) + ".",
             howToDecide(change, analysis)).shownBy(change.evidence());
     }

@@ -11,6 +11,9 @@ import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
@@ -78,6 +81,9 @@ final class VotersKnown implements PeriodControl {
         if (answer.bootstrap()) {
             return Judgement.supportedBy("the first batch of the log");
         }
+        if (answer.stalled() && !stretch.facts().get().nodesAreKnown()) {
+            return OpenChanges.stalled(Stalls.ongoing(cluster).orElseThrow());
+        }
         if (!stretch.facts().get().nodesAreKnown()) {
             Cause record = answer.span().record().orElseThrow();
             return Judgement.incomplete("Nothing proves that the voters " + QuorumWords.voters(answer.span()) + " were committed "
@@ -91,6 +97,13 @@ final class VotersKnown implements PeriodControl {
     public String passed(QuorumTable period) {
         List<VoterAnswer> answers = answers(period).toList();
         VoterAnswer last = answers.get(answers.size() - 1);
+        long end = period.coverage().last().last().orElse(-1);
+        Optional<Stall> stall = Stalls.of(cluster).stream().filter(one -> one.covers(end)).findFirst()
+            .filter(one -> period.period().lastTime().isPresent() && !one.isOngoing());
+        if (stall.isPresent()) {
+            return "The voters were " + English.list(List.copyOf(stall.get().before().ids())) + " at the end, "
+                + StallWords.BY_TEXT_LOG + ". A change was committed only later.";
+        }
         boolean constant = answers.stream().allMatch(answer -> answer.bootstrap() || answer.ids().equals(last.ids()));
         return "The voters were " + QuorumWords.voters(last.span()) + (constant ? "." : " at the end.");
     }

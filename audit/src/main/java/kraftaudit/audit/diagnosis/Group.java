@@ -161,7 +161,11 @@ final class Group {
     }
 
     Optional<Incident> incident() {
-        return members.stream().flatMap(member -> member.assessment().incident().stream()).findFirst();
+        return incidents().findFirst();
+    }
+
+    Stream<Incident> incidents() {
+        return members.stream().flatMap(member -> member.assessment().incident().stream());
     }
 
     /** The rule of the finding that gives the headline, or else of its first finding. */
@@ -199,8 +203,10 @@ final class Group {
         List<String> shortWhy = suspect.map(found -> List.of("This mistake in the settings may be the cause: " + found))
             .orElseGet(() -> Reasons.inShort(ranked));
         List<String> related = Reasons.related(ranked).stream().filter(other -> !suspect.equals(Optional.of(other))).toList();
-        return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), Reasons.of(ranked), time(),
-            nodes(), partitions, evidence(blame), findings, incident(), blame.kind().name(), blame.nodes(), shortWhy, related);
+        StallCauses stalls = StallCauses.of(this, groups);
+        return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), stalls.after(Reasons.of(ranked)),
+            time(), nodes(), partitions, evidence(blame), findings, incident(), blame.kind().name(), blame.nodes(),
+            stalls.after(shortWhy), related);
     }
 
     private Optional<Grounds> grounds() {

@@ -25,6 +25,9 @@ import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.replicas.Replicas;
+import kraftaudit.audit.stalls.StallOutages;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.CaptureHistory;
@@ -73,6 +76,10 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
                     .map(IncidentWords::sentence);
                 lostMajorities.put(incident, Stream.concat(causes, replaced.stream()).toList());
             }
+        }
+        for (Stall stall : StallOutages.causes(period.cluster())) {
+            incidents.stream().filter(incident -> StallOutages.explains(stall, incident)).forEach(incident ->
+                lostMajorities.put(incident, List.of(StallWords.cause(stall))));
         }
         return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(), incidents,
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),

@@ -20,6 +20,7 @@ import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.words.AbsenceWords;
+import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
@@ -84,7 +85,9 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
         List<Integer> asking = Members.of(analysis).askingInVain();
         if ((QuorumEnd.of(analysis).isLeaderless() || asking.isEmpty() && Members.of(analysis).hasLostQuorum())
             && afterLog.overlaps(analysis.times())) {
-            faults.add(new Unrecorded(Blame.NONE, List.of(), afterLog, true, "the quorum has no leader at the end"));
+            List<Integer> removed = Members.of(analysis).concerned(Concern.Type.REMOVAL_TOOK_MAJORITY);
+            String why = removed.isEmpty() ? "" : ": removing " + Members.of(analysis).name(removed) + " took its majority away";
+            faults.add(new Unrecorded(Blame.NONE, List.of(), afterLog, true, "the quorum has no leader at the end" + why));
         } else if (!asking.isEmpty() && afterLog.overlaps(analysis.times())) {
             faults.add(new Unrecorded(Blame.NONE, List.of(), afterLog, true,
                 Nodes.of(analysis).name(asking) + " cannot find or elect a leader at the end"));

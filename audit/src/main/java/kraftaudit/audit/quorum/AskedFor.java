@@ -9,6 +9,7 @@ import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.Outside;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -34,7 +35,10 @@ public record AskedFor(OptionalLong highWatermark, List<AnswerThen> then, Option
         Branch main = cluster.main().orElseThrow();
         Optional<Outside> outside = new Watermarks(cluster, main).outside(time);
         boolean hasRow = outside.isEmpty() || outside.get() == Outside.GAP && !main.held().gaps().isEmpty();
-        return new AskedFor(OptionalLong.of(hasRow ? highWatermark : -1), Watermarks.atTime(cluster, time), outside);
+        List<AnswerThen> then = Watermarks.atTime(cluster, time);
+        long reachable = then.stream().flatMap(answer -> answer.stall().stream()).mapToLong(Stall::highWatermark).findFirst()
+            .orElse(highWatermark);
+        return new AskedFor(OptionalLong.of(hasRow ? reachable : -1), then, outside);
     }
 
     /** Whether it is a time to which no high watermark of the main branch belongs. */

@@ -19,8 +19,10 @@ import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.ProofNames;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -95,6 +97,9 @@ public final class QuorumWords {
     }
 
     private static String whyVotersAreOpen(VoterAnswer answer) {
+        if (answer.stalled()) {
+            return "the change to these voters has stalled, so the high watermark has not got this far";
+        }
         if (answer.bootstrap() || answer.span().isAsFormatted()) {
             return "the new cluster had not yet written its voters to the log";
         }
@@ -113,18 +118,28 @@ public final class QuorumWords {
 
     /** The same for a time. If the voters were committed by then, it does not matter how far the high watermark had got. */
     public static String answer(AnswerThen then) {
-        String certainty = condition(then).isPresent() ? Standing.UNDECIDED.word() : certainty(deciding(then));
+        String certainty = condition(then).isPresent() ? Standing.UNDECIDED.word()
+            : basis(then).orElse(certainty(deciding(then)));
         return voters(then.latest().span()) + " (" + terms(then.latest(), certainty) + ")";
     }
 
     /** The voters at a time, with the condition under which an undecided answer is right. */
     public static String withConditions(AnswerThen then) {
-        return voters(then.latest().span()) + " (" + terms(then.latest(), condition(then).orElse(proof(deciding(then)))) + ")";
+        String certainty = condition(then).or(() -> basis(then)).orElse(proof(deciding(then)));
+        return voters(then.latest().span()) + " (" + terms(then.latest(), certainty) + ")";
+    }
+
+    /** What an answer rests on, if that is not a proof. */
+    private static Optional<String> basis(AnswerThen then) {
+        return then.stall().flatMap(Stall::line).map(line -> StallWords.BY_TEXT_LOG);
     }
 
     private static String certainty(VoterAnswer answer) {
         if (answer.standing() == Standing.COMMITTED) {
             return "proven";
+        }
+        if (answer.stalled()) {
+            return Standing.STALLED.word();
         }
         return answer.reached() != Status.UNPROVEN || answer.assumed() ? proof(answer) : Standing.UNDECIDED.word();
     }
@@ -150,15 +165,16 @@ public final class QuorumWords {
     /** How far the high watermark had got at a time, and why the voters are undecided if they are. */
     public static String bounds(AnswerThen then) {
         String least = Names.number(then.atLeast());
-        String range = Names.number(then.atMost());
+        String range = Names.number(then.highWatermark());
         if (then.earliest().isEmpty()) {
             range = "at most " + range;
-        } else if (then.atLeast() != then.atMost()) {
+        } else if (then.atLeast() != then.highWatermark()) {
             range = "between " + least + " and " + range;
         }
         String earlier = then.earliest().filter(any -> then.isOpen())
             .map(earliest -> " At " + least + ", the voters were " + voters(earliest.span()) + ".").orElse("");
         return "At that time the high watermark was " + range + "." + earlier
+            + then.stall().map(stall -> " " + StallWords.sentences(stall)).orElse("")
             + (then.onTrack() ? "" : " This assumes that no later records are missing from the copies.");
     }
 
@@ -253,7 +269,9 @@ public final class QuorumWords {
     }
 
     private static String proof(VoterAnswer answer) {
-        if (answer.reached() == Status.UNPROVEN && answer.assumed()) {
+        if (answer.stalled()) {
+            return Standing.STALLED.word();
+        } else if (answer.reached() == Status.UNPROVEN && answer.assumed()) {
             return assumption(answer) + ", if reached";
         } else if (answer.reached() == Status.UNPROVEN) {
             return answer.isOnlyDurable() ? "cannot be lost" : "if it was reached";

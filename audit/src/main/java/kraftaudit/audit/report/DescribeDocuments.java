@@ -8,6 +8,7 @@ import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.answers.Description;
 import kraftaudit.audit.answers.NodeState;
 import kraftaudit.audit.answers.StoppedAnswer;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.DirectoryId;
 
@@ -47,6 +48,7 @@ public final class DescribeDocuments {
      * @param exposedVoters       committed voters at {@code exposedEnd}, null at 0
      * @param durableVoters       committed voters at {@code durableEnd}, null at 0
      * @param pending             changes at or above the high watermark
+     * @param stalledChange       null unless a voter change is known to have been stalled at that moment
      */
     public record AnswerDocument(boolean main, OptionalLong forkOffset, List<String> copies, OptionalInt leaderId,
         OptionalInt leaderEpoch, OptionalLong highWatermark, Optional<String> highWatermarkStatus, boolean exposed,
@@ -55,12 +57,39 @@ public final class DescribeDocuments {
         Optional<ChangeDocuments.DifferenceDocument> pendingDifference, List<Documents.VoterDocument> committedVoters,
         String committedSource, List<Integer> staticVoters, Optional<String> whyEmpty,
         Optional<Documents.SpanDocument> exposedVoters, Optional<Documents.SpanDocument> durableVoters, List<NodeDocument> nodes,
-        List<Documents.ProofDocument> proofs, List<ChangeDocuments.ChangeDocument> pending) {
+        List<Documents.ProofDocument> proofs, List<ChangeDocuments.ChangeDocument> pending,
+        Optional<StallDocument> stalledChange) {
+        /** An answer without a stalled change. */
+        public AnswerDocument(boolean main, OptionalLong forkOffset, List<String> copies, OptionalInt leaderId,
+            OptionalInt leaderEpoch, OptionalLong highWatermark, Optional<String> highWatermarkStatus, boolean exposed,
+            long exposedEnd, long durableEnd, OptionalLong logEndOffset, OptionalLong maxFollowerLag,
+            Optional<List<Documents.VoterDocument>> currentVoters, String currentVotersSource,
+            Optional<ChangeDocuments.DifferenceDocument> pendingDifference, List<Documents.VoterDocument> committedVoters,
+            String committedSource, List<Integer> staticVoters, Optional<String> whyEmpty,
+            Optional<Documents.SpanDocument> exposedVoters, Optional<Documents.SpanDocument> durableVoters,
+            List<NodeDocument> nodes, List<Documents.ProofDocument> proofs, List<ChangeDocuments.ChangeDocument> pending) {
+            this(main, forkOffset, copies, leaderId, leaderEpoch, highWatermark, highWatermarkStatus, exposed, exposedEnd,
+                durableEnd, logEndOffset, maxFollowerLag, currentVoters, currentVotersSource, pendingDifference, committedVoters,
+                committedSource, staticVoters, whyEmpty, exposedVoters, durableVoters, nodes, proofs, pending, Optional.empty());
+        }
+
         /** @deprecated use {@link #nodes()} */
         @Deprecated
         public List<NodeDocument> replicas() {
             return nodes;
         }
+    }
+
+    /**
+     * A voter change that was written, but that a majority of the new voters did not have.
+     *
+     * @param highWatermarkAtMost the high watermark was not above this during the stall
+     * @param waitsFor            ids of the new voters that lacked the record; empty if the evidence does not name them
+     * @param durable             whether the record can no longer be lost
+     * @param line                the line of the leader's text log that shows the stall; null if stopped copies show it
+     */
+    public record StallDocument(long offset, int epoch, long highWatermarkAtMost, List<Integer> waitsFor, boolean durable,
+        Optional<String> line) {
     }
 
     /**
@@ -82,7 +111,7 @@ public final class DescribeDocuments {
     public static DescribeDocument describe(List<Described> clusters, OptionalLong at) {
         return new DescribeDocument(Documents.SCHEMA_VERSION, Product.THIS, at,
             clusters.stream().map(described -> new ClusterDescription(
-            Words.clusterId(described.cluster()), described.answers().stream().map(DescribeDocuments::answer).toList(),
+            Words.clusterId(described.cluster()), described.answers().stream().map(one -> answer(described, one)).toList(),
             described.strains().stream().map(ChangeDocuments::strain).toList(),
             described.stopped().map(DescribeDocuments::stopped))).toList());
     }
@@ -92,7 +121,7 @@ public final class DescribeDocuments {
             answer.decided().stream().map(ChangeDocuments::change).toList());
     }
 
-    private static AnswerDocument answer(Description answer) {
+    private static AnswerDocument answer(Described described, Description answer) {
         return new AnswerDocument(answer.branch().main(), answer.branch().apart() ? OptionalLong.empty()
             : answer.branch().forkOffset(), answer.branch().copies(),
             answer.leader().map(l -> OptionalInt.of(l.id())).orElse(OptionalInt.empty()), answer.leaderEpoch(), answer.answered(),
@@ -104,7 +133,13 @@ public final class DescribeDocuments {
             answer.bounds().exposedVoters().map(Documents::span),
             answer.bounds().durableVoters().map(Documents::span), answer.nodes().stream().map(DescribeDocuments::node).toList(),
             answer.proofs().stream().map(Documents::proof).toList(),
-            answer.pending().stream().map(ChangeDocuments::change).toList());
+            answer.pending().stream().map(ChangeDocuments::change).toList(),
+            DescribeText.stall(described, answer).map(DescribeDocuments::stall));
+    }
+
+    private static StallDocument stall(Stall stall) {
+        return new StallDocument(stall.record().offset(), stall.record().epoch(), stall.highWatermark(), stall.waitsFor(),
+            stall.isFinal(), stall.line());
     }
 
     private static List<Documents.VoterDocument> committed(Description answer) {

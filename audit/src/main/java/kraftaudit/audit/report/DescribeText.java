@@ -18,8 +18,11 @@ import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.ProofNames;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -123,7 +126,8 @@ public final class DescribeText {
             return;
         }
         if (answer.logEndOffset().isPresent()) {
-            page.line(0, 2, "The committed voters are " + voters.get() + "." + inProgress(answer)).blank();
+            page.line(0, 2, "The committed voters are " + voters.get() + "." + stall(described, answer)
+                .map(stall -> " " + StallWords.sentences(stall)).orElse(inProgress(answer))).blank();
             return;
         }
         String when = described.ofTime() ? "At that time" : "At high watermark " + Names.number(answer.highWatermark());
@@ -141,7 +145,7 @@ public final class DescribeText {
     private static Optional<String> votersInWords(Described described, Description answer) {
         Watermarks watermarks = new Watermarks(described.cluster(), branch(described.cluster(), answer));
         Optional<String> then = then(described, answer).map(QuorumWords::answer);
-        return watermarks.atOrOnMain(answer.highWatermark())
+        return watermarks.atOrOnMain(then(described, answer).map(AnswerThen::highWatermark).orElse(answer.highWatermark()))
             .map(at -> then.orElseGet(() -> QuorumWords.answer(at)) + source(at.span()));
     }
 
@@ -150,6 +154,15 @@ public final class DescribeText {
         return !described.ofTime() ? Optional.empty()
             : new Watermarks(described.cluster(), branch(described.cluster(), answer))
                 .between(answer.bounds().exposedEnd(), answer.highWatermark(), Optional.empty());
+    }
+
+    /** The change that had stalled at the time that was asked for, or else the one that is stalled now. */
+    static Optional<Stall> stall(Described described, Description answer) {
+        if (described.ofTime()) {
+            return then(described, answer).flatMap(AnswerThen::stall);
+        }
+        return Stalls.ongoing(described.cluster()).filter(stall -> answer.branch().main()
+            && answer.asked().stream().allMatch(stall::covers));
     }
 
     // ---- --status ----
@@ -171,9 +184,12 @@ public final class DescribeText {
         String bound = answer.exposed() ? " (at least; Kafka does not store the exact value)"
             : " (these records are final; a leader is shown to have reached " + answer.bounds().exposedEnd() + ")";
         field(page, "HighWatermark", text(answer.answered()) + (open ? condition : "") + (inferred || isFinal ? bound : ""));
-        if (inferred && part == Part.BOTH && answer.bounds().durableEnd() > answer.highWatermark()) {
-            page.line(NAME, NAME, "(it may have reached " + answer.bounds().durableEnd()
-                + ": the earlier records can no longer be lost)");
+        long possible = Math.min(answer.bounds().durableEnd(), Stalls.highestPossible(cluster, branch(cluster, answer)));
+        Optional<Stall> stall = stall(described, answer).filter(any -> answer.answered().isPresent());
+        if (stall.isPresent()) {
+            page.line(NAME, NAME, "(not above " + stall.get().highWatermark() + " while the voter change is stalled)");
+        } else if (inferred && part == Part.BOTH && possible > answer.highWatermark()) {
+            page.line(NAME, NAME, "(it may have reached " + possible + ": the earlier records can no longer be lost)");
         }
         boolean idsOnly = part == Part.BOTH;
         if (!idsOnly) {
@@ -301,7 +317,7 @@ public final class DescribeText {
         }
         for (Transition change : answer.pending()) {
             page.line(2, 6, "This high watermark excludes the change at offset " + Names.number(change.offset()) + ": "
-                + VoterChangesText.what(change.change()) + " (outcome: " + outcome(change.status()).word() + ")");
+                + VoterChangesText.what(change.change()) + " (outcome: " + outcome(change, described).word() + ")");
         }
         ProofText.assumptions(page, 2, atEnd ? shown(answer) : shownFor(answer), described.strains());
         described.stopped().filter(any -> atEnd || !answer.exposed())
@@ -309,8 +325,11 @@ public final class DescribeText {
         notes(page, answer, part);
     }
 
-    private static Standing outcome(Status status) {
-        return switch (status) {
+    private static Standing outcome(Transition change, Described described) {
+        if (Stalls.ongoing(described.cluster()).filter(stall -> stall.record().equals(change.appended())).isPresent()) {
+            return Standing.STALLED;
+        }
+        return switch (change.status()) {
             case PROVEN -> Standing.COMMITTED;
             case UNPROVEN -> Standing.UNDECIDED;
             case LOST -> Standing.LOST;

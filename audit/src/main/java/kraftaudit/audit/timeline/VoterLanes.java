@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
@@ -31,12 +34,14 @@ final class VoterLanes {
 
     private final CaptureHistory history;
     private final Clocks clocks;
+    private final Optional<Stall> stall;
     private final Map<Key, List<Item>> items = new TreeMap<>(Comparator.comparingInt(Key::id).thenComparing(Key::directoryId));
     private final Map<List<Key>, Integer> numbers = new HashMap<>();
 
     private VoterLanes(CaptureHistory history, Clocks clocks) {
         this.history = history;
         this.clocks = clocks;
+        stall = Stalls.ongoing(history);
     }
 
     static List<Lane> of(CaptureHistory history, Clocks clocks) {
@@ -89,7 +94,9 @@ final class VoterLanes {
                 Fact fact = span.voters().<Fact>map(set -> new Fact.Voters(set.voters().stream().map(Voter::id).toList(),
                     span.isAsFormatted(), number(set))).orElse(Fact.NONE);
                 Kind kind = span.voters().isEmpty() ? Kind.UNKNOWN : Kind.VOTERS;
-                sets.add(item(branch, spans, i, kind, label + QuorumWords.provenTo(watermarks, span)).with(fact));
+                String limit = branch.isMain() && hasStalled(span) ? ", " + Standing.STALLED.word()
+                    : QuorumWords.provenTo(watermarks, span);
+                sets.add(item(branch, spans, i, kind, label + limit).with(fact));
             }
         }
         return sets;
@@ -145,7 +152,7 @@ final class VoterLanes {
                 continue;
             }
             VoterSet now = span.voters().get();
-            Kind kind = kind(span);
+            Kind kind = hasStalled(span) ? Kind.PENDING : kind(span);
             for (Voter voter : now.voters()) {
                 add(voter, item(main, i, kind, span.isAsFormatted() ? "named by the zero checkpoint" : kind.words())
                     .with(new Fact.Member(span.isAsFormatted())));
@@ -163,6 +170,10 @@ final class VoterLanes {
             }
             before = now;
         }
+    }
+
+    private boolean hasStalled(VoterSpan span) {
+        return stall.filter(ongoing -> ongoing.covers(span.from())).isPresent();
     }
 
     private static Kind kind(VoterSpan span) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.lineage.SecondLogs;
@@ -12,6 +13,8 @@ import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
 
 /**
  * The list of voter changes in JSON. Its rows are also those of the CSV.
@@ -21,31 +24,38 @@ import kraftaudit.audit.report.Times;
  */
 public record ChangesDocument(int schemaVersion, List<Row> changes, List<String> notes, List<String> coverage) {
     public static final List<String> HEADER = List.of("cluster_id", "timestamp", "offset", "epoch", "change", "voter_id",
-        "directory_id", "voters_before", "voters_after", "outcome", "source", "evidence", "generation", "undone_at");
+        "directory_id", "voters_before", "voters_after", "outcome", "source", "evidence", "generation", "undone_at",
+        "stalled");
 
     /** What is not known is null. */
     public record Row(String clusterId, Optional<String> timestamp, OptionalLong offset, OptionalInt epoch,
         Reconfiguration.Kind change, OptionalInt voterId, Optional<String> directoryId, Optional<List<Integer>> votersBefore,
         Optional<List<Integer>> votersAfter, Reconfiguration.Outcome outcome, Reconfiguration.Source source, String evidence,
-        int generation, Optional<String> undoneAt) {
+        int generation, Optional<String> undoneAt, boolean stalled) {
     }
 
     public static ChangesDocument of(List<QuorumTable> tables) {
         return new ChangesDocument(Documents.SCHEMA_VERSION,
             tables.stream().filter(table -> tables.size() == 1 || !SecondLogs.repeatsEarlier(table.cluster().analysis()))
                 .flatMap(table -> table.parts().stream())
-                .flatMap(part -> part.changes().stream().map(one -> row(part, one))).toList(),
+                .flatMap(ChangesDocument::rows).toList(),
             tables.stream().flatMap(table -> table.blindSpot().stream()).distinct().toList(),
             tables.stream().flatMap(table -> CoverageSentences.all(table).stream()).distinct().toList());
     }
 
-    private static Row row(QuorumTable table, Reconfiguration change) {
+    private static Stream<Row> rows(QuorumTable table) {
+        List<Stall> stalls = Stalls.of(table.cluster().cluster());
+        return table.changes().stream().map(change -> row(table, change,
+            stalls.stream().anyMatch(stall -> stall.isOf(change.offset().orElse(-1), change.epoch().orElse(-1)))));
+    }
+
+    private static Row row(QuorumTable table, Reconfiguration change, boolean stalled) {
         String clusterId = table.cluster().clusterId();
         return new Row(clusterId, Times.iso(change.timestamp()), change.offset(), change.epoch(), change.kind(), change.voterId(),
             change.directoryId().map(Object::toString), known(change.before()), known(change.after()), change.outcome(),
             change.source(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence(),
             Generations.number(table.cluster().analysis(), change.timestamp().orElse(-1)),
-            table.undoing(change).flatMap(event -> Times.iso(event.time())));
+            table.undoing(change).flatMap(event -> Times.iso(event.time())), stalled);
     }
 
     private static Optional<List<Integer>> known(List<Integer> ids) {
@@ -59,7 +69,8 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
             cells.text(row.clusterId()).text(row.timestamp()).number(row.offset()).number(row.epoch()).text(row.change().name())
                 .number(row.voterId()).text(row.directoryId()).text(row.votersBefore().map(QuorumDocument::joined))
                 .text(row.votersAfter().map(QuorumDocument::joined)).text(row.outcome().name()).text(row.source().name())
-                .text(row.evidence()).number(row.generation()).text(row.undoneAt()).end();
+                .text(row.evidence()).number(row.generation()).text(row.undoneAt())
+                .text(Boolean.toString(row.stalled())).end();
         }
         return cells.toString();
     }

@@ -32,8 +32,10 @@ import kraftaudit.audit.report.AnswersText;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.ProofNames;
+import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -175,6 +177,11 @@ public final class QuorumText {
         String whose = Split.all(cluster).stream().findFirst().map(split -> " That is the log of " + split.main().name() + ".")
             .orElse("");
         cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main) + whose));
+        if (askedFor.then().isEmpty()) {
+            // The first line has already named a stall that is ongoing.
+            Stalls.of(cluster).stream().filter(stall -> !stall.isOngoing())
+                .forEach(stall -> page.line(0, 2, StallWords.sentences(stall)));
+        }
         for (Break event : table.breaks()) {
             if (event.kind().isSuccession()) {
                 page.line(0, 2, BreakWords.sentence(event) + " "

@@ -4,6 +4,7 @@ package kraftaudit.audit.watermarks;
 public enum Standing {
     COMMITTED("committed"),
     UNDECIDED("undecided"),
+    STALLED("stalled"),
     LOST("LOST"),
     ABORTED("aborted"),
     SPLIT("SPLIT"),

@@ -25,9 +25,10 @@ import kraftaudit.replay.traces.StaticList;
  * @param bootstrap whether it lies within the first batch of a new cluster, which writes the voters to the log
  * @param list      what shows the voters of a static quorum in this epoch; empty if they are unknown or dynamic
  * @param actedOn   the older voters that elected the leader, if it had missed those of its own log
+ * @param stalled   whether the record of these voters has stalled, so that the high watermark cannot have got this far yet
  */
 public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean exposed, boolean disputed, boolean bootstrap,
-    Optional<StaticList.Basis> list, Optional<List<Integer>> actedOn) {
+    Optional<StaticList.Basis> list, Optional<List<Integer>> actedOn, boolean stalled) {
     /** Whether these static voters are only a later setting or the operator's statement. */
     public boolean assumed() {
         return restsOn(StaticList.Basis.LAST_START) || restsOn(StaticList.Basis.OPERATOR);
@@ -70,9 +71,9 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
         return span.voters().map(set -> List.copyOf(set.ids()));
     }
 
-    /** Whether the record of the voters is proven, or they are the known settings of a static quorum. */
+    /** Whether the record of the voters is proven and has not stalled, or they are the known settings of a static quorum. */
     public boolean votersAreKnown() {
-        return span.voters().isPresent() && span.status().orElse(Status.PROVEN) == Status.PROVEN;
+        return span.voters().isPresent() && span.status().orElse(Status.PROVEN) == Status.PROVEN && !stalled;
     }
 
     /** Whether the cluster can never have other committed voters at this high watermark. */
@@ -85,6 +86,8 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
             return Standing.SPLIT;
         } else if (below == Status.LOST || span.status().equals(Optional.of(Status.LOST))) {
             return Standing.LOST;
+        } else if (stalled) {
+            return Standing.STALLED;
         } else if (span.voters().isEmpty()) {
             return Standing.UNDECIDED;
         } else if (bootstrap || span.isAsFormatted()) {

@@ -50,6 +50,7 @@ public final class Watermarks {
     private final long disputedFrom;
     /** The offset of the voters record in the first batch of the log; -1 if there is none. */
     private final long firstVoters;
+    private final List<Stall> stalls;
 
     public Watermarks(CaptureHistory cluster, Branch branch) {
         this.cluster = cluster;
@@ -63,6 +64,7 @@ public final class Watermarks {
             : cluster.branches().stream().flatMapToLong(other -> other.forkOffset().stream()).min().orElse(Long.MAX_VALUE);
         firstVoters = branch.state().events().only(Event.Voters.class).map(Event::at).findFirst()
             .filter(at -> at.baseOffset() == 0).map(RecordAt::offset).orElse(-1L);
+        stalls = branch.isMain() ? Stalls.of(cluster) : List.of();
     }
 
     /** The answers of all branches that reach a high watermark with records of their own, the main branch first. */
@@ -130,7 +132,7 @@ public final class Watermarks {
         return spanAt(highWatermark)
             .map(span -> new VoterAnswer(branch, span, below(highWatermark), isExposed(highWatermark),
                 highWatermark > disputedFrom, highWatermark <= firstVoters, basis(span, highWatermark),
-                actedOn(span, highWatermark)));
+                actedOn(span, highWatermark), stallAt(highWatermark).filter(Stall::isOngoing).isPresent()));
     }
 
     private Optional<VoterSpan> spanAt(long highWatermark) {
@@ -170,7 +172,15 @@ public final class Watermarks {
         // Whatever was committed by then comes before a committed record that was written later.
         boolean onTrack = branch.isProven(end);
         Optional<VoterAnswer> earliest = reached > 0 ? atOrOnMain(reached) : Optional.empty();
-        return at(end).map(latest -> new AnswerThen(reached, end, earliest, latest, onTrack, pending));
+        Optional<Stall> stall = stallAt(end).filter(stalled -> stalled.highWatermark() >= reached);
+        Optional<VoterAnswer> appended = stall.isPresent() ? at(end) : pending;
+        return at(stall.map(Stall::highWatermark).orElse(end))
+            .map(latest -> new AnswerThen(reached, end, earliest, latest, onTrack, appended, stall));
+    }
+
+    /** The change that was stalled while the log had this end. */
+    private Optional<Stall> stallAt(long logEnd) {
+        return stalls.stream().filter(stall -> stall.covers(logEnd)).findFirst();
     }
 
     private Status below(long highWatermark) {

@@ -80,9 +80,8 @@ class WatermarkCasesTest {
             .toList());
         assertEquals("", Ran.run("voters", "--stopped", "--at=296", "--format=csv", stalled).csv().get(0).get("proven_to"));
         String first = Ran.run("voters", "--stopped", stalled).lines().get(0);
-        assertTrue(first.contains("1, 3 (proven"), first);
-        assertTrue(Ran.run("voters", "--stopped", "--details", stalled).flat()
-            .contains("can no longer be lost, but no file shows that the high watermark reached 296"));
+        assertTrue(first.startsWith("Committed voters: 1, 2, 3 (proven"), first);
+        assertEquals("stalled", row.get("outcome"));
     }
 
     @ParameterizedTest
@@ -153,7 +152,7 @@ class WatermarkCasesTest {
             VoterAnswer known = Watermarks.at(audit.clusters().get(0), 40).get(0);
             for (Status below : List.of(Status.PROVEN, Status.UNPROVEN)) {
                 assertTrue(QuorumWords.answer(new VoterAnswer(known.branch(), known.span(), below, false, false, false,
-                    Optional.of(StaticList.Basis.LAST_START), Optional.empty())).contains("by the settings"));
+                    Optional.of(StaticList.Basis.LAST_START), Optional.empty(), false)).contains("by the settings"));
             }
         }
     }

@@ -24,7 +24,7 @@ class GlossaryTest {
     private static final List<Elsewhere> ELSEWHERE = List.of(
         new Elsewhere("[Compliance reports](compliance.md)", List.of("control", "verdict", "accept", "PASS", "case folder")),
         new Elsewhere("[Voters and the cluster id](proofs.md)", List.of("cluster id check", "cluster id record", "proof",
-            "UNPROVEN", "aborted", "as formatted", "KIP-1204", "KIP-1262")),
+            "UNPROVEN", "aborted", "stalled", "as formatted", "KIP-1204", "KIP-1262")),
         new Elsewhere("[Reading a report](diagnoses.md)", List.of("urgency", "plan", "changes", "examined", "incident")),
         new Elsewhere("[Rules](rules.md)", List.of("rule", "severity", "held", "BROKEN", "VIOLATION", "IRREGULAR", "NOTE")),
         new Elsewhere("Kafka's documentation", List.of("KRaft", "KIP", "node", "controller", "broker", "leader", "batch",

@@ -1,0 +1,27 @@
+package kraftaudit.audit.diagnosis;
+
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.stalls.StallOutages;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.Stall;
+
+/** The stalled voter changes that are part of the cause of one diagnosis. Each is named in the first diagnosis that it fits. */
+record StallCauses(List<Stall> stalls) {
+    /** @param ranked all groups of the report */
+    static StallCauses of(Group group, List<Group> ranked) {
+        return new StallCauses(group.cluster().stream().flatMap(cluster -> StallOutages.causes(cluster.cluster()).stream())
+            .filter(stall -> ranked.stream().filter(other -> other.cluster().orElse(null) == group.cluster().orElseThrow())
+                .filter(other -> explains(stall, other)).findFirst().orElse(null) == group).toList());
+    }
+
+    private static boolean explains(Stall stall, Group group) {
+        boolean isOutageAtEnd = stall.nextElection().isEmpty() && group.stopsQuorum();
+        return isOutageAtEnd || group.incidents().anyMatch(incident -> StallOutages.explains(stall, incident));
+    }
+
+    /** The other sentences about the cause, followed by one for each stall. */
+    List<String> after(List<String> why) {
+        return Stream.concat(why.stream(), stalls.stream().map(StallWords::cause)).toList();
+    }
+}

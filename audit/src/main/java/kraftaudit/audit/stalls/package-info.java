@@ -1,0 +1,2 @@
+/** What a stalled voter change means for people: its words, and the incidents that it helped to cause. */
+package kraftaudit.audit.stalls;

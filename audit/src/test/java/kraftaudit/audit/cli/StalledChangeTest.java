@@ -1,0 +1,153 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.KraftAudit;
+import kraftaudit.audit.answers.CommittedSpan;
+import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.Standing;
+import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
+import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Kafka 4.1.1 with voters 1, 2 and 3. While controller 1 was down, 3 was removed at offset 46. The live high watermark stayed at
+ * 46 until controller 1 came back. The expected values are from the capture's truth.md and truth.csv.
+ */
+class StalledChangeTest {
+    private static final Path CAPTURES = Captures.unpacked(Path.of("src/test/voters/removal-stalls.tar.xz"))
+        .resolve("removal-stalls");
+    private static final List<Integer> OLD_VOTERS = List.of(1, 2, 3);
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource({"stopped, --stopped, true", "waiting, --stopped=1, false"})
+    void theOldVotersAreCommittedWhileTheChangeWaits(String capture, String option, boolean durable) throws Exception {
+        JsonNode answer = described(run(capture, "describe", "--format=json", option));
+        assertEquals(OLD_VOTERS, ids(answer.get("committedVoters")));
+        assertEquals(List.of(1, 2), ids(answer.get("currentVoters")));
+        assertTrue(answer.get("highWatermark").asLong() <= 46, answer::toString);
+        assertEquals("{\"offset\":46,\"epoch\":1,\"highWatermarkAtMost\":46,\"waitsFor\":[1],\"durable\":" + durable
+            + ",\"line\":null}", answer.get("stalledChange").toString());
+    }
+
+    @Test
+    void theStalledRecordIsStillProvenFinal() throws Exception {
+        assertEquals(77, described(run("stopped", "describe", "--format=json", "--stopped")).get("durableEnd").asLong());
+        CSVRecord row = run("stopped", "voters", "--table", "--format=csv", "--at=47", "--stopped").csv().get(0);
+        assertEquals(List.of("PROVEN", "UNPROVEN", "stalled"), cells(row, "status", "reached", "outcome"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stopped, --stopped, UNDECIDED, INCOMPLETE", "afterwards, --running, COMMITTED, PASS"})
+    void theChangeIsOnlyCompleteOnceItIsCommitted(String capture, String option, String outcome, String result) throws Exception {
+        CSVRecord change = run(capture, "voters", "--changes", "--format=csv", option).csv().get(0);
+        assertEquals(List.of("46", outcome, "true"), cells(change, "offset", "outcome", "stalled"));
+        assertEquals(List.of(result), run(capture, "check", "--format=csv", option).csv().stream()
+            .filter(row -> row.get("control").equals("changes-completed")).map(row -> row.get("result")).toList());
+    }
+
+    @Test
+    void theNewVotersDoNotPassAsExpectedDuringTheStall() throws Exception {
+        assertEquals(List.of("INCOMPLETE"), run("afterwards", "check", "--format=csv", "--until=21:16:00", "--expect-voters=1,2")
+            .csv().stream().filter(row -> row.get("control").equals("expected-voters")).map(row -> row.get("result")).toList());
+    }
+
+    /** A running node can have fetched the record since it was copied. */
+    @Test
+    void copiesOfRunningNodesShowNoStall() throws Exception {
+        try (KraftAudit audit = KraftAudit.read(CAPTURES.resolve("waiting"))) {
+            assertEquals(List.of(), Stalls.of(audit.clusters().get(0)));
+            assertEquals(List.of(OLD_VOTERS), audit.committedVoters(audit.clusters().get(0)).stream().map(CommittedSpan::voters)
+                .toList());
+        }
+    }
+
+    @Test
+    void everyPollDuringTheStallHasTheLiveVoters() throws Exception {
+        List<String[]> polls = Files.readAllLines(CAPTURES.resolve("truth.csv")).stream().map(line -> line.split(","))
+            .filter(poll -> poll.length == 7 && poll[5].equals("1 2") && poll[6].equals("1 2 3")).toList();
+        assertTrue(polls.size() > 10, polls.size() + " polls");
+        try (KraftAudit audit = KraftAudit.read(CAPTURES.resolve("afterwards"))) {
+            for (String[] poll : polls) {
+                AnswerThen then = at(audit.clusters().get(0), poll[1]);
+                assertEquals(Optional.of(OLD_VOTERS), then.latest().ids(), poll[1]);
+                assertEquals(Optional.of(List.of(1, 2)), then.appended(), poll[1]);
+                assertEquals(Standing.COMMITTED, then.standing(), poll[1]);
+                assertEquals(Long.parseLong(poll[4]), then.highWatermark(), poll[1]);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"21:15:49, 3, false", "21:16:00, 3, true", "21:17:13, 3, true", "21:17:16, 2, false"})
+    void theStallLastsFromTheRecordToTheNextElection(String time, int voters, boolean stalled) throws Exception {
+        CSVRecord row = run("afterwards", "voters", "--table", "--format=csv", "--at", time).csv().get(0);
+        assertEquals(voters == 3 ? "1;2;3" : "1;2", row.get("committed_voters"));
+        JsonNode answer = described(run("afterwards", "describe", "--format=json", "--at", time));
+        assertEquals(stalled, answer.hasNonNull("stalledChange"));
+    }
+
+    /** The metadata log alone does not show when controller 1 got the record. */
+    @Test
+    void withoutTextLogsTheTimeIsUndecided() throws Exception {
+        for (String node : List.of("node1", "node2", "node3")) {
+            Samples.copy(CAPTURES.resolve("afterwards").resolve(node).resolve("data"), folder.resolve(node));
+        }
+        try (KraftAudit audit = KraftAudit.read(folder)) {
+            assertEquals(Standing.UNDECIDED, at(audit.clusters().get(0), "2027-01-02T21:16:00Z").standing());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stopped, --stopped", "stopped, --color=never", "afterwards, --color=never"})
+    void theRemovalIsPartOfTheCause(String capture, String option) {
+        String cause = "The removal of controller 3 at 2027-01-02 21:15:50Z is part of the cause";
+        for (String command : List.of("audit", "incidents")) {
+            String text = run(capture, command, option).flat();
+            assertTrue(text.contains(cause), text);
+        }
+    }
+
+    private static AnswerThen at(CaptureHistory cluster, String time) throws IOException {
+        return Watermarks.atTime(cluster, Instant.parse(time).toEpochMilli()).get(0);
+    }
+
+    private static Ran run(String capture, String... arguments) {
+        return Ran.run(Stream.concat(Stream.of(arguments), Stream.of(CAPTURES.resolve(capture).toString()))
+            .toArray(String[]::new));
+    }
+
+    private static JsonNode described(Ran describe) throws Exception {
+        return describe.json().at("/clusters/0/answers/0");
+    }
+
+    private static List<Integer> ids(JsonNode voters) {
+        List<Integer> ids = new ArrayList<>();
+        voters.forEach(voter -> ids.add(voter.get("id").asInt()));
+        return ids;
+    }
+
+    private static List<String> cells(CSVRecord row, String... columns) {
+        return Stream.of(columns).map(row::get).toList();
+    }
+}
