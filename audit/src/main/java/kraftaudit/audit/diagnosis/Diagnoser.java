@@ -166,7 +166,7 @@ public final class Diagnoser {
         String name = Names.clusterId(cluster.clusterId());
         Analysis analysis = cluster.analysis().whole();
         List<Action> all = cluster.analysis().precedesTrouble() ? List.of(AUDIT_PRESENT)
-            : Repairs.of(analysis, actions).actions();
+            : Repairs.of(analysis, StaleNodes.heldIn(cluster.analysis(), actions)).actions();
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
         Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), Members.of(analysis).quorum(), worded,
             cluster.clusterId(), several ? "Cluster " + name + ": " : "", steps.size() + 1,

@@ -18,6 +18,8 @@ import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.disk.Disks;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
@@ -31,6 +33,7 @@ import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Coverage.Extent;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.state.Kind;
 
@@ -78,7 +81,7 @@ public final class Sources {
         List<Integer> elsewhere = absent.stream().filter(Joint.inOtherHistories(analysis)::contains).toList();
         List<Integer> notGiven = absent.stream().filter(id -> !elsewhere.contains(id)).toList();
         if (!notGiven.isEmpty()) {
-            missing.add(logsOf(notGiven.size()) + nodes.brief(notGiven));
+            missing.add(logsOf(notGiven.size()) + nodes.brief(notGiven) + since(notGiven));
         }
         if (!elsewhere.isEmpty()) {
             missing.add("this history on " + nodes.brief(elsewhere) + ", whose copied metadata differs");
@@ -98,6 +101,14 @@ public final class Sources {
             extent == Extent.NOT_EXAMINED ? "" : examined, String.join("; ", missing),
             nodes.quorum().worksWithout(absent) || isNew || notGiven.isEmpty() ? ""
                 : "the missing " + logsOf(notGiven.size()) + nodes.brief(notGiven));
+    }
+
+    /** Names the restore or wipe before which all these nodes were copied; empty if one of them was never copied. */
+    private String since(List<Integer> absent) {
+        boolean wereCopied = absent.stream().allMatch(id -> analysis.lineage().earlier().stream()
+            .anyMatch(earlier -> !earlier.isSideOfSplit() && !earlier.history().series().of(id).isEmpty()));
+        return Generations.beginningOf(analysis).filter(any -> wereCopied).map(start -> " since " + BreakWords.name(start))
+            .orElse("");
     }
 
     private static String logsOf(int count) {
@@ -137,7 +148,8 @@ public final class Sources {
         if (wanted.isEmpty()) {
             return "";
         }
-        return wanted.containsAll(all) ? "each " + role + "'s " + files : "the " + files + " of " + nodes.brief(wanted);
+        return wanted.containsAll(all) ? "each " + role + "'s " + files
+            : "the " + files + " of " + nodes.brief(wanted) + since(wanted);
     }
 
     /** Partition folders show what messages are lost, and whether a broker can start without losing any. */
@@ -151,7 +163,8 @@ public final class Sources {
         List<Integer> here = logs.nodes().stream().flatMapToInt(log -> log.nodeId().stream()).distinct().sorted().boxed()
             .toList();
         List<String> limits = new ArrayList<>(LogWords.unread(logs.files()));
-        Set<String> used = logs.nodes().stream().flatMap(log -> log.files().stream()).collect(Collectors.toSet());
+        Set<String> used = Stream.concat(Stream.of(logs), analysis.lineage().earlier().stream().map(Generation::logs))
+            .flatMap(some -> some.nodes().stream()).flatMap(log -> log.files().stream()).collect(Collectors.toSet());
         List<String> unused = logs.files().stream().filter(file -> !file.hasMuchUnread() && file.failure().isEmpty())
             .filter(file -> file.lines() > 0)
             .map(TextLogs.FileRead::name).filter(name -> !used.contains(name)).toList();
@@ -225,7 +238,8 @@ public final class Sources {
         List<String> missing = new ArrayList<>(limits);
         if (!absent.isEmpty()) {
             boolean emptied = source == Source.PARTITION_FOLDERS && absent.stream().allMatch(this::hasEmptyDisk);
-            missing.add(source.words() + " of " + nodes.brief(absent) + (emptied ? " (there are none on the disk)" : ""));
+            missing.add(source.words() + " of " + nodes.brief(absent)
+                + (emptied ? " (there are none on the disk)" : since(absent)));
         }
         boolean single = here.size() == 1 && absent.isEmpty();
         String whose = single ? "1 " + role : share(here.size(), here.size() + absent.size(), role);

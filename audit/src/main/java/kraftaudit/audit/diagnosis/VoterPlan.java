@@ -33,6 +33,11 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
             return refusal(cluster, request,
                 hold(request, obstacle.get() + " This command gives the steps for any present problem.").tool("plan", ""));
         }
+        Optional<Action> stale = StaleNodes.of(cluster.analysis())
+            .flatMap(nodes -> nodes.hold(nodes.startedBy(request.actions())));
+        if (stale.isPresent()) {
+            return refusal(cluster, request, stale.get());
+        }
         Optional<String> limit = request.limit();
         if (limit.isPresent()) {
             Action outline = Action.of(Action.Type.HOLD, limit.get() + " " + request.outline());

@@ -71,6 +71,17 @@ final class Views {
         return json("voters --table").path("breaks").valueStream().toList();
     }
 
+    /** The nodes that the plan of a command starts or restarts. */
+    Set<Integer> started(String command) throws Exception {
+        return nodesIn(command, Set.of("START", "START_LAST", "RESTART", "RESTART_WITH_SETTING", "REPAIR_IN_TURN"));
+    }
+
+    /** The nodes in the steps with one of these actions. */
+    Set<Integer> nodesIn(String command, Set<String> actions) throws Exception {
+        return json(command).path("plan").valueStream().filter(step -> actions.contains(step.path("action").asText()))
+            .flatMap(step -> step.path("nodes").valueStream()).map(JsonNode::asInt).collect(Collectors.toSet());
+    }
+
     /** The partitions that a start can destroy messages in. */
     Set<String> endangered() throws Exception {
         return json("audit").path("diagnoses").valueStream().filter(one -> one.path("urgency").asText().equals("ACT_NOW"))

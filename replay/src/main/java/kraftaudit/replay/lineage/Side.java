@@ -162,7 +162,7 @@ final class Side {
             .map(Event.RegisterBroker.class::cast);
     }
 
-    private static OptionalInt followerIn(Event event, long offset) {
+    static OptionalInt followerIn(Event event, long offset) {
         if (event instanceof Event.RegisterController controller) {
             return OptionalInt.of(controller.controllerId());
         }
