@@ -1,6 +1,7 @@
 package kraftaudit.simulation;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -19,13 +20,19 @@ public final class SimulatedPast {
     private final Raft raft;
     private final Disks disks;
     private final Controllers controllers;
+    private final List<Integer> off = new ArrayList<>();
 
     public enum Event {
-        RETIRED, CLOCK_MOVED, ONE_RESTORED, MOST_RESTORED, ALL_RESTORED, RESTORED_TWICE, RESTORED_WITH_OLD_CLOCK, WIPED, CLONED
+        RETIRED, CLOCK_MOVED, ONE_RESTORED, MOST_RESTORED, ALL_RESTORED, RESTORED_TWICE, RESTORED_WITH_OLD_CLOCK, WIPED, CLONED,
+        /** All nodes are restored but one voter, which stays off with the lost log. */
+        VOTER_LEFT_OFF
     }
 
-    /** @param folder has the copies in {@code earlier} and {@code later}; those of a clone are the earlier ones */
-    public record Outcome(long seed, Event event, Path folder, List<Integer> voters, int leader) {
+    /**
+     * @param folder has the copies in {@code earlier} and {@code later}; those of a clone are the earlier ones
+     * @param off    the nodes that have not run since, and have only earlier copies
+     */
+    public record Outcome(long seed, Event event, Path folder, List<Integer> voters, int leader, List<Integer> off) {
     }
 
     private SimulatedPast(long seed) {
@@ -36,16 +43,19 @@ public final class SimulatedPast {
         controllers = new Controllers(cluster);
     }
 
-    /** Empty if the seed gives a cluster that breaks Raft by itself, or that does not come to rest. */
+    /** Empty if the seed gives a cluster that breaks Raft by itself, does not come to rest, or does not fit the event. */
     public static Optional<Outcome> of(long seed, Path folder) {
+        return of(seed, Event.values()[(int) (seed % Event.values().length)], folder);
+    }
+
+    public static Optional<Outcome> of(long seed, Event event, Path folder) {
         SimulatedPast past = new SimulatedPast(seed);
         World world = past.cluster.world;
         if (world.forgetful() || world.racing() || world.wiping() || past.cluster.deletesQuorumState) {
             return Optional.empty();
         }
-        Event event = Event.values()[(int) (seed % Event.values().length)];
         return past.run(event, folder).map(leader -> new Outcome(seed, event, folder,
-            leader.voters(past.cluster).ids().stream().sorted().toList(), leader.id));
+            leader.voters(past.cluster).ids().stream().sorted().toList(), leader.id, List.copyOf(past.off)));
     }
 
     private Optional<Node> run(Event event, Path folder) {
@@ -55,8 +65,8 @@ public final class SimulatedPast {
         List<Node> backup = cluster.nodes.stream().map(SimulatedPast::diskOf).toList();
         SimulatedPast earlier = event == Event.CLONED ? cloneOf(history.seed) : this;
         Optional<Node> leader = earlier.work();
-        if (leader.isEmpty()) {
-            return leader;
+        if (leader.filter(node -> canHappen(event, node)).isEmpty()) {
+            return Optional.empty();
         }
         earlier.write(folder.resolve("earlier/first"));
         List<Integer> voters = leader.get().voters(cluster).ids();
@@ -66,6 +76,10 @@ public final class SimulatedPast {
             case ONE_RESTORED -> restore(backup, id -> voters.size() > 2 && id == voters.get(0));
             case MOST_RESTORED -> restore(backup, id -> id != voters.get(0));
             case WIPED -> restore(new Simulation(history.seed, false).cluster.nodes, id -> true);
+            case VOTER_LEFT_OFF -> {
+                turnOff(voters.subList(0, 1));
+                restore(backup, id -> true);
+            }
             case CLONED -> cluster.tell("the clone runs elsewhere");
             default -> restore(backup, id -> true);
         }
@@ -79,6 +93,15 @@ public final class SimulatedPast {
         Optional<Node> present = rest().flatMap(any -> work());
         present.ifPresent(any -> write(folder.resolve("later")));
         return present;
+    }
+
+    private boolean canHappen(Event event, Node leader) {
+        return event != Event.VOTER_LEFT_OFF || leader.voters(cluster).ids().size() > 2;
+    }
+
+    private void turnOff(List<Integer> ids) {
+        off.addAll(ids);
+        cluster.nodes.removeIf(node -> ids.contains(node.id));
     }
 
     private static SimulatedPast cloneOf(long seed) {
