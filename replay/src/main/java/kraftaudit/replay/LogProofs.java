@@ -18,6 +18,7 @@ import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.BatchTimes;
+import kraftaudit.replay.traces.ForcedVoters;
 import kraftaudit.replay.traces.QueuedChange;
 
 /**
@@ -116,10 +117,12 @@ final class LogProofs {
      */
     private void laterChanges() {
         List<LogState.Sourced> earlier = new ArrayList<>();
+        List<ForcedVoters> forced = ForcedVoters.in(branch.on());
         for (LogState.Sourced sourced : branch.events().of(Event.Voters.class)) {
             Event.Voters change = (Event.Voters) sourced.event();
             Optional<EpochSpan> epoch = Optional.ofNullable(spans.get(change.at().epoch()));
-            if (epoch.isPresent() && change.at().offset() >= epoch.get().firstBatchEnd()) {
+            boolean isOfLeader = forced.stream().noneMatch(edit -> edit.has(change.at().offset(), change.at().epoch()));
+            if (isOfLeader && epoch.isPresent() && change.at().offset() >= epoch.get().firstBatchEnd()) {
                 if (epoch.get().startIsHere() && epoch.get().leaderChange().isPresent()) {
                     add(ProofKind.LATER_CHANGE, epoch.get().startOffset() + 1, change.at(), sourced.copy(),
                         Assumption.NOT_EDITED);

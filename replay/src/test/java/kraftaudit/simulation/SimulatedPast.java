@@ -25,7 +25,9 @@ public final class SimulatedPast {
     public enum Event {
         RETIRED, CLOCK_MOVED, ONE_RESTORED, MOST_RESTORED, ALL_RESTORED, RESTORED_TWICE, RESTORED_WITH_OLD_CLOCK, WIPED, CLONED,
         /** All nodes are restored but one voter, which stays off with the lost log. */
-        VOTER_LEFT_OFF
+        VOTER_LEFT_OFF,
+        /** One voter of a dynamic quorum survives, and a tool removes the others with records in its last epoch. */
+        FORCED
     }
 
     /**
@@ -80,6 +82,7 @@ public final class SimulatedPast {
                 turnOff(voters.subList(0, 1));
                 restore(backup, id -> true);
             }
+            case FORCED -> force(cluster.node(voters.get(0)).orElseThrow());
             case CLONED -> cluster.tell("the clone runs elsewhere");
             default -> restore(backup, id -> true);
         }
@@ -96,12 +99,36 @@ public final class SimulatedPast {
     }
 
     private boolean canHappen(Event event, Node leader) {
-        return event != Event.VOTER_LEFT_OFF || leader.voters(cluster).ids().size() > 2;
+        return switch (event) {
+            case VOTER_LEFT_OFF -> leader.voters(cluster).ids().size() > 2;
+            case FORCED -> canBeForced(leader);
+            default -> true;
+        };
     }
 
     private void turnOff(List<Integer> ids) {
         off.addAll(ids);
         cluster.nodes.removeIf(node -> ids.contains(node.id));
+    }
+
+    /** The audit needs NoOp records and the leader's last record to notice the edit. */
+    private boolean canBeForced(Node leader) {
+        Voters voters = leader.voters(cluster);
+        return !voters.fixed() && voters.ids().size() > 1 && cluster.nodes.stream()
+            .allMatch(node -> node.log.batches.stream().anyMatch(batch -> batch.entries.contains(new Entry.NoOp())));
+    }
+
+    private void force(Node survivor) {
+        Voters voters = survivor.voters(cluster);
+        turnOff(cluster.nodes.stream().filter(node -> node.controller && node != survivor).map(node -> node.id).toList());
+        cluster.clockShift += 60_000;
+        survivor.log.roll();
+        for (int gone : voters.ids().stream().filter(id -> id != survivor.id).toList()) {
+            voters = voters.without(gone);
+            survivor.log.append(new Batch(survivor.log.end(), survivor.log.lineage().lastEpoch(), cluster.time(),
+                List.of(new Entry.VoterChange(voters, false))));
+        }
+        restore(List.of(), id -> false);
     }
 
     private static SimulatedPast cloneOf(long seed) {

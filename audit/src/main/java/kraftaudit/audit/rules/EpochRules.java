@@ -31,6 +31,7 @@ import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
+import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.copy.CopyHistory;
@@ -121,15 +122,22 @@ final class EpochRules {
 
     private static void oneLeader(ClusterInput input, Verdict verdict) {
         SortedMap<Integer, List<Naming>> byEpoch = new TreeMap<>();
+        // The leader from before a forced recovery only counts while a node still follows it.
+        List<RecordAt> takeovers = VotersByHand.takeovers(input.cluster());
         for (CopyHistory copy : input.cluster().copies()) {
             for (LogState.Sourced sourced : copy.state().events().of(Event.LeaderChange.class)) {
                 Event.LeaderChange change = (Event.LeaderChange) sourced.event();
+                if (isTakenOver(takeovers, change.at().epoch(), change.at().offset())) {
+                    continue;
+                }
                 byEpoch.computeIfAbsent(change.at().epoch(), e -> new ArrayList<>()).add(new Naming(change.leaderId(),
                     Where.record(copy.id().name(), change.at()), "offset " + change.at().offset() + " of " + copy.id().name()));
             }
         }
         for (CopyHistory copy : input.cluster().copies()) {
-            if (Generations.isOfUndoneTime(copy, input.analysis())) {
+            boolean precedesTakeover = !input.cluster().series().isCurrent(copy.id().name())
+                && isTakenOver(takeovers, copy.held().lastEpoch().orElse(-1), copy.held().endOffset() - 1);
+            if (precedesTakeover || Generations.isOfUndoneTime(copy, input.analysis())) {
                 continue;
             }
             copy.scan().quorumState().ifPresent(
@@ -152,11 +160,17 @@ final class EpochRules {
         });
     }
 
+    private static boolean isTakenOver(List<RecordAt> takeovers, int epoch, long offset) {
+        return takeovers.stream().anyMatch(takeover -> takeover.epoch() == epoch && offset < takeover.offset());
+    }
+
     private static void begins(ClusterInput input, Verdict verdict) {
         Set<String> seen = new HashSet<>();
         Set<Integer> byHand = VotersByHand.epochs(input.cluster());
+        List<Long> takeovers = VotersByHand.takeovers(input.cluster()).stream().map(RecordAt::offset).toList();
         for (CopyHistory copy : input.cluster().copies()) {
             Map<Integer, List<Event.LeaderChange>> changes = copy.state().events().only(Event.LeaderChange.class)
+                .filter(change -> !takeovers.contains(change.at().offset()) || beginsEpoch(change, copy))
                 .collect(Collectors.groupingBy(change -> change.at().epoch()));
             for (int i = 0; i < copy.epochs().size(); i++) {
                 EpochSpan span = copy.epochs().get(i);
@@ -166,6 +180,10 @@ final class EpochRules {
                 }
             }
         }
+    }
+
+    private static boolean beginsEpoch(Event.LeaderChange change, CopyHistory copy) {
+        return copy.epochs().stream().anyMatch(span -> span.startOffset() == change.at().offset());
     }
 
     private static void begins(Verdict verdict, CopyHistory copy, EpochSpan span, boolean first,

@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Severity;
@@ -60,7 +61,7 @@ final class VoterChangeRules {
     }
 
     /** The changes that leaders made in this part of the log. If one may be hidden, the verdict is undecided about it. */
-    private static List<Change> changes(ClusterInput.Own own, Set<Integer> byHand, Verdict verdict) {
+    private static List<Change> changes(ClusterInput.Own own, Predicate<Cause> byHand, Verdict verdict) {
         List<Change> changes = new ArrayList<>();
         Step<VoterSet> last = null;
         boolean hidden = false;
@@ -70,7 +71,7 @@ final class VoterChangeRules {
                 if (hidden) {
                     verdict.undecided("how the voters of offset " + last.record().offset() + " became those of "
                         + step.record().offset() + ", as no copy holds all of the log between");
-                } else if (!step.value().equals(last.value()) && !byHand.contains(step.record().epoch())) {
+                } else if (!step.value().equals(last.value()) && !byHand.test(step.record())) {
                     changes.add(new Change(last, step));
                 }
             }
@@ -81,7 +82,7 @@ final class VoterChangeRules {
     }
 
     private static List<Change> changes(ClusterInput input, Verdict verdict) {
-        Set<Integer> byHand = VotersByHand.epochs(input.cluster());
+        Predicate<Cause> byHand = VotersByHand.records(input.cluster());
         return input.lineages().stream().flatMap(own -> changes(own, byHand, verdict).stream()).toList();
     }
 
@@ -166,7 +167,7 @@ final class VoterChangeRules {
     // ---- V16 ----
 
     static void afterTheLast(ClusterInput input, Verdict verdict) {
-        Set<Integer> byHand = VotersByHand.epochs(input.cluster());
+        Predicate<Cause> byHand = VotersByHand.records(input.cluster());
         for (ClusterInput.Own own : input.lineages()) {
             for (VoterSets.ControlBatch batch : VoterSets.batches(own)) {
                 verdict.examined(batch.voters().isEmpty() ? 0 : 1);
@@ -187,7 +188,7 @@ final class VoterChangeRules {
      * A change is refused until the previous one is committed. So a change that was made from the previous set shows that
      * this set was committed, and there is a proof at the offset of the change itself.
      */
-    private static void pendingAtOnce(CaptureHistory cluster, ClusterInput.Own own, Set<Integer> byHand, Verdict verdict) {
+    private static void pendingAtOnce(CaptureHistory cluster, ClusterInput.Own own, Predicate<Cause> byHand, Verdict verdict) {
         NavigableMap<Long, Long> provenBy = provenBy(own.branch());
         Set<Long> apart = inFirstBatches(own);
         VoterSets.batches(own).forEach(b -> b.voters().stream().skip(1).forEach(s -> apart.add(s.event().at().offset())));
@@ -196,7 +197,7 @@ final class VoterChangeRules {
             Step<VoterSet> before = steps.get(i - 1);
             Step<VoterSet> step = steps.get(i);
             boolean change = isRecord(before) && isRecord(step) && own.has(step.offset()) && !apart.contains(step.offset())
-                && !byHand.contains(step.record().epoch());
+                && !byHand.test(step.record());
             Map.Entry<Long, Long> proven = provenBy.floorEntry(step.offset());
             if (change && (proven == null || proven.getValue() <= before.offset())) {
                 if (isOnlySuspect(cluster, own.branch(), before, step)) {
@@ -280,7 +281,7 @@ final class VoterChangeRules {
     // ---- V18 ----
 
     static void notAgain(ClusterInput input, Verdict verdict) {
-        Set<Integer> byHand = VotersByHand.epochs(input.cluster());
+        Predicate<Cause> byHand = VotersByHand.records(input.cluster());
         for (ClusterInput.Own own : input.lineages()) {
             Map<Integer, Removal> removed = new HashMap<>();
             for (Change change : changes(new ClusterInput.Own(own.branch(), -1), byHand, verdict)) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
@@ -15,18 +16,22 @@ import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.ForcedVoters;
 
 /**
  * V22: voters that no leader wrote. If a quorum has lost its majority, people append a voters record to a log by hand, in a new
- * epoch that has no leader, or after a LeaderChange record that they wrote too. That is a single event, so the rules about epochs
- * and about steps between voter sets ignore it.
+ * epoch that has no leader, after a LeaderChange record that they wrote too, or at the end of the last epoch
+ * ({@link ForcedVoters}). That is a single event, so the rules about epochs and about steps between voter sets ignore it.
  */
 final class VotersByHand {
     /** LeaderChange, KRaftVersion and Voters are the first records of an epoch and may be in one batch. */
@@ -35,7 +40,23 @@ final class VotersByHand {
     private VotersByHand() {
     }
 
-    /** The epochs in which somebody set the voters by hand. */
+    /** Tests whether somebody wrote a record by hand. */
+    static Predicate<Cause> records(CaptureHistory cluster) {
+        Set<Integer> epochs = epochs(cluster);
+        List<ForcedVoters> forced = ForcedVoters.in(cluster.copies());
+        return record -> epochs.contains(record.epoch())
+            || forced.stream().anyMatch(edit -> edit.has(record.offset(), record.epoch()));
+    }
+
+    /** The elections with which the survivor of an edit took over the epoch of the edit, because it had voted for itself. */
+    static List<RecordAt> takeovers(CaptureHistory cluster) {
+        return cluster.copies().stream().flatMap(copy -> ForcedVoters.in(copy).stream()
+            .flatMap(edit -> copy.state().events().only(Event.LeaderChange.class).map(Event.LeaderChange::at)
+                .filter(election -> election.offset() == edit.endOffset() && election.epoch() == edit.first().epoch())))
+            .toList();
+    }
+
+    /** The epochs that somebody began by hand. */
     static Set<Integer> epochs(CaptureHistory cluster) {
         Set<Integer> epochs = new HashSet<>();
         for (CopyHistory copy : cluster.copies()) {
@@ -77,8 +98,7 @@ final class VotersByHand {
         VoterChange change = before.get().changeTo(new VoterSet(voters.voters()));
         boolean others = !change.keepsMembers() || change.updated().stream().anyMatch(voter -> voter.id() != leader.leaderId());
         boolean beside = voters.at().baseOffset() == leader.at().baseOffset();
-        return (beside ? others : change.steps() > 1)
-            && before.get().voters().stream().filter(voters.voters()::contains).count() < before.get().majority();
+        return (beside ? others : change.steps() > 1) && ForcedVoters.keepsNoMajority(before.get(), voters);
     }
 
     /** If the epoch is incomplete here, its LeaderChange record may only be missing. */
@@ -111,7 +131,26 @@ final class VotersByHand {
                 }
                 before = step.value();
             }
+            forced(own, input.cluster(), verdict);
         }
         verdict.otherwise("no voters are recorded in the log");
+    }
+
+    /** The records of one edit are one finding. */
+    private static void forced(ClusterInput.Own own, CaptureHistory cluster, Verdict verdict) {
+        Steps<VoterSet> voters = own.branch().state().voters();
+        Set<Long> reported = new HashSet<>();
+        for (ForcedVoters edit : ForcedVoters.in(own.branch().copies().stream().flatMap(name -> cluster.copy(name).stream())
+            .toList())) {
+            long offset = edit.first().offset();
+            if (own.has(offset) && reported.add(offset)) {
+                String result = voters.at(edit.endOffset() - 1).value().map(VoterSets::ids).orElse("other voters");
+                String replaced = voters.at(offset - 1).value().map(set -> " in place of " + VoterSets.ids(set)).orElse("");
+                verdict.broken(Severity.IRREGULAR, Where.cause(voters.at(offset).record()),
+                    "voters set by hand at offset " + offset, "a record that a leader wrote",
+                    result + replaced + ", in epoch " + edit.first().epoch() + ", whose leader had written its last record "
+                        + (edit.first().timestamp() - edit.leaderEnd()) / 1000 + " s earlier");
+            }
+        }
     }
 }

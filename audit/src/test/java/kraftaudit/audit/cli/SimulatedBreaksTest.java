@@ -46,4 +46,18 @@ class SimulatedBreaksTest {
         }
         assertEquals(List.of(), violations);
     }
+
+    @Test
+    void aForcedRecoveryFailsAndIsNoRestore() throws Exception {
+        for (Outcome past : histories(Event.FORCED)) {
+            for (Path copies : List.of(past.folder(), past.folder().resolve("later"))) {
+                Views views = new Views(List.of(copies));
+                // Retention can have deleted the edit, or the record before it.
+                if (views.csv("voters --changes").stream().anyMatch(row -> row.get("voters_after").equals(ids(past.voters())))) {
+                    assertEquals("FAIL", views.verdict(), views::toString);
+                }
+                assertEquals(List.of(), views.breaks(), views::toString);
+            }
+        }
+    }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kraftaudit.reader.batch.Run;
@@ -35,13 +36,14 @@ import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.Value;
+import kraftaudit.replay.traces.ForcedVoters;
+import kraftaudit.replay.traces.Silences;
 
 /** Finds the episodes of the quorum and its controllers. */
 public final class QuorumHealth {
     /** This many leaders within {@link #STORM_MS} are a storm. A rolling restart of five controllers causes at most five. */
     public static final int STORM = 6;
     public static final long STORM_MS = 60 * Thresholds.MINUTE;
-    private static final int NO_OP = 20;
     /** A leader that is stopped has shut down this soon after its last record. */
     private static final long SHUTDOWN_MS = 10 * Thresholds.SECOND;
 
@@ -102,17 +104,11 @@ public final class QuorumHealth {
 
     /** A pause means something only if leaders write NoOps much more often than that, or if the voters restarted in it. */
     private void silences() {
-        long batches = 0;
-        long busy = 0;
-        boolean noOps = false;
-        for (LogPieces.Piece piece : log) {
-            noOps |= piece.scan().recordCounts().containsKey(NO_OP);
-            batches += piece.run().batches();
-            busy += piece.run().lastTimestamp() - piece.run().firstBatch().timestamp() - piece.run().silenceMs();
-        }
-        least = Math.max(Thresholds.NO_LEADER, 5 * (busy / batches));
+        boolean noOps = log.stream().map(LogPieces.Piece::scan).anyMatch(Silences::hasNoOps);
+        least = Silences.shortest(log.stream().map(LogPieces.Piece::run).toList());
+        Map<Long, ForcedVoters> forced = forcedByEnd();
         for (int i = 1; i < log.size(); i++) {
-            if (!beginsEpoch(i) || noOps && isIdleTerm(i - 1)) {
+            if (!beginsEpoch(i) || noOps && isIdleTerm(i - 1) || forced.containsKey(log.get(i).run().baseOffset())) {
                 continue;
             }
             Run before = log.get(i - 1).run();
@@ -127,6 +123,26 @@ public final class QuorumHealth {
                 add(Episode.Type.NO_QUORUM_LEADER, noOps ? 0 : 1, began, cause(Cause.Type.QUORUM_LEADER, run.firstBatch()));
             }
         }
+        forced.values().forEach(this::aroundForced);
+        episodes.sort(Comparator.comparingLong(silence -> silence.from().offset()));
+    }
+
+    private Map<Long, ForcedVoters> forcedByEnd() {
+        Map<Long, ForcedVoters> byEnd = new TreeMap<>();
+        main.copies().stream().flatMap(name -> history.copy(name).stream()).flatMap(copy -> ForcedVoters.in(copy).stream())
+            .forEach(forced -> byEnd.putIfAbsent(forced.endOffset(), forced));
+        return byEnd;
+    }
+
+    /** No leader wrote forced voters, so the outage began before them, and lasted until the next election. */
+    private void aroundForced(ForcedVoters forced) {
+        int epoch = forced.first().epoch();
+        Cause began = new Cause(Cause.Type.LAST_RECORD, leaderOf(epoch),
+            new Origin(forced.first().offset() - 1, epoch, forced.leaderEnd(), false));
+        leaders.stream().filter(next -> next.at().offset() == forced.endOffset()).forEach(next -> {
+            Origin elected = new Origin(next.at().offset(), next.at().epoch(), next.at().timestamp(), false);
+            add(Episode.Type.NO_QUORUM_LEADER, 0, began, new Cause(Cause.Type.QUORUM_LEADER, next.leaderId(), elected));
+        });
     }
 
     private boolean beginsEpoch(int piece) {

@@ -1,5 +1,7 @@
 package kraftaudit.replay.health;
 
+import kraftaudit.replay.traces.Silences;
+
 /** The times that tell incidents from routine, in milliseconds. The manual's page on incidents lists them. */
 final class Thresholds {
     static final long SECOND = 1000;
@@ -18,8 +20,7 @@ final class Thresholds {
     static final long SERIES = 30 * MINUTE;
     /** This many failures in a series are flapping. */
     static final int FLAPS = 3;
-    /** A controller writes twice a second, and an election takes a few seconds. */
-    static final long NO_LEADER = 10 * SECOND;
+    static final long NO_LEADER = Silences.USUAL_MS;
     /** After a time without a leader, the nodes that were down with it have registered or are fenced within this time. */
     static final long AFTERMATH = MINUTE;
     /** The session of a broker lasts for 9 s by default, and for this long with Strimzi. */

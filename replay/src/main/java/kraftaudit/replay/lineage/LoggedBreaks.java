@@ -19,6 +19,7 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.traces.ForcedVoters;
 import kraftaudit.replay.traces.RaftMessage;
 
 /** Finds the breaks that no two metadata logs prove, by comparing one with the text logs and the partition folders. */
@@ -221,6 +222,9 @@ final class LoggedBreaks {
                 Optional.of(new Break.Fork(0, -1, false)), back.reached(), nodeOf(back.node()), List.of(),
                 List.of(back.line().line().toString())));
         }
+        if (election.filter(own -> followsForcedVoters(own.at().offset(), back.reached())).isPresent()) {
+            return Optional.empty();
+        }
         Optional<Break> restore = election.filter(own -> back.leads())
             .filter(own -> Math.abs(back.time() - own.at().timestamp()) <= AT_ONCE_MS)
             .flatMap(own -> restore(firstSince(passed, own), back.reached(), back.line()));
@@ -232,6 +236,12 @@ final class LoggedBreaks {
         }
         // A follower also goes back if only its own disk was restored, and the log shows that the quorum did not.
         return back.leads() ? Optional.of(splits.begunBy(back.node(), back.line())) : Optional.empty();
+    }
+
+    /** A forced survivor that had voted for itself wins its last epoch again, although it has kept all that it saw committed. */
+    private boolean followsForcedVoters(long election, long reached) {
+        return ForcedVoters.in(history.copies()).stream()
+            .anyMatch(forced -> forced.endOffset() == election && reached <= forced.first().offset());
     }
 
     /** Without the records of that time, only a leader shows that a majority went back. */
