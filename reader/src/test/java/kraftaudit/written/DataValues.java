@@ -154,7 +154,7 @@ public final class DataValues {
         return registerController(controllerId, incarnation, maxMetadataVersion, 9093);
     }
 
-    static byte[] registerController(int controllerId, Uuid incarnation, int maxMetadataVersion, int port) {
+    public static byte[] registerController(int controllerId, Uuid incarnation, int maxMetadataVersion, int port) {
         RegisterControllerRecord.ControllerEndpointCollection endpoints =
             new RegisterControllerRecord.ControllerEndpointCollection();
         endpoints.add(new RegisterControllerRecord.ControllerEndpoint().setName("CONTROLLER")

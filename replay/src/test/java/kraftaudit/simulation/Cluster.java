@@ -20,6 +20,8 @@ final class Cluster {
     /** How far all clocks have been moved. */
     long clockShift;
     boolean wasRestored;
+    /** The port with which the controllers register. */
+    int port = 9093;
     final List<Node> nodes = new ArrayList<>();
     final List<Message.InFlight> network = new ArrayList<>();
     /** The static configuration. */

@@ -149,7 +149,7 @@ final class Controllers {
                         controller.state.nextProducerId + 1000)), false));
         } else if (message instanceof Message.RegisterMe request && controller.state.published().level >= 15) {
             cluster.count("controllers registered");
-            write(leader, List.of(new Entry.RegisterController(request.controller())), false);
+            write(leader, List.of(new Entry.RegisterController(request.controller(), cluster.port)), false);
         }
     }
 

@@ -123,10 +123,10 @@ sealed interface Entry {
         }
     }
 
-    record RegisterController(int controller) implements OfData {
+    record RegisterController(int controller, int port) implements OfData {
         @Override
         public byte[] value() {
-            return DataValues.registerController(controller, new Uuid(66, 100 + controller), 33);
+            return DataValues.registerController(controller, new Uuid(66, 100 + controller), 33, port);
         }
     }
 }

@@ -1,10 +1,14 @@
 package kraftaudit.simulation;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import kraftaudit.reader.collect.Collector;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * A simulated cluster that is copied before and after something happened to its controllers, and whose present is known. Both
@@ -27,7 +31,9 @@ public final class SimulatedPast {
         /** All nodes are restored but one voter, which stays off with the lost log. */
         VOTER_LEFT_OFF,
         /** One voter of a dynamic quorum survives, and a tool removes the others with records in its last epoch. */
-        FORCED
+        FORCED,
+        /** All nodes are restored onto new addresses. The folder {@code collected} has what a collector of each voter saw. */
+        RESTORED_ELSEWHERE
     }
 
     /**
@@ -83,6 +89,13 @@ public final class SimulatedPast {
                 restore(backup, id -> true);
             }
             case FORCED -> force(cluster.node(voters.get(0)).orElseThrow());
+            case RESTORED_ELSEWHERE -> {
+                registerVoters();
+                collect(folder, voters);
+                restore(backup, id -> true);
+                cluster.port++;
+                cluster.nodes.forEach(node -> node.endpoint++);
+            }
             case CLONED -> cluster.tell("the clone runs elsewhere");
             default -> restore(backup, id -> true);
         }
@@ -94,6 +107,10 @@ public final class SimulatedPast {
             restore(backup, id -> true);
         }
         Optional<Node> present = rest().flatMap(any -> work());
+        if (event == Event.RESTORED_ELSEWHERE && present.isPresent()) {
+            present = registerVoters();
+            collect(folder, cluster.nodes.stream().filter(node -> node.controller).map(node -> node.id).toList());
+        }
         present.ifPresent(any -> write(folder.resolve("later")));
         return present;
     }
@@ -129,6 +146,29 @@ public final class SimulatedPast {
                 List.of(new Entry.VoterChange(voters, false))));
         }
         restore(List.of(), id -> false);
+    }
+
+    /** Every controller registers its address, which the steps of a history leave to chance. */
+    private Optional<Node> registerVoters() {
+        rest().ifPresent(leader -> cluster.nodes.stream().filter(node -> node.controller)
+            .forEach(node -> cluster.send(node, leader, new Message.RegisterMe(node.id))));
+        return rest();
+    }
+
+    private void collect(Path folder, List<Integer> ids) {
+        Path live = folder.resolveSibling(folder.getFileName() + "-disks");
+        try {
+            Utils.delete(live.toFile());
+            write(live);
+            for (int id : ids) {
+                try (Collector collector = new Collector(folder.resolve("collected/host" + id),
+                    List.of(live.resolve("node" + id)), Optional.empty(), Optional.of(0L))) {
+                    collector.collect(Instant.ofEpochMilli(cluster.time()));
+                }
+            }
+        } catch (IOException | Collector.Refused failure) {
+            throw new IllegalStateException(failure);
+        }
     }
 
     private static SimulatedPast cloneOf(long seed) {

@@ -2,6 +2,7 @@ package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,6 +46,17 @@ class SimulatedBreaksTest {
             }
         }
         assertEquals(List.of(), violations);
+    }
+
+    @Test
+    void aRestoreThatCollectorsSawIsNoCloneOnNewAddresses() throws Exception {
+        List<String> kinds = new ArrayList<>();
+        for (Outcome past : histories(Event.RESTORED_ELSEWHERE)) {
+            Views views = new Views(List.of(past.folder().resolve("collected")));
+            views.breaks().forEach(event -> kinds.add(event.path("kind").asText()));
+            assertFalse(kinds.contains("CLONE"), views::toString);
+        }
+        assertTrue(kinds.contains("RESTORE"), kinds::toString);
     }
 
     @Test

@@ -95,6 +95,11 @@ public final class Months {
         return month.relativize(file).toString().replace(File.separatorChar, '/');
     }
 
+    /** For a collected copy, a folder name that is the same for all copies that its collector made of that node. */
+    public static String nodeFolder(String copy) {
+        return FOLDER_OR_ARCHIVE.matcher(copy.substring(0, copy.lastIndexOf('/') + 1)).replaceAll("");
+    }
+
     /** For a collected text log, a folder name that is the same in all months of its collector. */
     public static Optional<String> commonFolder(String textLog) {
         Matcher name = TEXT_LOG.matcher(textLog);

@@ -166,7 +166,15 @@ final class Parting {
         Map<Integer, List<Endpoint>> after = later.addresses();
         List<Integer> both = later.nodesFrom(resumedAt()).stream().filter(before::containsKey).filter(after::containsKey)
             .toList();
-        return !isRecovery() && !both.isEmpty() && both.stream().noneMatch(id -> before.get(id).equals(after.get(id)));
+        boolean haveMoved = !both.isEmpty() && both.stream().noneMatch(id -> before.get(id).equals(after.get(id)));
+        return haveMoved && !isRecovery() && !wasSeenGoingBack(both);
+    }
+
+    /** A clone runs on other disks. If a collector saw both logs in one directory, that machine has only moved. */
+    private boolean wasSeenGoingBack(List<Integer> controllers) {
+        return controllers.stream().flatMap(later::logsOf).filter(log -> log.held().endOffset() > resumedAt())
+            .anyMatch(after -> abandoned.stream()
+                .anyMatch(before -> CopyDates.of(before.copy()).isOfSameCollector(CopyDates.of(after.copy()))));
     }
 
     private boolean isRecovery() {

@@ -4,7 +4,7 @@ package kraftaudit.replay.lineage;
  * What two contradicting sides show about each other, and the one table that decides the kind of their break.
  *
  * @param sameControllers whether so many voters of one side took part in the other that the rest are no majority
- * @param otherAddresses  whether all those controllers have other addresses on the later side
+ * @param otherAddresses  whether all those controllers have other addresses on the later side, and may be other machines
  * @param secondDisks     whether each copy of the earlier side lies beside a copy of the same node on the later side
  */
 record Signs(Timing timing, boolean sameControllers, boolean otherAddresses, boolean secondDisks, CommonPast commonPast) {

@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.collect.CollectedNotes;
+import kraftaudit.reader.collect.Months;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
@@ -38,6 +39,12 @@ public record CopyDates(CopyHistory copy, Optional<CopyNotes> notes, Optional<In
     /** When {@code collect} last looked at the node. */
     public Optional<Instant> noted() {
         return notes.map(CopyNotes::from);
+    }
+
+    /** Whether one collector made both copies, from the same log directory. It can have moved to another host in between. */
+    public boolean isOfSameCollector(CopyDates other) {
+        return isCollected() && other.isCollected() && notes.map(CopyNotes::folder).equals(other.notes.map(CopyNotes::folder))
+            && Months.nodeFolder(copy.id().label()).equals(Months.nodeFolder(other.copy.id().label()));
     }
 
     String name() {
