@@ -101,7 +101,8 @@ final class OtherHistories {
         Branch main = cluster.main().orElseThrow();
         long last = other.held().endOffset() - 1;
         return other.held().lastEpoch().stream()
-            .anyMatch(epoch -> main.excludes(last, epoch) && cluster.status(last, epoch) != Status.LOST);
+            .anyMatch(epoch -> main.excludes(last, epoch) && cluster.status(last, epoch) != Status.LOST)
+            && !new StaticTail(analysis, other).wasNeverCommitted();
     }
 
     private Stream<Ruling> duplicates() {
