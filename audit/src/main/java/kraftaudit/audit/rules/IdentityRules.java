@@ -37,6 +37,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.clusterid.UnnamedVoters;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.order.Labels;
 
 /** I: identity files and the other small files beside the log. */
 final class IdentityRules {
@@ -212,7 +213,7 @@ final class IdentityRules {
                 .filter(r -> nodes.stream().anyMatch(n -> n.id().equals(r.id()))).count();
             long times = input.clusters().stream().filter(c -> c.series().hasSeveralTimes())
                 .mapToLong(c -> c.series().of(nodes.get(0).id().nodeId().orElse(-1)).size()).sum();
-            long disks = nodes.stream().filter(node -> CollectedNotes.followedSince(node.scan()).isEmpty()).count();
+            long disks = mostAtOneTime(nodes, input);
             if (distinct > 1 || disks > Math.max(1, times) && logs <= 1) {
                 List<CapturedFile> files = nodes.stream().flatMap(n -> n.scan().metaProperties().stream()).map(FileReading::file)
                     .toList();
@@ -222,5 +223,15 @@ final class IdentityRules {
             }
         });
         verdict.otherwise("no meta.properties has a directory id");
+    }
+
+    /** How many of a node's disks one capture has. A disk that was only formatted has no record that would date it. */
+    private static long mostAtOneTime(List<FormattedIds.Node> ofOneNode, CaptureInput input) {
+        List<String> disks = ofOneNode.stream().filter(node -> CollectedNotes.followedSince(node.scan()).isEmpty())
+            .map(node -> node.id().label()).toList();
+        List<String> others = input.clusters().stream().flatMap(cluster -> FormattedIds.nodes(cluster).stream())
+            .filter(node -> !node.id().nodeId().equals(ofOneNode.get(0).id().nodeId())).map(node -> node.id().label()).toList();
+        return disks.stream().mapToLong(one -> disks.stream().filter(other -> !Labels.areOfTwoCaptures(one, other, others))
+            .count()).max().orElse(0);
     }
 }

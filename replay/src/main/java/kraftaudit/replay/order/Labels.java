@@ -35,6 +35,22 @@ public final class Labels {
             .toList();
     }
 
+    /**
+     * Whether two directories of one node were filed in different captures: under different dates, or in different folders of
+     * which one also holds other nodes.
+     *
+     * @param ofOtherNodes the labels of the directories of all other nodes
+     */
+    public static boolean areOfTwoCaptures(String one, String other, List<String> ofOtherNodes) {
+        boolean haveOtherDates = stamp(one).isPresent() && stamp(other).isPresent() && !stamp(one).equals(stamp(other));
+        return haveOtherDates || holdsOthers(one, other, ofOtherNodes) || holdsOthers(other, one, ofOtherNodes);
+    }
+
+    private static boolean holdsOthers(String label, String apartFrom, List<String> ofOtherNodes) {
+        return folders(label).stream().filter(folder -> !apartFrom.startsWith(folder))
+            .anyMatch(folder -> ofOtherNodes.stream().anyMatch(node -> node.startsWith(folder)));
+    }
+
     /** For each of several labels, a short text that tells it from the others: its date, or one of its folders. */
     public static List<String> shortened(List<String> labels) {
         List<Function<String, Optional<String>>> forms = new ArrayList<>(List.of(Labels::date, Labels::stamp));
