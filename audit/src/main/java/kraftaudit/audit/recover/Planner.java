@@ -206,21 +206,41 @@ public final class Planner {
         List<Action> needed = new ArrayList<>(repairs.actions());
         running.check(repairs.actions()).ifPresent(needed::add);
         MemberAdvice.holdClones(before, voterIds).ifPresent(needed::add);
+        boolean hasNoVoterDisk = recovery.present().stream().flatMap(voter -> Copies.of(cluster, voter).stream())
+            .noneMatch(CopyDates::isDisk);
+        Optional<BrokerStop> brokerStop = brokerStop(state, hasNoVoterDisk, running.keepReplicasInSync() && unexamined.isEmpty(),
+            voters);
         Preparation preparation = new Preparation(new Obstacles(found.diagnoses(), needed), corrections,
             Preparation.topicNames(List.of(before, after)), Preparation.addresses(known, before.settings().values()),
             unexamined, isNeeded, RepairActions.isUntried(before), Nodes.model(after).cluster(), batch,
             OffsetTable.of(after, repairs.repair().rescues()), Preparation.segments(voters, copies),
-            cluster.series().current().stream().filter(hasStayed).anyMatch(one -> !CopyDates.isDisk(one)));
-        boolean hasNoVoterDisk = recovery.present().stream().flatMap(voter -> Copies.of(cluster, voter).stream())
-            .noneMatch(CopyDates::isDisk);
+            cluster.series().current().stream().filter(hasStayed).anyMatch(one -> !CopyDates.isDisk(one)), brokerStop);
         return new RecoveryPlan(clusterId(), dynamic, source, addition,
             known.voters().stream().map(Voter::id).distinct().sorted().toList(),
             recovery.lastProven().flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of()), voters,
             known.others(voters, copies, end, dynamic ? addition.votersOffset() : Long.MAX_VALUE), metadataVersion(end),
             loss,
             new RecoveryPlan.Circumstances(state.migrating(), nodeIds(abandoned),
-                !abandoned.isEmpty() || hasNoVoterDisk || showsStrays(state), state.topicIds(),
+                brokerStop.isPresent() || hasNoVoterDisk, state.topicIds(),
                 end < ranked.endOffset() ? request.before() : OptionalLong.empty()), preparation);
+    }
+
+    /**
+     * @param hasNoVoterDisk if so, the controllers may have been formatted again, which only the brokers' folders can rule out
+     * @param brokersServe   whether all brokers were copied with their partition folders, and kept running
+     */
+    private Optional<BrokerStop> brokerStop(KeptState state, boolean hasNoVoterDisk, boolean brokersServe,
+        List<NewVoter> voters) {
+        if (!abandoned().isEmpty()) {
+            return Optional.of(BrokerStop.OTHER_HISTORY);
+        }
+        if (showsStrays(state)) {
+            return Optional.of(BrokerStop.STRAY_FOLDERS);
+        }
+        if (hasNoVoterDisk && voters.stream().allMatch(NewVoter::moved)) {
+            return Optional.of(BrokerStop.NEW_ADDRESSES);
+        }
+        return hasNoVoterDisk && !brokersServe ? Optional.of(BrokerStop.MAY_HAVE_STRAY_FOLDERS) : Optional.empty();
     }
 
     /** Copies with the same cluster id but another history, of other nodes or of nodes that were formatted again. */

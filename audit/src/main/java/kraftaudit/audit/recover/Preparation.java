@@ -39,14 +39,15 @@ import kraftaudit.replay.state.Kind;
  * @param offsets      those that the plan saves, and the committed ones that are on no disk
  * @param segments     those that the new voters had when they were copied, by node
  * @param hasCollected whether a collected folder is all that there is of some node
+ * @param brokerStop   empty if running brokers can go on until it is their turn
  */
 record Preparation(Obstacles obstacles, Corrections corrections, SortedMap<String, String> topicNames,
     SortedMap<Integer, String> addresses, List<Integer> notExamined, boolean isNeeded, boolean isUntried,
     ClusterAtEnd cluster, RepairBatch repair, List<OffsetTable.Row> offsets, Map<Integer, List<Content>> segments,
-    boolean hasCollected) {
+    boolean hasCollected, Optional<BrokerStop> brokerStop) {
 
     static final Preparation NONE = new Preparation(Obstacles.NONE, Corrections.NONE, new TreeMap<>(), new TreeMap<>(), List.of(),
-        true, false, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of(), Map.of(), false);
+        true, false, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of(), Map.of(), false, Optional.empty());
 
     /** Audits the cluster as it will be when the new quorum starts. */
     static Obstacles obstacles(CaptureInput whole, Analysis after) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -110,14 +111,17 @@ final class RecoveryActions {
 
     /** @param keptDown the brokers whose folders have to be saved or repaired */
     private void stop(Stream<Integer> keptDown) {
-        // A running broker would join with another history, or create empty folders in place of its stray ones.
-        boolean all = !recovery.circumstances().abandoned().isEmpty() || recovery.circumstances().strays();
-        List<Integer> ids = Stream.of(voters.stream(), others(node -> all || node.controller()).stream(), keptDown)
+        Optional<BrokerStop> ofAll = recovery.preparation().brokerStop();
+        List<Integer> stopped = others(node -> ofAll.isPresent() || node.controller());
+        List<Integer> ids = Stream.of(voters.stream(), stopped.stream(), keptDown)
             .flatMap(some -> some).filter(id -> !gone.contains(id)).distinct().sorted().toList();
         String text = "Make sure that none restarts automatically: former controllers would elect a leader of their own.";
         if (!others(node -> !ids.contains(node.id()) && !held.contains(node.id())).isEmpty()) {
             text += " The other brokers can keep running." + (recovery.loss().none() || isCutOff() ? ""
                 : " Brokers that have seen the lost changes stop by themselves as soon as they find the new quorum.");
+        }
+        if (ofAll.isPresent() && !recovery.preparation().cluster().down().containsAll(brokers)) {
+            text += " " + ofAll.get().announcement();
         }
         if (!Collections.disjoint(ids, brokers)) {
             text += " Without a leader, a broker needs five minutes to stop. You can use `kill -9` instead, which only "
@@ -198,11 +202,12 @@ final class RecoveryActions {
         String text = "Do this only if all earlier steps succeeded: on another log, a broker can discard its partitions. "
             + "The script stops the node if it is running, moves its metadata log to OLD and starts it again. It keeps "
             + "the partitions, and formats any empty disk." + (wereBoth.isEmpty() ? "" : EMPTY_BROKER);
+        if (recovery.preparation().brokerStop().isEmpty() && !isCutOff() && !Collections.disjoint(joining, brokers)) {
+            text += " If any brokers are still running, do this on one at a time, and wait until it is back in sync.";
+        }
         if (recovery.circumstances().strays()) {
             text += " It also restores the original names of *-stray folders. Do not do that by hand: with its old indexes, a "
                 + "folder loses its messages at the first retention check.";
-        } else if (!isCutOff() && !Collections.disjoint(joining, brokers)) {
-            text += " If any brokers are still running, do this on one at a time, and wait until it is back in sync.";
         }
         actions.add(Action.of(Type.START_LAST, joining, text).with(tasks.rejoin(joining)));
     }

@@ -334,7 +334,10 @@ public final class Campaign {
         FollowedPlan plan = recover(List.of(12), "1", "--accept-loss", "--running", evidence);
         produce("mirrored", "after both copies");
         plan.startVoters(List.of(1));
-        plan.restartBrokers(List.of(11, 12));
+        produce("mirrored", "before any broker has restarted");
+        plan.restartBrokers(List.of(11));
+        produce("mirrored", "between the restarts");
+        plan.restartBrokers(List.of(12));
         works(facts);
     }
 

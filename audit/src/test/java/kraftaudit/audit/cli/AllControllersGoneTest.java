@@ -1,0 +1,34 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A recovery from brokers 1, 2 and 3, which kept running after controllers 7, 8 and 9 were lost. */
+class AllControllersGoneTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        7                | [7,8,9]       | false
+        7,8,9            | [7,8,9]       | false
+        7=127.0.0.1:9093 | [1,2,3,7,8,9] | true
+        """)
+    void runningBrokersAreOnlyStoppedTogetherWithAnAnnouncement(String voters, String stopped, boolean isOutage)
+        throws Exception {
+        Path copies = Path.of(CollectedBesideDisksTest.history("recovery-stops-running-brokers/copies"));
+        Views views = new Views(Stream.of("node1", "node2", "node3").map(copies::resolve).toList());
+        List<JsonNode> steps = views.json("recover --plan --running --voters " + voters).path("plan").valueStream().toList();
+        JsonNode stop = step(steps, "SHUT_DOWN");
+        assertEquals(stopped, stop.path("nodes").toString());
+        assertEquals(isOutage, stop.path("text").asText().contains("takes all partitions offline"));
+        assertEquals(!isOutage, step(steps, "START_LAST").path("text").asText().contains("one at a time"));
+    }
+
+    private static JsonNode step(List<JsonNode> steps, String action) {
+        return steps.stream().filter(step -> step.path("action").asText().equals(action)).findFirst().orElseThrow();
+    }
+}
