@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 /** Copies a node's files in the right order, or prints the script that does. */
 @Command(addMethodSubcommands = false, name = "collect", header = "copies the files of a node, without its messages",
     synopsisHeading = "Usage: ", customSynopsis = {"kraft-audit collect [--into FOLDER [--follow]] [--logs FOLDER] [PATH...]",
-        "       kraft-audit collect --status FOLDER..."},
+        "       kraft-audit collect --into FOLDER --seal", "       kraft-audit collect --status FOLDER..."},
     description = {"", "Run it on a node. It changes none of Kafka's files and copies no message, but the metadata log holds "
         + "credentials, so keep the result private.", "",
         "With --into, it adds what is new in the metadata log to a folder that every command can read. It exits with 1 if it "
@@ -63,6 +63,9 @@ final class CollectCommand implements Callable<Integer>, Formats.Has {
 
     @Option(names = "--follow", description = "with --into: keep collecting every 2 seconds")
     private boolean follow;
+
+    @Option(names = "--seal", description = "with --into: seal the last month of a dead or retired node")
+    private boolean seal;
 
     @Option(names = "--keep-free", paramLabel = "N[K|M|G|T]", converter = ReserveConverter.class,
         description = "with --into: the space to leave free; by default a quarter of a file system that Kafka also uses, "
@@ -101,6 +104,9 @@ final class CollectCommand implements Callable<Integer>, Formats.Has {
 
     @Override
     public Integer call() throws IOException, WrongUsage, InterruptedException {
+        if (seal) {
+            return seal();
+        }
         if (status.isWanted()) {
             if (given.isEmpty() || into.isPresent() || logs.isPresent() || keepFree.isPresent() || follow || kubernetes) {
                 throw new WrongUsage("--status takes only the collectors' folders: kraft-audit collect --status /srv/evidence");
@@ -138,6 +144,14 @@ final class CollectCommand implements Callable<Integer>, Formats.Has {
         List<String> arguments = Stream.concat(logs.stream().flatMap(folder -> Stream.of("--logs", folder)), given.stream())
             .toList();
         return new NodeArchive(spec.commandLine().getErr()).write(script(), arguments, out);
+    }
+
+    private int seal() throws WrongUsage {
+        boolean hasOthers = !given.isEmpty() || logs.isPresent() || keepFree.isPresent() || follow || kubernetes;
+        if (into.isEmpty() || hasOthers || status.isWanted()) {
+            throw new WrongUsage("--seal takes only a collector's folder: kraft-audit collect --into /srv/evidence --seal");
+        }
+        return new CollectInto(spec.commandLine().getOut(), spec.commandLine().getErr()).seal(into.get());
     }
 
     /** The metadata log holds credentials. */

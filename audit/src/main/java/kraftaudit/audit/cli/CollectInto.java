@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kraftaudit.audit.report.Escape;
 import kraftaudit.reader.collect.Collector;
+import kraftaudit.reader.collect.FinalSeal;
 import kraftaudit.reader.collect.Notice;
 
 /** Runs the rounds of {@code collect --into}, and prints their notices. */
@@ -53,6 +54,16 @@ final class CollectInto {
                 out.print(Escape.text(into + " is up to date.") + "\n");
             }
             return code;
+        } catch (Collector.Refused refused) {
+            throw new WrongUsage(refused.getMessage());
+        } catch (IOException failure) {
+            return report(List.of(Notice.failure(into, failure)));
+        }
+    }
+
+    int seal(Path into) throws WrongUsage {
+        try {
+            return report(FinalSeal.of(into, Instant.now()));
         } catch (Collector.Refused refused) {
             throw new WrongUsage(refused.getMessage());
         } catch (IOException failure) {

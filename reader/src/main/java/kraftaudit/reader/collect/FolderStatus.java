@@ -59,6 +59,11 @@ public record FolderStatus(Path folder, LastRound round, List<Journal.Gap> gaps,
         }
     }
 
+    /** When the collector last brought a copy up to date. */
+    static Optional<Instant> lastRound(Path folder) throws IOException {
+        return fromNotes(folder).map(LastRound::time);
+    }
+
     /** For a folder of release 0.3.0, or one that was copied without its work folder. */
     private static Optional<LastRound> fromNotes(Path folder) throws IOException {
         for (YearMonth month : Months.in(folder).descendingSet()) {

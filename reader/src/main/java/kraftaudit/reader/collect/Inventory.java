@@ -113,10 +113,13 @@ public final class Inventory {
         return months.stream().filter(month::isOfSameCollector).flatMap(other -> other.month().stream());
     }
 
-    /** A month is only sealed once a later one has begun. That one may only be left out on purpose, for all collectors. */
+    /**
+     * Unless its collector was retired, a month is only sealed once a later one has begun. That one may only be left out on
+     * purpose, for all collectors.
+     */
     private void requireSuccessor(CollectedMonth month) {
         Optional<YearMonth> sealed = month.seal().map(Seal::month);
-        if (sealed.isEmpty() || months.stream().anyMatch(other -> other.follows(month))
+        if (sealed.isEmpty() || month.journal().isLast() || months.stream().anyMatch(other -> other.follows(month))
                 || monthsBeside(month).anyMatch(sealed.get()::isBefore)) {
             return;
         }

@@ -19,12 +19,14 @@ import java.util.TreeMap;
  * TIME file NAME LENGTH              this file will never be shorter
  * TIME gap NODE FIRST LAST           the node no longer had these offsets
  * TIME sealed MONTH HASH             an earlier month was sealed
+ * TIME closed                        the collector was retired in this month
  * </pre>
  *
+ * @param isLast    whether no later month is expected
  * @param isDamaged whether a line could not be parsed
  */
 public record Journal(List<Copy> copies, SortedMap<String, Long> lengths, List<Gap> gaps, List<Seal.Link> seals,
-    boolean isDamaged) {
+    boolean isLast, boolean isDamaged) {
     static final String FILE = "kraft-audit-journal.txt";
 
     /** Why a copy began. */
@@ -65,6 +67,7 @@ public record Journal(List<Copy> copies, SortedMap<String, Long> lengths, List<G
         SortedMap<String, Long> lengths = new TreeMap<>();
         List<Gap> gaps = new ArrayList<>();
         List<Seal.Link> seals = new ArrayList<>();
+        boolean isLast = false;
         String text = text(month);
         boolean isDamaged = !text.isEmpty() && !text.endsWith("\n");
         for (String line : text.lines().filter(any -> !any.isBlank()).toList()) {
@@ -76,6 +79,7 @@ public record Journal(List<Copy> copies, SortedMap<String, Long> lengths, List<G
                     case "file" -> lengths.put(Seal.checked(words[2]), Long.parseLong(words[3]));
                     case "gap" -> gaps.add(new Gap(time(words[0]), words[2], Long.parseLong(words[3]), Long.parseLong(words[4])));
                     case "sealed" -> seals.add(new Seal.Link(YearMonth.parse(words[2]), words[3]));
+                    case "closed" -> isLast = true;
                     // A later release may record more, but its lines also begin with a time.
                     default -> time(words[0]);
                 }
@@ -83,7 +87,7 @@ public record Journal(List<Copy> copies, SortedMap<String, Long> lengths, List<G
                 isDamaged = true;
             }
         }
-        return new Journal(copies, lengths, gaps, seals, isDamaged);
+        return new Journal(copies, lengths, gaps, seals, isLast, isDamaged);
     }
 
     private static Instant time(String word) {

@@ -57,6 +57,13 @@ final class JournalWriter {
         add(destination.folder(destination.openMonth(now)), List.of("sealed " + seal.text()), now);
     }
 
+    /** No month follows this one. */
+    void closed(Path month, Instant now) throws IOException {
+        if (!Journal.read(month).isLast()) {
+            add(month, List.of("closed"), now);
+        }
+    }
+
     /** Records the copies in the month of this one that the journal does not have. */
     void addUnlisted(Path copy, Instant now) throws IOException {
         Path month = monthOf(copy);

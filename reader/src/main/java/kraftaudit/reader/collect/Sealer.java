@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
@@ -31,6 +32,8 @@ final class Sealer {
     private final Map<Version, String> hashes = new HashMap<>();
     private Optional<Seal.Link> last;
     private boolean isRecorded = true;
+    /** When the collector last ran, if no later month will follow. */
+    private Optional<Instant> retired = Optional.empty();
 
     private record Version(Path file, long length, FileTime modified) {
     }
@@ -81,6 +84,16 @@ final class Sealer {
         }
     }
 
+    /** Also seals the month in use. Its journal says that it is the last one, so that no reader misses the next. */
+    void sealAll(Instant now) throws IOException {
+        NavigableSet<YearMonth> open = destination.unsealedMonths();
+        retired = Optional.of(FolderStatus.lastRound(destination.root()).orElse(Instant.EPOCH));
+        if (!open.isEmpty()) {
+            new JournalWriter(destination).closed(destination.folder(open.last()), now);
+            sealBefore(open.last().plusMonths(1), Long.MAX_VALUE, now);
+        }
+    }
+
     static Optional<Seal.Link> lastSaved(Path root) throws IOException {
         Path progress = root.resolve(StoredFiles.COLLECTOR_WORK_FOLDER).resolve(PROGRESS);
         return Seal.Link.parse(Destination.properties(progress).getProperty("seal", ""));
@@ -88,7 +101,8 @@ final class Sealer {
 
     private void write(YearMonth month, List<Seal.Entry> entries, Instant now) throws IOException {
         Path folder = destination.folder(month);
-        boolean isLate = now.isAfter(Months.end(month).plus(ON_TIME)) || !Files.exists(folder.resolve(Journal.FILE));
+        Instant finished = retired.filter(Months.end(month)::isAfter).orElse(Months.end(month));
+        boolean isLate = now.isAfter(finished.plus(ON_TIME)) || !Files.exists(folder.resolve(Journal.FILE));
         String text = new Seal(month, now.truncatedTo(ChronoUnit.SECONDS), isLate, last, entries).text();
         destination.replace(folder.resolve(Seal.FILE), text.getBytes(StandardCharsets.ISO_8859_1), Optional.empty());
         hashes.clear();
@@ -104,9 +118,11 @@ final class Sealer {
 
     private void record(Instant now) throws IOException {
         if (!isRecorded) {
-            new JournalWriter(destination).sealed(last.orElseThrow(), now);
+            if (retired.isEmpty()) {
+                new JournalWriter(destination).sealed(last.orElseThrow(), now);
+            }
             Properties progress = new Properties();
-            progress.setProperty("seal", last.get().text());
+            progress.setProperty("seal", last.orElseThrow().text());
             destination.save(PROGRESS, progress);
             isRecorded = true;
             announce();
