@@ -28,10 +28,12 @@ import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.nodes.Interval;
 
 /** Folds the rulings of a period into one reason for each control, and one for the verdict. */
 record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
     private static final int MOST_LISTED = 5;
+    private static final int MOST_TIMES = 10;
 
     /** @param caveat what a PASS does not claim */
     ClusterVerdict verdict(QuorumTable whole, ComplianceRequest request, Optional<String> caveat, List<NextStep> periods) {
@@ -137,11 +139,25 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
             .toList();
     }
 
+    private Optional<String> blackouts() {
+        List<Interval> times = rulings.result(Control.ONE_HISTORY) == Result.PASS ? Blackouts.in(rulings.period()) : List.of();
+        if (times.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> named = times.stream().limit(MOST_TIMES).map(time -> "from " + TimeWords.period(time.first(), time.last()))
+            .toList();
+        String more = times.size() == named.size() ? ""
+            : ", and " + Names.count(times.size() - named.size(), "more time") + " (see `kraft-audit incidents`)";
+        return Optional.of("All controllers may have been down " + English.and(named) + more
+            + ". If all machines went back to snapshots then, these copies would not show what was lost.");
+    }
+
     private List<String> notes(HistoryCoverage coverage) {
         List<String> notes = new ArrayList<>();
         CoverageSentences.leftOut(coverage).ifPresent(notes::add);
         notes.addAll(limited(rulings.outside().stream().map(Ruling::judgement).sorted(Comparator.comparing(Judgement::result))
             .map(judgement -> "Outside the period: " + judgement.details()).distinct().toList(), MOST_LISTED));
+        blackouts().ifPresent(notes::add);
         CaptureHistory cluster = rulings.period().cluster().cluster();
         QuorumSigns.withOtherDisk(rulings.period().cluster().analysis()).forEach(node -> notes.add("The newest copy of "
             + "controller " + node + " has a disk with which it cannot vote. `kraft-audit audit` prints the safe steps."));

@@ -84,6 +84,15 @@ public final class QuorumHealth {
         return quorum.episodes;
     }
 
+    /** Only the episodes in which the quorum had no leader. These need no walk over the log. */
+    public static List<Episode> withoutLeader(CaptureHistory history) {
+        QuorumHealth quorum = new QuorumHealth(history);
+        if (!quorum.log.isEmpty()) {
+            quorum.silences();
+        }
+        return quorum.episodes;
+    }
+
     private void add(Episode.Type type, long amount, Cause began, Cause ended) {
         episodes.add(Episode.ofNode(type, began.node(), amount, began, Optional.ofNullable(ended)));
     }
