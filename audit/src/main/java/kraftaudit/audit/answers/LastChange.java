@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Voter;
@@ -12,6 +11,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.lineage.Break;
 
 /**
  * What became of the last change of the voters on any branch.
@@ -21,22 +21,22 @@ import kraftaudit.replay.copy.Cause;
  */
 public record LastChange(String answer, Optional<Transition> change, String reason) implements Answer {
     public static LastChange of(CaptureHistory history) {
-        return of(Reconfigurations.of(history, TextLogs.NONE), change -> false);
+        return of(Reconfigurations.of(history, TextLogs.NONE), change -> Optional.empty());
     }
 
     static LastChange of(Analysis analysis) {
-        return of(Reconfigurations.of(analysis), change -> Reconfigurations.undoing(change, analysis).isPresent());
+        return of(Reconfigurations.of(analysis), change -> Reconfigurations.undoing(change, analysis));
     }
 
     /** The metadata log comes first. A later change that only text logs show is added to the reason. */
-    private static LastChange of(Reconfigurations changes, Predicate<Reconfiguration> isUndone) {
+    private static LastChange of(Reconfigurations changes, Function<Reconfiguration, Optional<Break>> undoing) {
         List<Reconfiguration> written = changes.all().stream().filter(change -> change.offset().isPresent()).toList();
         Optional<Transition> record = changes.lastRecord();
         Optional<Reconfiguration> copied = record.flatMap(changes::changeOf).or(() -> written.stream()
             .filter(change -> change.kind() == Reconfiguration.Kind.STATIC_LIST).reduce((earlier, later) -> later));
         Optional<Reconfiguration> logged = written.stream().reduce((earlier, later) -> later)
             .filter(last -> last.source() == Reconfiguration.Source.TEXT_LOG && changes.recordOf(last).isEmpty());
-        Optional<String> outcome = logged.map(last -> VoterChangeWords.outcome(last, isUndone.test(last)));
+        Optional<String> outcome = logged.map(last -> VoterChangeWords.outcome(last, undoing.apply(last)));
         if (copied.isEmpty()) {
             return new LastChange(logged.map(VoterChangeWords::what).orElse("none"), Optional.empty(),
                 outcome.map(words -> words + "; only the text logs show it").orElse("these copies show no voter change"));

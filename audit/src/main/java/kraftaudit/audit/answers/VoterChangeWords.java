@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import kraftaudit.audit.English;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.members.Ids;
 
 /** Who wrote a change of the voters, and what became of it. */
@@ -47,9 +49,9 @@ final class VoterChangeWords {
     }
 
     /** Such as {@code lost at offset 41}, for a change that was written. */
-    static String outcome(Reconfiguration change, boolean isUndone) {
+    static String outcome(Reconfiguration change, Optional<Break> undoing) {
         return change.outcome().name().toLowerCase(Locale.ROOT) + " at offset " + change.offset().orElseThrow()
-            + (isUndone ? ", then undone" : "");
+            + BreakWords.undone(undoing);
     }
 
     static String lost(CaptureHistory history, Transition change) {

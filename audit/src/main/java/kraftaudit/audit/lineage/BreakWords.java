@@ -52,6 +52,11 @@ public final class BreakWords {
         };
     }
 
+    /** What to append to the outcome of a voter change, given the break that took it back; nothing if none did. */
+    public static String undone(Optional<Break> undoing) {
+        return undoing.map(event -> event.isCertain() ? ", then undone" : ", then possibly undone").orElse("");
+    }
+
     /** What happened, without its time. */
     public static String change(Break event) {
         return switch (event.kind()) {

@@ -16,8 +16,8 @@ final class BreakLines {
     }
 
     static List<QuorumLine> addedTo(QuorumTable table, List<QuorumLine> ofParts) {
-        List<QuorumLine> lines = new ArrayList<>(ofParts.stream().map(line -> line.cause().flatMap(table::undoing)
-            .map(event -> line.adding(event.isCertain() ? ", then undone" : ", then possibly undone")).orElse(line)).toList());
+        List<QuorumLine> lines = new ArrayList<>(ofParts.stream().map(line ->
+            line.adding(BreakWords.undone(line.cause().flatMap(table::undoing)))).toList());
         if (Split.succession(table.cluster().analysis()).isPresent()) {
             lines.replaceAll(line -> line.standing() == Standing.SPLIT ? inOneOfTwoLogs(line) : line);
         }

@@ -15,6 +15,7 @@ import kraftaudit.audit.answers.When;
 import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.AccessSummary;
 import kraftaudit.audit.casefile.ClusterCase;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
@@ -25,7 +26,6 @@ import kraftaudit.audit.words.LossWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.lineage.Break;
 
 /** The sections of the HTML report about what happened in the period. */
 record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
@@ -88,8 +88,8 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
         if (!changes.isEmpty()) {
             List<List<String>> rows = new ArrayList<>(List.of(List.of("time", "change", "voters", "outcome", "evidence")));
             changes.forEach(one -> rows.add(List.of(When.text(one.timestamp().orElse(-1)),
-                one.summary(), QuorumWords.voters(one), QuorumWords.outcome(one)
-                    + (history.undoing(one).filter(Break::isCertain).isPresent() ? ", then undone" : ""), one.evidence())));
+                one.summary(), QuorumWords.voters(one), QuorumWords.outcome(one) + BreakWords.undone(history.undoing(one)),
+                one.evidence())));
             page.element("h3", "Every change of the voters");
             page.table("changes", rows, List.of(), List.of());
         }
