@@ -44,6 +44,7 @@ public final class BreakIncidents {
             return tookPart || isPlanned(absence);
         }
         // A restore also undoes the records of a broker's controlled shutdown, so the next leader misses that broker.
-        return event.kind() == Break.Kind.RESTORE && !absence.cause().isShown() && ended <= event.time() + FENCED_WITHIN_MS;
+        boolean isMissed = !absence.cause().isShown() && !absence.workedAfter(event.time());
+        return event.kind() == Break.Kind.RESTORE && isMissed && ended <= event.time() + FENCED_WITHIN_MS;
     }
 }

@@ -302,6 +302,11 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
             .map(halt -> notice.isEndOfCopy() ? halt : Math.min(halt, notice.time())).orElse(onset.time());
     }
 
+    /** Whether the node is shown to have worked between a time and this absence. */
+    public boolean workedAfter(long time) {
+        return notice.upSince() > time || onset.alive() > time;
+    }
+
     /** The earliest time at which it can have begun. */
     public long workedUntil() {
         if (!isMissedLate()) {
