@@ -33,7 +33,8 @@ final class Blackouts {
     /** The oldest first. */
     static List<Interval> in(QuorumTable period) {
         return period.parts().stream().filter(part -> part.cluster().cluster().main().isPresent())
-            .flatMap(part -> new Blackouts(part.cluster().analysis()).within(part.period().extent()).stream()).distinct().toList();
+            .flatMap(part -> new Blackouts(part.cluster().analysis()).within(part.period().extent()).stream()).distinct()
+            .toList();
     }
 
     private List<Interval> within(Extent period) {

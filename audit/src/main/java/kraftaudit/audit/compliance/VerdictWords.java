@@ -140,7 +140,7 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
     }
 
     private Optional<String> blackouts() {
-        List<Interval> times = rulings.result(Control.ONE_HISTORY) == Result.PASS ? Blackouts.in(rulings.period()) : List.of();
+        List<Interval> times = rulings.verdict() == Result.PASS ? Blackouts.in(rulings.period()) : List.of();
         if (times.isEmpty()) {
             return Optional.empty();
         }
