@@ -63,7 +63,9 @@ final class CollectInto {
 
     int seal(Path into) throws WrongUsage {
         try {
-            return report(FinalSeal.of(into, Instant.now()));
+            int code = report(FinalSeal.of(into, Instant.now()));
+            out.print(Escape.text("Every month in " + into + " is sealed.") + "\n");
+            return code;
         } catch (Collector.Refused refused) {
             throw new WrongUsage(refused.getMessage());
         } catch (IOException failure) {

@@ -56,6 +56,9 @@ class ManualTest {
             .forEach(word -> args.add(args.isEmpty() ? word : real(args.get(args.size() - 1), word)));
         // With this option, the command would never end.
         args.remove("--follow");
+        if (args.contains("--seal")) {
+            Ran.run("collect", "--into", real("--into", "FOLDER"), real("", "/var/lib/kafka"));
+        }
         Ran ran = Ran.run(args.toArray(String[]::new));
         assertTrue(ran.code() <= ExitCode.FINDINGS && !ran.out().isBlank(), () -> ran.code() + " " + ran.err());
     }
