@@ -194,6 +194,12 @@ final class Addresses {
             .anyMatch(other -> other.port() == own.get().port() && (isLoopback(other) || !other.host().startsWith("127.")));
     }
 
+    /** Whether the voters record has a loopback address for a controller whose own settings name another host. */
+    boolean hasLoopbackOnlyInRecord(int id) {
+        return recorded(id).filter(Addresses::isLoopback).isPresent()
+            && configured(id).filter(own -> hasHost(own) && !isLoopback(own)).isPresent();
+    }
+
     /** The voter whose address a controller advertises, as it does with copied settings. A successor may take an address over. */
     Optional<Integer> lenderOf(int id) {
         Optional<Endpoint> own = configured(id).filter(Addresses::hasHost);

@@ -85,10 +85,7 @@ final class ConcernWords {
                 "The audit names a node by the id on its disk, so this is the copy " + machine(first).label() + ".");
             case NEW_DISK -> newDisk(ids);
             case EMPTY_VOTER -> emptyVoter(ids);
-            case LOOPBACK -> new Told(ifNeeded(ids), CauseKind.SETTING, verb(ids, "advertises ", "advertise ")
-                + text(addresses.configured(first).or(() -> addresses.recorded(first))) + " to the other controllers",
-                "That address comes from advertised.listeners, and on each host it leads to the host itself.",
-                "A voter then gets its own requests, so the next failure can end the quorum.");
+            case LOOPBACK -> loopback(ids);
             case BORROWED_ADDRESS -> new Told(ifNeeded(ids), CauseKind.SETTING, members.name(List.of(first)) + " advertises "
                 + text(addresses.configured(first)) + ", which is the address of "
                 + members.name(List.of(addresses.lenderOf(first).orElseThrow())),
@@ -298,6 +295,20 @@ final class ConcernWords {
                 + " is not finished",
             IncidentWords.sentence(otherList(ids)),
             "Controllers with different lists can elect two leaders, or one without the metadata.");
+    }
+
+    private Told loopback(List<Integer> ids) {
+        int first = ids.get(0);
+        String effect = "A voter then gets its own requests, so the next failure can end the quorum.";
+        if (addresses.hasLoopbackOnlyInRecord(first)) {
+            return new Told(ifNeeded(ids), CauseKind.SETTING, verb(ids, "has", "have") + " the address "
+                + text(addresses.recorded(first)) + " in the voters record", "On each host, that address leads to the host "
+                + "itself. It is not in the node's settings, so it probably came from the file that add-controller was given.",
+                effect);
+        }
+        return new Told(ifNeeded(ids), CauseKind.SETTING, verb(ids, "advertises ", "advertise ")
+            + text(addresses.configured(first).or(() -> addresses.recorded(first))) + " to the other controllers",
+            "That address comes from advertised.listeners, and on each host it leads to the host itself.", effect);
     }
 
     private Told newDisk(List<Integer> ids) {
