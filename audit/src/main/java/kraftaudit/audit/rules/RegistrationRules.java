@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Registrations;
+import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Describe;
@@ -202,15 +203,19 @@ final class RegistrationRules {
                 verdict.notApplicable("controllers register from metadata.version " + FIRST_WITH_CONTROLLERS + " on");
                 return;
             }
-            if (end.registrations().all().stream().noneMatch(Registrations.Registration::controller)) {
+            boolean hasAnyFailed = end.voterIds().stream()
+                .anyMatch(id -> FailedRegistrations.of(id, input.analysis()).isPresent());
+            if (!hasAnyFailed && end.registrations().all().stream().noneMatch(Registrations.Registration::controller)) {
                 verdict.notApplicable("no controller has registered so far");
                 return;
             }
             for (int id : end.voterIds()) {
                 verdict.examined();
                 if (end.registrations().all().stream().noneMatch(r -> r.controller() && r.node() == id)) {
-                    verdict.broken(end.voters().value().isPresent() ? Where.cause(end.voters().record()) : Where.nowhere(),
-                        "voter " + id, "", "no registration as a controller, so nobody knows which levels it supports");
+                    Where where = end.voters().value().isPresent() ? Where.cause(end.voters().record()) : Where.nowhere();
+                    verdict.broken(Severity.NOTE, where, "voter " + id, "",
+                        "no registration as a controller, so nobody knows which levels it supports",
+                        FailedRegistrations.of(id, input.analysis()).stream().toList());
                 }
             }
         });
