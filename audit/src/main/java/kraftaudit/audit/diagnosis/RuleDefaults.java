@@ -68,7 +68,7 @@ final class RuleDefaults {
         return switch (rule) {
             case F01, F02 -> Type.CHECK;
             case F03, F04, F13, F14 -> Type.HOLD;
-            case C02 -> Type.REPAIR_FILES;
+            case C02, I03 -> Type.REPAIR_FILES;
             case C06 -> Type.SAVE;
             default -> Type.FOLLOW_UP;
         };

@@ -56,7 +56,7 @@ import kraftaudit.replay.nodes.Standstill;
 /** H10: Kafka's text logs report no fatal error and no serious trouble. */
 final class LoggedTrouble {
     /** Rules that the catalogue names, and that find the very damage about which Kafka complains. */
-    private static final Set<String> FILE_RULES = Set.of("I02", "R05");
+    private static final Set<String> FILE_RULES = Set.of("I02", "I03", "R05");
     private static final String UNCONFIRMED = "The metadata log shows no crash and no unclean election that would explain it. "
         + "A text log alone proves no loss, because a client can forge its lines.";
 

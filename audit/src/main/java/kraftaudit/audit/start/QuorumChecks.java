@@ -156,6 +156,11 @@ final class QuorumChecks {
                 new DiskCommands(node, disk).moveOut(FileNames.METADATA_FOLDER + "/quorum-state").repair("Move the file away. It "
                     + "holds a voter's last vote").about(Purpose.Simple.QUORUM_STATE)));
         }
+        if (copy.scan().leaderEpochs().filter(file -> file.value().isEmpty() && !file.notRead()).isPresent()) {
+            found.add(Problem.of("I03", Effect.REFUSES, node, "Kafka cannot read the leader-epoch-checkpoint of its metadata log",
+                new DiskCommands(node, disk).moveOut(FileNames.METADATA_FOLDER + "/leader-epoch-checkpoint")
+                    .repair("Move the file away. Kafka rebuilds it from the log")));
+        }
         List<CapturedFile> stuck = copy.scan().directory().all(FileKind.CHECKPOINT_DELETED).stream()
             .filter(file -> isOnWindows(node) && isReadOnly(file.path())).toList();
         if (!stuck.isEmpty()) {
