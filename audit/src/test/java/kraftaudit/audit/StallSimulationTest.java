@@ -20,6 +20,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.simulation.SimulatedCapture;
+import kraftaudit.written.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,9 +33,10 @@ class StallSimulationTest {
     private final List<String> faults = new ArrayList<>();
     private final Map<String, Long> counts = new TreeMap<>();
 
+    @Sampled
     @Test
     void thePresentNeverHasVotersWhoseRecordAMajorityOfThemLacks() {
-        Simulated.each(Simulated.FIRST_SEED, Simulated.SWEPT_HISTORIES, this::check);
+        Simulated.each(Simulated.SWEPT_SEED, Simulated.SWEPT_HISTORIES, this::check);
         if (System.getProperty("histories") != null) {
             counts.forEach((what, count) -> System.out.println(count + " " + what));
         }

@@ -11,10 +11,12 @@ import java.util.stream.Collectors;
 import kraftaudit.simulation.SimulatedPast;
 import kraftaudit.simulation.SimulatedPast.Event;
 import kraftaudit.simulation.SimulatedPast.Outcome;
+import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Laws about single kinds of {@link SimulatedPast}. {@code -Dseed} and {@code -Dhistories} choose other seeds. */
+@Slow
 class SimulatedBreaksTest {
     @TempDir
     Path folder;
