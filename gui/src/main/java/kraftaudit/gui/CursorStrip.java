@@ -80,11 +80,11 @@ final class CursorStrip extends HBox {
         List<VoterAnswer> latest = answers.stream().map(AnswerThen::latest).toList();
         for (AnswerThen then : answers) {
             String least = then.atLeast() > 0 ? "between " + Names.number(then.atLeast()) + " and " : "at most ";
-            fact("High watermark", least + Names.number(then.atMost()), false);
+            fact("High watermark", least + Names.number(then.highWatermark()), false);
             fact("Committed voters" + StatePane.whose(model, latest, then.latest()), QuorumWords.answer(then),
                 then.latest().disputed());
         }
-        check(answers.get(0).atMost());
+        check(answers.get(0).highWatermark());
     }
 
     private void check(long highWatermark) {

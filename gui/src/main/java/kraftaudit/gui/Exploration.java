@@ -91,7 +91,7 @@ final class Exploration {
         if (model.askedTime().get().equals(asked)) {
             leadingCursor = true;
             answer.answers().stream().filter(one -> one.latest().branch() == model.branchAtCursor().orElse(null)).findFirst()
-                .ifPresent(one -> model.cursor().set(one.atMost()));
+                .ifPresent(one -> model.cursor().set(one.highWatermark()));
             model.askedTime().set(asked);
             leadingCursor = false;
             then.set(Optional.of(answer));
