@@ -195,7 +195,9 @@ final class Planner {
             boolean restartsAnyway = action.purpose() == Purpose.Simple.PLAIN && actions.stream()
                 .filter(other -> other.type() == Type.RESTART && other.purpose() != Purpose.Simple.PLAIN && !other.mayBeSkipped())
                 .anyMatch(other -> other.nodes().contains(node));
-            return !last && !restartsAnyway && nodesOf(Type.START).noneMatch(id -> id == node);
+            boolean routeRestarts = action.purpose() == Purpose.Simple.PLAIN && held.isEmpty() && !has(Type.RECOVER_QUORUM)
+                && route.beginsWithRestartOf(node);
+            return !last && !restartsAnyway && !routeRestarts && nodesOf(Type.START).noneMatch(id -> id == node);
         }
         // If a node that has to lead first is held back, the last ones would lead in its place.
         return action.type() != Type.START_LAST || nodesOf(Type.START).noneMatch(held::contains);

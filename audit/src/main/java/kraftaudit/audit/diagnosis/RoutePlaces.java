@@ -69,6 +69,13 @@ final class RoutePlaces {
             .isPresent();
     }
 
+    /** Whether the route restarts a node before it changes anything else. */
+    boolean beginsWithRestartOf(int node) {
+        return route.stream().filter(action -> action.type() != Type.CHECK && action.type() != Type.WAIT)
+            .filter(action -> action.move().isPresent()).findFirst()
+            .filter(first -> first.type() == Type.RESTART && first.nodes().contains(node)).isPresent();
+    }
+
     /** Whether the route brings a leader about, which the voters do not manage by themselves. */
     boolean elects() {
         return !in(Type.ADMINISTER).isEmpty();
