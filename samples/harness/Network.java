@@ -6,6 +6,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,6 +19,7 @@ final class Network implements AutoCloseable {
 
     private final List<ServerSocket> listeners = new CopyOnWriteArrayList<>();
     private volatile Set<Integer> cutOff = Set.of();
+    private volatile Map<Integer, Integer> delays = Map.of();
 
     /** Makes a node reachable at the port that it advertises. */
     void connect(int node, int advertisedPort, int boundPort) throws IOException {
@@ -36,16 +38,23 @@ final class Network implements AutoCloseable {
         cutOff = Set.copyOf(nodes);
     }
 
+    /** Delays each request of some nodes, and each response to them, by this many milliseconds. */
+    void slowDown(Map<Integer, Integer> millisByNode) {
+        delays = Map.copyOf(millisByNode);
+    }
+
     /** A controller has one request in flight on each connection, and its client id ends with its node id. */
-    private Void relay(Socket caller, int target, int port) throws IOException {
+    private Void relay(Socket caller, int target, int port) throws IOException, InterruptedException {
         try (caller; Socket called = new Socket(HOST, port)) {
             while (true) {
                 byte[] request = read(caller);
                 String client = RequestHeader.parse(ByteBuffer.wrap(request)).clientId();
                 int source = Integer.parseInt("0" + client.replaceAll("\\D", ""));
                 if (isOpen(source, target)) {
+                    Thread.sleep(delays.getOrDefault(source, 0));
                     write(called, request);
                     byte[] response = read(called);
+                    Thread.sleep(delays.getOrDefault(source, 0));
                     if (isOpen(source, target)) {
                         write(caller, response);
                     }

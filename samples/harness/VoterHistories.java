@@ -59,24 +59,25 @@ class VoterHistories {
     private static final long CLEANING_MS = 65_000;
     /** More records than the elections and registrations between a lost change and its retry take up. */
     private static final int PADDING = 40;
-    private final Path folder;
+    final Path folder;
     private final String version;
     private final int basePort;
-    private final long seed;
-    private final Random random;
+    final long seed;
+    final Random random;
     private final String clusterId = Uuid.randomUuid().toString();
-    private final Map<Integer, Node> nodes = new TreeMap<>();
+    final Map<Integer, Node> nodes = new TreeMap<>();
     private final List<String> seen = new ArrayList<>();
     private final List<String> processes = Collections.synchronizedList(new ArrayList<>());
     private final List<String> missed = new ArrayList<>();
     private final Set<String> fetches = new ConcurrentSkipListSet<>();
-    private final Network network = new Network();
+    final Network network = new Network();
     private final boolean isolates = Boolean.getBoolean("isolates");
     private int quotas;
-    private enum Step { ADD, REMOVE, NEW_DISK, NEW_ADDRESS, ABORT, LOSE_ADDITION, LOSE_REMOVAL, LOSE_AND_REPEAT, INTERRUPT }
+    enum Step { ADD, REMOVE, NEW_DISK, NEW_ADDRESS, ABORT, LOSE_ADDITION, LOSE_REMOVAL, LOSE_AND_REPEAT, INTERRUPT }
 
     /** What a leader answers to DescribeQuorum. Its voters are the appended ones. */
-    private record Quorum(int leader, List<Integer> voters, long highWatermark, Map<Integer, Long> logEnds, List<Integer> ports) {
+    record Quorum(int leader, int epoch, List<Integer> voters, long highWatermark, Map<Integer, Long> logEnds,
+        List<Integer> ports) {
         long end() {
             return Collections.max(logEnds.values());
         }
@@ -96,7 +97,11 @@ class VoterHistories {
         for (String seed : List.of(args).subList(3, args.length)) {
             Path folder = Files.createDirectory(Path.of(args[0], args[1] + "-" + seed));
             try {
-                new VoterHistories(folder, args[1], Integer.parseInt(args[2]), Long.parseLong(seed)).capture();
+                int port = Integer.parseInt(args[2]);
+                VoterHistories history = Boolean.getBoolean("polls")
+                    ? new PolledHistories(folder, args[1], port, Long.parseLong(seed))
+                    : new VoterHistories(folder, args[1], port, Long.parseLong(seed));
+                history.capture();
                 System.out.println(folder.getFileName() + " captured");
             } catch (IOException | RuntimeException broken) {
                 System.out.println(folder.getFileName() + " broke off");
@@ -107,8 +112,17 @@ class VoterHistories {
         Runtime.getRuntime().halt(failed);
     }
 
-    private boolean hasProcesses() {
+    boolean hasProcesses() {
         return seed % 3 == 0;
+    }
+
+    int fetchTimeoutMs() {
+        return 4000;
+    }
+
+    /** The words before {@code java} in the command of a node that has a process of its own; empty for any other node. */
+    Optional<List<String>> launcher(int id) {
+        return hasProcesses() ? Optional.of(List.of()) : Optional.empty();
     }
 
     /** Only a process of its own can be frozen. */
@@ -139,14 +153,7 @@ class VoterHistories {
         }
         try (network) {
             heal();
-            if (isolates) {
-                isolateVoters();
-            } else {
-                for (Step step : steps()) {
-                    take(step, heal());
-                }
-                heal();
-            }
+            play();
             Thread.sleep(deletesSegments() && !returnsBySnapshot() ? CLEANING_MS : 1000);
         } finally {
             stop(nodes.keySet());
@@ -160,6 +167,18 @@ class VoterHistories {
         }
         Files.write(folder.resolve("processes.txt"), processes);
         Files.write(folder.resolve("seen.txt"), seen);
+    }
+
+    /** What happens between the first election and the last stop. */
+    void play() throws Exception {
+        if (isolates) {
+            isolateVoters();
+            return;
+        }
+        for (Step step : steps()) {
+            take(step, heal());
+        }
+        heal();
     }
 
     /** One voter drops out for a while, and two changes are lost. The nodes that had the second one stay down. */
@@ -238,7 +257,7 @@ class VoterHistories {
     }
 
     /** Three voters are the fewest that can go on without their leader, and an addition needs an observer. */
-    private void take(Step step, Quorum quorum) throws Exception {
+    void take(Step step, Quorum quorum) throws Exception {
         Node voter = nodes.get(any(quorum.voters()));
         List<Node> observers = nodes.values().stream().filter(node -> !quorum.voters().contains(node.id)).toList();
         if (observers.isEmpty() && step != Step.REMOVE) {
@@ -390,19 +409,19 @@ class VoterHistories {
             node.disk.toString(), joined(before), joined(after), outcome));
     }
 
-    private static String joined(List<Integer> ids) {
+    static String joined(List<Integer> ids) {
         return ids.stream().map(String::valueOf).collect(Collectors.joining(";"));
     }
 
-    private <T> T any(List<T> choices) {
+    <T> T any(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private static List<Integer> followers(Quorum quorum) {
+    static List<Integer> followers(Quorum quorum) {
         return quorum.voters().stream().filter(id -> id != quorum.leader()).toList();
     }
 
-    private Quorum heal() throws Exception {
+    Quorum heal() throws Exception {
         start(nodes.keySet());
         return settle();
     }
@@ -421,7 +440,7 @@ class VoterHistories {
         return nodes.values().stream().filter(Node::runs).flatMap(node -> describe(node.id).stream()).findFirst();
     }
 
-    private static <T> T await(Callable<Optional<T>> attempt) throws Exception {
+    static <T> T await(Callable<Optional<T>> attempt) throws Exception {
         for (long until = System.currentTimeMillis() + PATIENCE_MS; System.currentTimeMillis() < until; Thread.sleep(200)) {
             Optional<T> result = attempt.call();
             if (result.isPresent()) {
@@ -431,7 +450,7 @@ class VoterHistories {
         throw new IllegalStateException("the quorum did not get there in time");
     }
 
-    private Optional<Quorum> describe(int id) {
+    Optional<Quorum> describe(int id) {
         DescribeQuorumResponseData answer;
         try {
             answer = (DescribeQuorumResponseData) ask(id, new DescribeQuorumRequest.Builder(
@@ -449,11 +468,11 @@ class VoterHistories {
             .forEach(voter -> fetches.add(voter.lastFetchTimestamp() + " " + voter.replicaId()));
         List<Integer> voters = List.copyOf(ends.keySet());
         quorum.observers().forEach(observer -> ends.merge(observer.replicaId(), observer.logEndOffset(), Math::max));
-        return Optional.of(new Quorum(id, voters, quorum.highWatermark(), ends,
+        return Optional.of(new Quorum(id, quorum.leaderEpoch(), voters, quorum.highWatermark(), ends,
             answer.nodes().stream().flatMap(node -> node.listeners().stream()).map(listener -> listener.port()).toList()));
     }
 
-    private AbstractRequest request(String kind, Node node) {
+    AbstractRequest request(String kind, Node node) {
         if (kind.equals("REMOVE")) {
             return new RemoveRaftVoterRequest.Builder(new RemoveRaftVoterRequestData().setClusterId(clusterId).setVoterId(node.id)
                 .setVoterDirectoryId(node.disk)).build((short) 0);
@@ -469,7 +488,7 @@ class VoterHistories {
     }
 
     /** The admin client would repeat a request by itself, and hide what each attempt did. */
-    private Socket send(int id, AbstractRequest request) throws IOException {
+    Socket send(int id, AbstractRequest request) throws IOException {
         byte[] bytes = Utils.toArray(request.serializeWithHeader(header(request)));
         Socket socket = new Socket(HOST, nodes.get(id).boundPort());
         socket.setSoTimeout(15_000);
@@ -478,7 +497,7 @@ class VoterHistories {
         return socket;
     }
 
-    private ApiMessage ask(int id, AbstractRequest request) throws IOException {
+    ApiMessage ask(int id, AbstractRequest request) throws IOException {
         try (Socket socket = send(id, request)) {
             DataInputStream in = new DataInputStream(socket.getInputStream());
             return AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), header(request)).data();
@@ -493,7 +512,7 @@ class VoterHistories {
         }
     }
 
-    private void stop(Collection<Integer> ids) throws InterruptedException {
+    void stop(Collection<Integer> ids) throws InterruptedException {
         for (Thread stopping : ids.stream().map(nodes::get).filter(Node::runs).map(node -> node.thread(node::stop)).toList()) {
             stopping.join();
         }
@@ -516,8 +535,8 @@ class VoterHistories {
         }
     }
 
-    private final class Node {
-        private final int id;
+    final class Node {
+        final int id;
         private final Path home;
         private int port;
         private Uuid disk = Uuid.randomUuid();
@@ -543,7 +562,7 @@ class VoterHistories {
             List<String> lines = new ArrayList<>(List.of("node.id=" + id, "process.roles=controller",
                 "log.dirs=" + home.resolve("data"), "listeners=CONTROLLER://" + HOST + ":" + boundPort(),
                 "controller.listener.names=CONTROLLER", "controller.quorum.bootstrap.servers=" + servers,
-                "controller.quorum.fetch.timeout.ms=4000", "num.io.threads=2", "num.network.threads=1"));
+                "controller.quorum.fetch.timeout.ms=" + fetchTimeoutMs(), "num.io.threads=2", "num.network.threads=1"));
             if (cutsNetwork()) {
                 lines.add("advertised.listeners=CONTROLLER://" + HOST + ":" + port);
             }
@@ -570,8 +589,9 @@ class VoterHistories {
 
         void start() throws IOException {
             noteProcess("STARTED");
-            if (hasProcesses()) {
-                List<String> command = new ArrayList<>(List.of("java", "-cp", System.getProperty("java.class.path")));
+            if (launcher(id).isPresent()) {
+                List<String> command = new ArrayList<>(launcher(id).get());
+                command.addAll(List.of("java", "-cp", System.getProperty("java.class.path")));
                 command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
                 command.addAll(List.of("-Dlogs=" + home.resolve("logs"), "kafka.Kafka", settings()));
                 process = new ProcessBuilder(command).inheritIO().start();
@@ -585,7 +605,7 @@ class VoterHistories {
         }
 
         void stop() {
-            if (hasProcesses()) {
+            if (process != null) {
                 process.destroyForcibly().onExit().join();
                 noteProcess("KILLED");
             } else {
