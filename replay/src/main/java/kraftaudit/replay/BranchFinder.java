@@ -169,8 +169,18 @@ final class BranchFinder {
 
     private static Map<String, Long> forks(HeldOffsets held, List<CopyHistory> all) {
         Map<String, Long> forks = new HashMap<>();
-        all.forEach(copy -> held.forkWithinEpoch(copy.held()).ifPresent(offset -> forks.put(copy.id().name(), offset)));
+        for (CopyHistory copy : all) {
+            OptionalLong withinEpoch = held.forkWithinEpoch(copy.held());
+            OptionalLong fork = withinEpoch.isPresent() ? withinEpoch : forkBeforeCommonEpoch(held, copy.held());
+            fork.ifPresent(offset -> forks.put(copy.id().name(), offset));
+        }
         return forks;
+    }
+
+    /** Two logs that have parted can only reach the same epoch if two quorums each elected a leader for it. */
+    private static OptionalLong forkBeforeCommonEpoch(HeldOffsets one, HeldOffsets other) {
+        return one.divergence(other).stream().filter(fork -> one.ranges().stream().filter(range -> range.endOffset() > fork)
+            .anyMatch(range -> other.endOfEpoch(range.epoch(), Long.MAX_VALUE - 1) > fork)).findFirst();
     }
 
     /** The events of several copies, each from the first one that holds it. */

@@ -16,7 +16,7 @@ import kraftaudit.replay.copy.LogState;
  * @param on             the copies whose whole log is on the branch, longest first
  * @param state          the state that their events produce, each from the first of these copies that holds it
  * @param contradictions exclusive ends of the offsets that do not belong to the records above them, in order
- * @param forks          by the name of a copy, where it leaves this branch within an epoch
+ * @param forks          by the name of a copy, where it leaves this branch, if both go on to use the same epoch
  * @param clusterIdKey   api key of the profile
  */
 record BranchRecords(HeldOffsets held, List<CopyHistory> on, LogState state, List<Long> contradictions,
