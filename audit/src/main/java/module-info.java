@@ -39,11 +39,13 @@ module kraftaudit.audit {
     exports kraftaudit.audit.lineage to kraftaudit.gui;
     exports kraftaudit.audit.logs to kraftaudit.gui;
     exports kraftaudit.audit.meaning to kraftaudit.gui;
+    exports kraftaudit.audit.moment to kraftaudit.gui;
     exports kraftaudit.audit.nodefacts to kraftaudit.gui;
     exports kraftaudit.audit.nodes to kraftaudit.gui;
     exports kraftaudit.audit.quorum to kraftaudit.gui;
     exports kraftaudit.audit.quorum.rows to kraftaudit.gui;
     exports kraftaudit.audit.quote to kraftaudit.gui;
+    exports kraftaudit.audit.timing to kraftaudit.gui;
     exports kraftaudit.audit.watermarks to kraftaudit.gui;
 
     // JSON is written from records, options are read into fields.

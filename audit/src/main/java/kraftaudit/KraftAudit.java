@@ -10,10 +10,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.DiskUsage;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.access.ClusterAccess;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.CommittedSpan;
@@ -21,6 +23,7 @@ import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.answers.QuorumAt;
 import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
@@ -33,7 +36,9 @@ import kraftaudit.audit.disk.Usage;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.AskedPeriod;
+import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.NothingFound;
@@ -171,6 +176,20 @@ public final class KraftAudit implements AutoCloseable {
         return quorum(cluster).stream().filter(span -> span.first() <= highWatermark && highWatermark <= span.last()).toList();
     }
 
+    /**
+     * The quorum at a time: its committed and current voters, its leader, its high watermark and the cluster id check. There is
+     * one answer for each side of a split, the main branch first. After a restore or a wipe, it comes from the log that was in
+     * use then.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public List<QuorumAt> quorumAt(CaptureHistory cluster, Instant time) throws IOException {
+        Analysis present = capture.analysis(cluster);
+        Analysis then = Generations.analysisOf(present.lineage().inUseAt(time.toEpochMilli()), present);
+        ClusterReport report = report(then == present ? capture : Generations.only(capture, List.of(then)), then.cluster());
+        return QuorumAnswers.of(report).atTime(time.toEpochMilli()).stream().map(QuorumAnswers::released).toList();
+    }
+
     /** Every change of the voters with its outcome, the oldest first. Truncated and aborted ones show only in text logs. */
     public List<Reconfiguration> voterChanges(CaptureHistory cluster) {
         return Reconfigurations.of(capture.analysis(cluster)).all();
@@ -206,8 +225,12 @@ public final class KraftAudit implements AutoCloseable {
     }
 
     private QuorumTable table(CaptureHistory cluster) throws IOException {
-        return QuorumTable.of(Rules.checkQuorum(capture).stream().filter(report -> report.cluster() == cluster).findFirst()
-            .orElseThrow(() -> new IllegalArgumentException("the cluster is not one of this capture")));
+        return QuorumTable.of(report(capture, cluster));
+    }
+
+    private static ClusterReport report(CaptureInput input, CaptureHistory cluster) {
+        return Rules.checkQuorum(input).stream().filter(report -> report.cluster() == cluster).findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("the cluster is not one of this capture"));
     }
 
     /** Applies every rule. Each call does all the work again, so keep the result. */

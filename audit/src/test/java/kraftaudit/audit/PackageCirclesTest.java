@@ -14,6 +14,8 @@ import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -105,6 +107,25 @@ class PackageCirclesTest {
     void theRulesDoNotUseTheDiagnosesThatTheyFeed() {
         ArchRuleDefinition.noClasses().should().dependOnClassesThat().resideInAPackage("kraftaudit.audit.diagnosis")
             .check(product.that(JavaClass.Predicates.resideInAnyPackage("kraftaudit.audit.rules..", "kraftaudit.audit.start..")));
+    }
+
+    /** Diagnoses, starts, repairs, recoveries and plans build on the answer, and never the other way round. */
+    @Test
+    void theAnswerDoesNotUseTheTools() {
+        Set<String> reached = new TreeSet<>();
+        Deque<String> next = new ArrayDeque<>(List.of("kraftaudit.audit.moment"));
+        while (!next.isEmpty()) {
+            String name = next.poll();
+            if (product.containPackage(name) && reached.add(name)) {
+                product.getPackage(name).getClasses().stream().flatMap(user -> user.getDirectDependenciesFromSelf().stream())
+                    .filter(use -> !RELEASED.contains(file(use.getOriginClass()) + " " + file(use.getTargetClass())))
+                    .forEach(use -> next.add(use.getTargetClass().getBaseComponentType().getPackageName()));
+            }
+        }
+        assertTrue(reached.contains("kraftaudit.replay.lineage"), reached::toString);
+        reached.retainAll(Stream.of("diagnosis", "rules", "start", "repair", "fix", "recover", "members", "answers", "compare")
+            .map(tool -> "kraftaudit.audit." + tool).toList());
+        assertEquals(Set.of(), reached, "packages that the answer uses, directly or through others");
     }
 
     /** The history of nodes and the model of a restart work on plain values, so that a simulation can drive them. */

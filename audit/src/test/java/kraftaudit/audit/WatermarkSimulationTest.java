@@ -19,8 +19,13 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.LogSpan;
-import kraftaudit.audit.watermarks.AnswerThen;
-import kraftaudit.audit.watermarks.Standing;
+import kraftaudit.audit.answers.PartitionLeaders;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.Certainty;
+import kraftaudit.audit.moment.Committed;
+import kraftaudit.audit.moment.Proviso;
+import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Assumption;
@@ -39,7 +44,7 @@ import org.junit.jupiter.api.Test;
 class WatermarkSimulationTest {
     private final List<String> faults = new ArrayList<>();
     private final Map<String, Long> counts = new TreeMap<>();
-    private ByTime clock = Watermarks::atTime;
+    private ByTime clock = WatermarkSimulationTest::asAnswered;
 
     @Slow
     @Test
@@ -51,7 +56,8 @@ class WatermarkSimulationTest {
         }
         assertEquals(List.of(), faults.stream().limit(20).toList(), () -> faults.size() + " captures have false answers");
         for (String tried : List.of("answers PROVEN", "answers UNPROVEN", "answers LOST", "answers only durable",
-            "answers in a split", "unknown voters", "times BEFORE", "times within", "times AFTER", "answers by time COMMITTED",
+            "answers in a split", "unknown voters", "times BEFORE", "times within", "times AFTER", "answers by time PROVEN",
+            "answers by time CHANGING",
             "changes in progress", "captures that begin late", "captures with static quorums grown",
             "captures with static quorums shrunk", "captures with upgrades to kraft.version 1")) {
             assertTrue(counts.containsKey(tried), () -> tried + " was not tried: " + counts);
@@ -61,35 +67,41 @@ class WatermarkSimulationTest {
     @Test
     void todaysStaticVotersForAllTimesAreCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.branch().asConfigured(answer.span()), answer.below(),
-            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
+            answer.exposed(), answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
     }
 
     @Slow
     @Test
     void theProofOfTheVotersRecordForAllHighWatermarksIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.span().status().orElse(answer.below()),
-            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
+            answer.exposed(), answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
     }
 
     @Test
     void takingDurableRecordsForAReachedHighWatermarkIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.below(), answer.below() == Status.PROVEN,
-            answer.disputed(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
+            answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
     }
 
     @Test
     void theEndOfTheLogForAllLaterTimesIsCaught() {
-        clock = (cluster, time) -> Watermarks.atTime(cluster,
+        clock = (cluster, time) -> asAnswered(cluster,
             Math.min(time, LogSpan.of(cluster).map(span -> span.end().toEpochMilli()).orElse(time)));
         assertIsCaught(UnaryOperator.identity());
     }
 
     @Test
     void votersThatWereOnlyWrittenByThenAreCaught() {
-        clock = (cluster, time) -> Watermarks.atTime(cluster, time).stream().map(then -> new AnswerThen(
-            then.latest().span().from(), then.atMost(), then.earliest(), then.latest(), then.onTrack(), then.pending(),
-            then.stall())).toList();
+        clock = (cluster, time) -> asAnswered(cluster, time).stream().map(WatermarkSimulationTest::withTheLastCandidate).toList();
         assertIsCaught(UnaryOperator.identity());
+    }
+
+    private static QuorumAnswer withTheLastCandidate(QuorumAnswer then) {
+        List<List<Integer>> all = then.committed().candidates();
+        Committed last = new Committed(then.certainty(), all.subList(Math.max(0, all.size() - 1), all.size()),
+            then.committed().source(), then.committed().timeBasis(), then.committed().provisos());
+        return new QuorumAnswer(then.asked(), then.branch(), last, then.change(), then.currentVoters(), then.leader(),
+            then.highWatermark(), then.clusterIdCheck());
     }
 
     /** The change at 27 followed before the one at 26 was committed. Two of four voters were stopped without either. */
@@ -138,7 +150,8 @@ class WatermarkSimulationTest {
     /** The leader committed three more records in the millisecond of the last one that was copied. */
     @Test
     void theTimeOfTheLastRecordIsNotSettled() {
-        assertIsTrue(105894, cluster -> assertEquals(Standing.UNDECIDED, answersAt(cluster, 1700000023900L).get(0).standing()));
+        assertIsTrue(105894, cluster -> assertTrue(answersAt(cluster, 1700000023900L).get(0).committed().provisos()
+            .contains(Proviso.Plain.MAY_MISS_A_CHANGE)));
     }
 
     private void assertIsTrue(long seed, Consumer<CaptureHistory> expected) {
@@ -179,7 +192,7 @@ class WatermarkSimulationTest {
             }
         }
         for (SimulatedCapture.Then then : capture.moments()) {
-            for (AnswerThen answer : answersAt(cluster, then.time())) {
+            for (QuorumAnswer answer : answersAt(cluster, then.time())) {
                 byTime(capture, cluster, then, answer).ifPresent(fault ->
                     fault.excuse().ifPresentOrElse(excuses::add, () -> wrong.add(fault.what() + " at " + then)));
             }
@@ -188,7 +201,7 @@ class WatermarkSimulationTest {
         wrong.stream().findFirst().ifPresent(first -> faults.add(first + ": " + capture + "\n"));
     }
 
-    private List<AnswerThen> answersAt(CaptureHistory cluster, long time) {
+    private List<QuorumAnswer> answersAt(CaptureHistory cluster, long time) {
         try {
             for (Branch main : cluster.main().stream().toList()) {
                 count("times " + new Watermarks(cluster, main).outside(time).map(Enum::name).orElse("within"));
@@ -199,37 +212,48 @@ class WatermarkSimulationTest {
         }
     }
 
+    private static List<QuorumAnswer> asAnswered(CaptureHistory cluster, long time) throws IOException {
+        ClusterReport report = new ClusterReport(cluster, List.of(), List.of(), PartitionLeaders.UNKNOWN);
+        return QuorumAnswers.of(report).atTime(time).stream()
+            .filter(answer -> answer.branch().isPresent() && answer.outside().isEmpty()).toList();
+    }
+
     private interface ByTime {
-        List<AnswerThen> at(CaptureHistory cluster, long time) throws IOException;
+        List<QuorumAnswer> at(CaptureHistory cluster, long time) throws IOException;
     }
 
     /** A split quorum has no single high watermark to compare with. */
     private Optional<Fault> byTime(SimulatedCapture capture, CaptureHistory cluster, SimulatedCapture.Then then,
-        AnswerThen answer) {
+        QuorumAnswer answer) {
         if (capture.isOutside(then.time())) {
             return Optional.of(new Fault("an answer outside the copies", Optional.empty()));
         }
-        count("answers by time " + answer.standing());
-        if (answer.standing() != Standing.COMMITTED || !capture.hasOneHistory()) {
+        count("answers by time " + answer.certainty());
+        boolean isClaim = Set.of(Certainty.PROVEN, Certainty.CHANGING, Certainty.UNDECIDED).contains(answer.certainty());
+        if (!isClaim || answer.committed().provisos().contains(Proviso.Plain.MAY_MISS_A_CHANGE) || !capture.hasOneHistory()) {
             return Optional.empty();
         }
         long last = Math.max(0, then.committedEnd() - 1);
         Optional<List<Integer>> truth = capture.votersOf(last, capture.committedEpoch(last));
-        boolean inBounds = answer.atLeast() <= then.committedEnd() && then.committedEnd() <= answer.atMost();
-        if (inBounds && (truth.isEmpty() || truth.equals(answer.latest().ids()))) {
+        QuorumAnswer.HighWatermark range = answer.highWatermark();
+        List<List<Integer>> candidates = answer.committed().candidates();
+        boolean inBounds = range.atLeast() <= then.committedEnd() && then.committedEnd() <= range.atMost();
+        if (inBounds && (truth.isEmpty() || candidates.contains(truth.get()) || candidates.contains(List.<Integer>of()))) {
             return Optional.empty();
         }
         Optional<String> excuse = anyFalseProof(capture, cluster);
-        if (inBounds && capture.isMiswritten() && answer.latest().span().assumptions().contains(Assumption.LATEST_VOTERS)) {
+        if (inBounds && capture.isMiswritten()
+            && answer.committed().source().orElseThrow().span().assumptions().contains(Assumption.LATEST_VOTERS)) {
             excuse = Optional.of("a node wrote older voters into its checkpoint");
         }
         // Such a proof can have become true by the time of the capture.
-        Branch branch = answer.latest().branch();
+        Branch branch = answer.branch().orElseThrow();
         Optional<String> early = branch.proofs().stream()
-            .filter(proof -> proof.endOffset() == answer.atLeast() && proof.endOffset() > then.committedEnd())
+            .filter(proof -> proof.endOffset() == range.atLeast() && proof.endOffset() > then.committedEnd())
             .flatMap(proof -> capture.brokenAssumption(branch, proof).stream()).findFirst();
-        return Optional.of(new Fault("voters " + answer.latest().ids() + " between " + answer.atLeast() + " and "
-            + answer.atMost() + ", not " + truth, excuse.or(() -> early)));
+        return Optional.of(new Fault("voters " + AnswerWords.withReason(answer) + " " + AnswerWords.range(range) + ", not "
+            + truth,
+            excuse.or(() -> early)));
     }
 
     /** Any false proof can exclude a record, or contradict a true one. */

@@ -2,28 +2,27 @@ package kraftaudit.gui;
 
 import java.util.List;
 import java.util.Optional;
-import javafx.geometry.Pos;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.scene.control.Button;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import kraftaudit.audit.English;
+import javafx.scene.layout.VBox;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.Certainty;
+import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumWords;
-import kraftaudit.audit.quorum.rows.QuorumRow;
-import kraftaudit.audit.watermarks.AnswerThen;
-import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 
-/** One line below the timeline: where the cursor is, and the committed voters and the check of the cluster id there. */
+/** The answer for the cursor, below the timeline: a sentence on the committed voters, and a line with the rest. */
 final class CursorStrip extends HBox {
     private final Exploration exploration;
     private final ClusterViewModel model;
-    private final FlowPane facts = new FlowPane(18, 0);
+    private final VBox lines = new VBox();
 
     /** @param buttons actions for the moment under the cursor */
     CursorStrip(Exploration exploration, Button... buttons) {
@@ -32,9 +31,10 @@ final class CursorStrip extends HBox {
         setId("cursor");
         getStyleClass().add("cursor-strip");
         setMinHeight(USE_PREF_SIZE);
-        facts.setAlignment(Pos.CENTER_LEFT);
-        setHgrow(facts, Priority.ALWAYS);
-        getChildren().add(facts);
+        lines.setMinWidth(0);
+        lines.setPrefWidth(0);
+        setHgrow(lines, Priority.ALWAYS);
+        getChildren().add(lines);
         getChildren().addAll(buttons);
         Soon refill = new Soon(this::fill);
         model.cursor().addListener((of, old, now) -> refill.ask());
@@ -45,65 +45,54 @@ final class CursorStrip extends HBox {
     }
 
     private void fill() {
+        lines.getChildren().clear();
         if (model.askedTime().get().isPresent()) {
-            facts.getChildren().setAll(FactGrid.text(Digits.clock(model), "answer"));
-            exploration.then().get().filter(then -> then.time() == model.cursorTime()).ifPresent(then -> atTime(then.answers()));
+            atTime();
+        } else if (model.cursor().get() == ClusterViewModel.NONE) {
+            line("Click in the timeline to see who the committed voters were.", "answer");
+        } else {
+            long cursor = model.cursor().get();
+            boolean isLost = model.statusAtCursor().equals(Optional.of(Status.LOST));
+            String time = Digits.clock(model);
+            String place = isLost ? "At the lost record at offset " + Names.number(cursor - 1)
+                : "At high watermark " + Names.number(cursor);
+            answer(place + (time.isEmpty() ? "" : ", " + time), StatePane.committed(model, cursor), "unknown");
+        }
+    }
+
+    /** The answer for a time is read from the files, and follows the cursor a moment later. */
+    private void atTime() {
+        Optional<Exploration.Then> then = exploration.then().get().filter(known -> known.time() == model.cursorTime());
+        if (then.isEmpty()) {
+            line("At " + Digits.clock(model), "answer");
+            line("", "small");
             return;
         }
-        long h = model.cursor().get();
-        boolean lost = model.statusAtCursor().equals(Optional.of(Status.LOST));
-        facts.getChildren().setAll(FactGrid.text(place(h, lost), "answer"));
-        if (h == ClusterViewModel.NONE) {
-            return;
-        }
-        List<VoterAnswer> answers = StatePane.committed(model, h);
-        answers.forEach(answer -> fact("Committed voters" + StatePane.whose(model, answers, answer), QuorumWords.answer(answer),
-            answer.disputed()));
-        long highWatermark = StatePane.highWatermark(model, h);
-        answers.stream().limit(1)
-            .flatMap(answer -> new Watermarks(model.report().cluster(), answer.branch()).inProgress(highWatermark).stream())
-            .forEach(ids -> fact("Appended", English.list(ids), false));
+        boolean isEarlier = Generations.isOfEarlierLog(model.report().analysis(), model.cursorTime());
+        answer("At " + Digits.clock(model), then.get().answers(),
+            isEarlier ? "not in this log; choose the earlier one above" : "unknown, because no copy covers this time");
+    }
+
+    private void answer(String moment, List<QuorumAnswer> answers, String otherwise) {
         if (answers.isEmpty()) {
-            fact("Committed voters", "unknown", false);
-        }
-        check(highWatermark);
-    }
-
-    /** Kafka does not store when its high watermark moved, so a time only has bounds. */
-    private void atTime(List<AnswerThen> answers) {
-        if (answers.isEmpty()) {
-            boolean isEarlier = Generations.isOfEarlierLog(model.report().analysis(), model.cursorTime());
-            fact("Committed voters", isEarlier ? "not in this log; choose the earlier one above"
-                : "unknown, because no copy covers this time", false);
+            line(moment + ", the committed voters are " + otherwise + ".", "answer");
+            line("", "small");
             return;
         }
-        List<VoterAnswer> latest = answers.stream().map(AnswerThen::latest).toList();
-        for (AnswerThen then : answers) {
-            String least = then.atLeast() > 0 ? "between " + Names.number(then.atLeast()) + " and " : "at most ";
-            fact("High watermark", least + Names.number(then.highWatermark()), false);
-            fact("Committed voters" + StatePane.whose(model, latest, then.latest()), QuorumWords.answer(then),
-                then.latest().disputed());
+        for (QuorumAnswer answer : answers) {
+            line(moment + ", the committed voters" + StatePane.whose(model, answers, answer) + " were "
+                + AnswerWords.withReason(answer) + ".", answer.certainty() == Certainty.SPLIT ? "alarm" : "answer");
         }
-        check(answers.get(0).highWatermark());
+        QuorumAnswer first = answers.get(0);
+        String check = exploration.explorer().quorumAt(first.highWatermark().atMost()).stream().findFirst()
+            .map(QuorumWords::check)
+            .orElse("not examined");
+        String details = Stream.of(AnswerWords.changeBriefly(first), AnswerWords.highWatermark(first),
+            Optional.of("Cluster id check: " + check + ".")).flatMap(Optional::stream).collect(Collectors.joining(" "));
+        line(details, first.clusterIdCheck() == ClusterIdCheck.Result.FAIL ? "alarm" : "small");
     }
 
-    private void check(long highWatermark) {
-        Optional<QuorumRow> row = exploration.explorer().quorumAt(highWatermark).stream().findFirst();
-        fact("Cluster id check", row.map(QuorumWords::check).orElse("not examined"),
-            row.filter(its -> its.clusterIdResult() == ClusterIdCheck.Result.FAIL).isPresent());
-    }
-
-    private String place(long h, boolean lost) {
-        if (h <= 0) {
-            return h == ClusterViewModel.NONE ? "No moment chosen" : "Before the first record";
-        }
-        String time = Digits.clock(model);
-        return (lost ? "Lost record at offset " + Names.number(h - 1) : "High watermark " + Names.number(h))
-            + (time.isEmpty() ? "" : ", " + time);
-    }
-
-    private void fact(String question, String answer, boolean fails) {
-        facts.getChildren()
-            .add(Controls.row(6, FactGrid.text(question, "small"), FactGrid.text(answer, fails ? "alarm" : "answer")));
+    private void line(String words, String style) {
+        lines.getChildren().add(FactGrid.text(words, style));
     }
 }

@@ -16,9 +16,8 @@ import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.watermarks.AnswerThen;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.capture.SystemReason;
 
@@ -56,7 +55,7 @@ final class Exploration {
     }
 
     /** What {@code voters --at} answers for a time. No branch has an answer for a time outside the log. */
-    record Then(long time, List<AnswerThen> answers) {
+    record Then(long time, List<QuorumAnswer> answers) {
     }
 
     /** The answer for the last time that the cursor was put at. It follows the cursor a moment later. */
@@ -69,17 +68,19 @@ final class Exploration {
             return;
         }
         queries.execute(() -> {
-            List<AnswerThen> answers = answersAt(time);
+            List<QuorumAnswer> answers = answersAt(time);
             Platform.runLater(() -> answered(new Then(time, answers)));
         });
     }
 
-    private List<AnswerThen> answersAt(long time) {
-        if (Generations.isOfEarlierLog(explorer.analysis(), time) || Generations.isUndone(explorer.analysis(), time)) {
+    private List<QuorumAnswer> answersAt(long time) {
+        if (Generations.isOfEarlierLog(explorer.analysis(), time)) {
             return List.of();
         }
         try {
-            return Watermarks.atTime(explorer.report().cluster(), time);
+            return model.quorum().atTime(time).stream().filter(answer -> answer.branch().isPresent() && answer.outside()
+                .isEmpty())
+                .toList();
         } catch (IOException gone) {
             // The cursor then says that the voters are unknown.
             return List.of();
@@ -90,8 +91,8 @@ final class Exploration {
         OptionalLong asked = OptionalLong.of(answer.time());
         if (model.askedTime().get().equals(asked)) {
             leadingCursor = true;
-            answer.answers().stream().filter(one -> one.latest().branch() == model.branchAtCursor().orElse(null)).findFirst()
-                .ifPresent(one -> model.cursor().set(one.highWatermark()));
+            answer.answers().stream().filter(one -> one.isOn(model.branchAtCursor().orElse(null))).findFirst()
+                .ifPresent(one -> model.cursor().set(one.highWatermark().atMost()));
             model.askedTime().set(asked);
             leadingCursor = false;
             then.set(Optional.of(answer));

@@ -1,24 +1,46 @@
 package kraftaudit.gui;
 
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.OptionalLong;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.report.DescribeText;
+import kraftaudit.audit.report.Times;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
+import kraftaudit.reader.capture.SystemReason;
 
 /** The sheets that open for the cursor or the selection: the description of the quorum, a recovery, and a note. */
 record MomentActions(CaptureInput capture, ClusterViewModel model, WindowServices services) {
     /** Shows what the command {@code describe} prints for the moment under the cursor. */
     void describe() {
         long h = model.cursor().get();
-        if (h != ClusterViewModel.NONE) {
-            services.sheets().show("describe", "describe --at " + h,
-                Sheets.text("description", DescribeText.at(model.report(), h)), null);
+        OptionalLong time = model.askedTime().get();
+        if (time.isPresent()) {
+            showDescription(Times.local(time).orElse(""), descriptionAt(time.getAsLong()));
+        } else if (h != ClusterViewModel.NONE) {
+            showDescription(Long.toString(h), DescribeText.at(model.report(), h));
+        }
+    }
+
+    private void showDescription(String moment, String text) {
+        services.sheets().show("describe", "describe --at " + moment, Sheets.text("description", text), null);
+    }
+
+    private String descriptionAt(long time) {
+        if (Generations.isOfEarlierLog(model.report().analysis(), time)) {
+            return "That time is not in this log. Choose the earlier one.";
+        }
+        try {
+            return DescribeText.atTime(model.report(), time);
+        } catch (IOException gone) {
+            return "The log cannot be read any more: " + SystemReason.of(gone);
         }
     }
 

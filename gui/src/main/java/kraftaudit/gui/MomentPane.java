@@ -19,12 +19,11 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.answers.VoterDifference;
-import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.report.ProofText;
 import kraftaudit.audit.report.VoterChangesText;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.timeline.Palette;
-import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.QuorumMoment;
 import kraftaudit.gui.model.Session;
@@ -112,10 +111,10 @@ final class MomentPane extends VBox {
         boolean several = moment.branches().size() > 1;
         QuorumMoment.OnBranch first = moment.branches().get(0);
         Optional<VoterSpan> span = first.committed();
-        List<VoterAnswer> answers = StatePane.committed(model, moment.highWatermark());
+        List<QuorumAnswer> answers = StatePane.committed(model, moment.highWatermark());
         answers.forEach(answer -> FactGrid.row(grid, "committed voters" + StatePane.whose(model, answers, answer),
-            value(answer.span().voters()), FactGrid.text(QuorumWords.terms(answer)
-                + answer.span().record().map(record -> StatePane.at(record.offset())).orElse(""), "small")));
+            value(answer.committed().source().flatMap(source -> source.span().voters())),
+            FactGrid.text(StatePane.reason(answer), "small")));
         for (QuorumMoment.OnBranch on : moment.branches()) {
             FactGrid.row(grid, several ? "appended, " + on.branch().copies().stream().sorted().collect(Collectors.joining(" "))
                 : "appended voters", value(on.appended()), appended(on));

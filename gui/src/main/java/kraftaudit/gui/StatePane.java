@@ -12,14 +12,15 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.English;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.Words;
-import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.QuorumMoment;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.VoterChange;
@@ -66,12 +67,13 @@ final class StatePane extends ScrollPane {
         // A record of another branch was written under the leader of that branch.
         QuorumMoment.OnBranch at = model.selected().get().map(item -> item.locator().copy())
             .flatMap(copy -> branches.stream().filter(on -> on.branch().copies().contains(copy)).findFirst()).orElse(main);
-        List<VoterAnswer> answers = committed(model, h);
-        for (VoterAnswer answer : answers) {
-            fact("Committed voters" + whose(model, answers, answer), ids(answer.span().voters()), QuorumWords.terms(answer)
-                + answer.span().record().map(record -> at(record.offset())).orElse(""), answer.status());
+        List<QuorumAnswer> answers = committed(model, h);
+        for (QuorumAnswer answer : answers) {
+            fact("Committed voters" + whose(model, answers, answer), AnswerWords.voters(answer), reason(answer),
+                Optional.empty());
         }
-        Optional<VoterSet> committed = answers.stream().findFirst().flatMap(answer -> answer.span().voters());
+        Optional<VoterSet> committed = answers.stream().findFirst().flatMap(answer -> answer.committed().source())
+            .flatMap(source -> source.span().voters());
         for (QuorumMoment.OnBranch on : branches) {
             Optional<VoterChange> change = committed.flatMap(set -> on.appended().map(set::changeTo));
             String reason = word(on.appendedStatus()) + at(on.appendedAt().offset());
@@ -95,19 +97,25 @@ final class StatePane extends ScrollPane {
      * The answers at the cursor, one for each branch that is not lost. While a leader wrote records that were lost, its high
      * watermark got no further than the fork.
      */
-    static List<VoterAnswer> committed(ClusterViewModel model, long h) {
-        return Watermarks.at(model.report().cluster(), highWatermark(model, h));
+    static List<QuorumAnswer> committed(ClusterViewModel model, long h) {
+        return model.quorum().atHighWatermark(highWatermark(model, h));
     }
 
-    static long highWatermark(ClusterViewModel model, long h) {
+    /** How certain the voters are, and which record has them. */
+    static String reason(QuorumAnswer answer) {
+        return AnswerWords.reason(answer)
+            + answer.committed().source().flatMap(source -> source.span().record()).map(record -> at(record.offset())).orElse("");
+    }
+
+    private static long highWatermark(ClusterViewModel model, long h) {
         boolean lost = model.statusAtCursor().equals(Optional.of(Status.LOST));
         return lost ? model.branchAtCursor().orElseThrow().forkOffset().orElse(h) : h;
     }
 
     /** Names the branch of an answer, unless only the main one has any. */
-    static String whose(ClusterViewModel model, List<VoterAnswer> answers, VoterAnswer answer) {
-        return answers.size() == 1 && answer.branch().isMain() ? ""
-            : " " + QuorumWords.whose(model.report().cluster(), answer.branch());
+    static String whose(ClusterViewModel model, List<QuorumAnswer> answers, QuorumAnswer answer) {
+        Branch branch = answer.branch().orElseThrow();
+        return answers.size() == 1 && branch.isMain() ? "" : " " + QuorumWords.whose(model.report().cluster(), branch);
     }
 
     /** Brokers that are gone, and partitions without a leader or with too few copies in sync. */

@@ -92,7 +92,7 @@ class AnswersTest {
     void theCursorStandsWhereTheCheckFails() {
         opened.open("made/later-batch");
         assertTrue(opened.words("verdict").contains("FAILS at high watermarks 9 to 11"), opened.words("verdict"));
-        assertTrue(opened.words("cursor").matches("(?s)High watermark 9,.*FAILS: late.*"), opened.words("cursor"));
+        assertTrue(opened.words("cursor").matches("(?s)At high watermark 9,.*FAILS: late.*"), opened.words("cursor"));
         assertEquals(List.of("cluster id check: FAILS: late"), redBars());
         assertTrue(opened.words("legend").contains("check failed"), opened.words("legend"));
         selects("9 to 11");
@@ -102,7 +102,7 @@ class AnswersTest {
     void aChangeInProgressShowsAtTheCursor() {
         opened.open("lost-voter-change");
         opened.run(() -> opened.window().view().orElseThrow().model().go(52));
-        assertTrue(opened.words("cursor").matches("(?s).*Appended.*1, 2, 3, 4.*"), opened.words("cursor"));
+        assertTrue(opened.words("cursor").matches("(?s).*A change to 1, 2, 3, 4 was in progress.*"), opened.words("cursor"));
     }
 
     @Slow

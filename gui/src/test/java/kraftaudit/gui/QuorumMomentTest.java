@@ -45,7 +45,7 @@ class QuorumMomentTest {
             for (long h : spans.stream().flatMapToLong(span -> LongStream.rangeClosed(span.first(), span.last())).toArray()) {
                 assertEquals(spans.stream().filter(span -> span.first() <= h && h <= span.last())
                     .map(span -> List.of(span.voters(), span.status(), span.reached(), span.actedOn())).toList(),
-                    StatePane.committed(model, h).stream()
+                    StatePane.committed(model, h).stream().map(answer -> answer.committed().source().orElseThrow())
                     .map(answer -> List.of(answer.ids(), answer.status(), answer.reached(), answer.actedOn())).toList());
             }
         }

@@ -29,11 +29,11 @@ import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.lineage.SecondLogs;
-import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Lane;
-import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -132,7 +132,7 @@ class SameAsCommandsTest {
             Screenshots.onWindow(() -> { });
             String printed = run("voters", "--at", Instant.ofEpochMilli(item.timestampFrom()).toString(), path)
                 .replaceAll("\\s+", " ");
-            List<AnswerThen> answers = exploration.then().get().orElseThrow().answers();
+            List<QuorumAnswer> answers = exploration.then().get().orElseThrow().answers();
             Matcher bound = AT_MOST.matcher(printed);
             if (Generations.isOfEarlierLog(cluster.analysis(), item.timestampFrom())) {
                 assertTrue(answers.isEmpty() && printed.contains(", before the "), printed);
@@ -141,7 +141,7 @@ class SameAsCommandsTest {
             assertEquals(!answers.isEmpty(), bound.find(), printed);
             if (!answers.isEmpty()) {
                 assertEquals(Long.parseLong(bound.group(1).replace(",", "")), model.cursor().get(), item.label());
-                assertTrue(printed.contains(QuorumWords.answer(answers.get(0))), printed);
+                assertTrue(printed.contains(AnswerWords.withReason(answers.get(0))), printed);
             }
         }
     }

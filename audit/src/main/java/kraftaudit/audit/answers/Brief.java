@@ -65,7 +65,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
 
     /** A single id would look like the number of voters. */
     private Answer voters() {
-        CommittedVoters voters = CommittedVoters.of(report.analysis(), recovery, true);
+        CommittedVoters voters = CommittedVoters.briefly(report);
         return voters.ids().size() != 1 ? voters
             : new NodeAnswer(voters.question(), Nodes.of(report.analysis()).name(voters.ids()), voters.reason());
     }

@@ -65,7 +65,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         List<FindingLine> found) {
         CaptureHistory history = report.cluster();
         LastChange last = LastChange.of(report.analysis());
-        CommittedVoters voters = CommittedVoters.of(report.analysis(), recovery, false);
+        CommittedVoters voters = CommittedVoters.inDetail(report);
         Nodes nodes = Nodes.of(report.analysis());
         Members members = Members.of(report.analysis());
         RecoverFrom from = members.isForeign() ? RecoverFrom.insteadOfMistaken(members.keptHistory())

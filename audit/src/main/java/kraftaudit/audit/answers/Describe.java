@@ -2,17 +2,18 @@ package kraftaudit.audit.answers;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.SecondLogs;
-import kraftaudit.audit.watermarks.AnswerThen;
-import kraftaudit.audit.watermarks.Outside;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.moment.QuorumHistory;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
@@ -31,17 +32,16 @@ import kraftaudit.replay.lineage.Break;
 
 /** What DescribeQuorum with committed voters (KIP-1204) would have answered. */
 public final class Describe {
-    /** An idle leader writes twice a second. */
-    private static final long SILENCE_MS = 1000;
-
+    private final Analysis analysis;
     private final CaptureHistory history;
     private final Branch branch;
     private final Watermarks watermarks;
 
-    private Describe(CaptureHistory history, Branch branch) {
-        this.history = history;
+    private Describe(Analysis analysis, Branch branch) {
+        this.analysis = analysis;
         this.branch = branch;
-        watermarks = new Watermarks(history, branch);
+        history = analysis.cluster();
+        watermarks = Watermarks.of(analysis, branch);
     }
 
     /**
@@ -49,30 +49,39 @@ public final class Describe {
      * branch; more only where branches that exclude each other are both proven. Empty if no copy holds a log.
      */
     public static List<Description> now(CaptureHistory history) {
+        return now(Described.withoutFindings(history).analysis());
+    }
+
+    private static List<Description> now(Analysis analysis) {
+        CaptureHistory history = analysis.cluster();
         return history.branches().stream()
             .filter(branch -> branch.isMain() || history.conflict() && branch.provenEnd() > branch.forkOffset().orElse(0))
-            .map(branch -> new Describe(history, branch).now()).toList();
+            .map(branch -> new Describe(analysis, branch).now()).toList();
     }
 
     /** Like {@link #now}, but without an answer where a break leaves open which log is in use. A split has one for each side. */
-    static List<Description> present(Analysis analysis) {
-        CaptureHistory history = analysis.cluster();
-        List<Description> answers = now(history);
-        CommittedVoters voters = CommittedVoters.ofPresent(analysis);
-        Optional<Break> replacing = SecondLogs.replacing(analysis);
-        if (analysis.lineage().doubt().isEmpty() && analysis.lineage().behindConflict(history).isPresent()) {
+    static List<Description> present(ClusterReport report) {
+        Analysis analysis = report.analysis();
+        List<Description> answers = now(analysis);
+        if (analysis.lineage().doubt().isEmpty() && analysis.lineage().behindConflict(report.cluster()).isPresent()) {
             return answers.subList(0, 1);
         }
-        if (analysis.lineage().doubt().or(() -> replacing).isEmpty() || answers.size() != 1) {
+        if (answers.size() != 1) {
             return answers;
         }
-        Describe describe = new Describe(history, history.main().orElseThrow());
+        QuorumAnswer present = new QuorumHistory(report, List.of()).present();
+        Describe describe = new Describe(analysis, present.branch().orElseThrow());
+        Optional<Break> replacing = SecondLogs.replacing(analysis);
         if (replacing.isPresent()) {
             return List.of(describe.unknown("this log ended with " + BreakWords.name(replacing.get())));
+        } else if (analysis.lineage().doubt().isEmpty()) {
+            return answers;
+        } else if (present.committed().voters().isEmpty()) {
+            return List.of(describe.unknown(AnswerWords.reason(present)));
         }
         Description plain = answers.get(0);
-        return List.of(voters.ids().isEmpty() ? describe.unknown(voters.reason()) : describe.description(plain.asked(),
-            plain.highWatermark(), OptionalInt.empty(), plain.committed(), plain.current(), plain.logEndOffset()));
+        return List.of(describe.description(plain.asked(), plain.highWatermark(), OptionalInt.empty(), plain.committed(),
+            plain.current(), plain.logEndOffset()));
     }
 
     /**
@@ -82,30 +91,28 @@ public final class Describe {
      * @return empty if no copy goes as far
      */
     public static List<Description> at(CaptureHistory history, long highWatermark) {
-        return Watermarks.at(history, highWatermark).stream()
-            .map(answer -> new Describe(history, answer.branch()).at(highWatermark)).toList();
+        return at(Described.withoutFindings(history).analysis(), highWatermark);
+    }
+
+    static List<Description> at(Analysis analysis, long highWatermark) {
+        return analysis.cluster().branches().stream().map(branch -> new Describe(analysis, branch))
+            .filter(describe -> describe.watermarks.at(highWatermark).isPresent()).map(describe -> describe.at(highWatermark))
+            .toList();
     }
 
     /** The answers at a time, in milliseconds since 1970. Each side of a split has its own high watermark then. */
-    static List<Description> atTime(CaptureHistory history, long time) throws IOException {
+    static List<Description> atTime(ClusterReport report, long time) throws IOException {
+        List<QuorumAnswer> all = new QuorumHistory(report, List.of()).atTime(time);
         List<Description> answers = new ArrayList<>();
-        for (AnswerThen then : Watermarks.atTime(history, time)) {
-            Describe describe = new Describe(history, then.latest().branch());
-            answers.add(describe.byThen(describe.atTime(time, then), then));
-        }
-        if (answers.isEmpty() && history.main().isPresent()) {
-            Describe describe = new Describe(history, history.main().get());
-            describe.watermarks.outside(time).map(describe::notExamined).ifPresent(answers::add);
+        for (QuorumAnswer then : all.stream().filter(answer -> answer.branch().isPresent()).toList()) {
+            Describe describe = new Describe(report.analysis(), then.branch().get());
+            if (then.outside().isEmpty()) {
+                answers.add(describe.byThen(describe.atTime(time, then), then.highWatermark().proven()));
+            } else if (all.size() == 1) {
+                answers.add(describe.unknown(Standing.NOT_EXAMINED.word() + ": " + then.outside().get().why()));
+            }
         }
         return answers;
-    }
-
-    static Description undone(CaptureHistory history) {
-        return new Describe(history, history.main().orElseThrow()).notExamined(Outside.UNDONE);
-    }
-
-    private Description notExamined(Outside outside) {
-        return unknown(Standing.NOT_EXAMINED.word() + ": " + outside.why());
     }
 
     private Description unknown(String why) {
@@ -131,7 +138,7 @@ public final class Describe {
      * of the voters can hold them.
      */
     private Description now() {
-        OptionalInt epoch = latestEpoch();
+        OptionalInt epoch = Leaders.latestEpoch(history, branch);
         long finalEnd = Math.min(branch.provenEnd(), Stalls.highestPossible(history, branch));
         boolean isOutdated = !span(branch.exposedEnd()).flatMap(VoterSpan::voters)
             .equals(span(finalEnd).flatMap(VoterSpan::voters));
@@ -149,20 +156,20 @@ public final class Describe {
     private Description at(long highWatermark, Description.Committed committed) {
         OptionalInt epoch = highWatermark > 0 ? branch.held().epochAt(highWatermark - 1) : OptionalInt.empty();
         return description(OptionalLong.of(highWatermark), highWatermark, epoch, committed,
-            current(branch, watermarks.at(highWatermark).orElseThrow().lastAppended(highWatermark)), OptionalLong.empty());
+            current(branch, watermarks.evenIfLost(highWatermark).orElseThrow().lastAppended(highWatermark)),
+            OptionalLong.empty());
     }
 
-    /** Between two epochs, the old leader is only known to be there while it writes, even if its records were lost later. */
-    private Description atTime(long time, AnswerThen then) throws IOException {
-        long highWatermark = then.atMost();
-        Description plain = at(highWatermark, committed(then.highWatermark()));
+    /** The released fields have the bounds that need no text log, so the high watermark is the end of the log. */
+    private Description atTime(long time, QuorumAnswer then) throws IOException {
+        long highWatermark = then.highWatermark().logEnd();
+        Description plain = at(highWatermark, committed(then.highWatermark().atMost()));
+        if (then.leader().isEmpty()) {
+            return withoutHighWatermark(plain, OptionalInt.empty(), "the files show no leader at that time");
+        }
         OptionalInt epoch = plain.leaderEpoch();
         List<EpochSpan> spans = history.copies().stream().flatMap(copy -> copy.epochs().stream())
             .filter(span -> epoch.equals(OptionalInt.of(span.epoch()))).toList();
-        boolean goesOn = branch.held().epochAt(highWatermark).equals(epoch);
-        if (!goesOn && !spans.isEmpty() && spans.stream().allMatch(span -> span.lastTimestamp() + SILENCE_MS < time)) {
-            return withoutHighWatermark(plain, OptionalInt.empty(), "the files show no leader at that time");
-        }
         if (spans.stream().filter(EpochSpan::firstIsControl).anyMatch(span -> highWatermark == span.firstBatchEnd()
             && span.startIsHere())) {
             return withoutHighWatermark(plain, epoch, "the leader had just been elected, and nothing shows that it knew its "
@@ -177,8 +184,8 @@ public final class Describe {
     }
 
     /** What a later leader or a checkpoint proves may have been committed only after that time. */
-    private Description byThen(Description ever, AnswerThen then) {
-        Description.Bounds bounds = new Description.Bounds(then.atLeast(), ever.bounds().durableEnd(), span(then.atLeast()),
+    private Description byThen(Description ever, long proven) {
+        Description.Bounds bounds = new Description.Bounds(proven, ever.bounds().durableEnd(), span(proven),
             ever.bounds().durableVoters(), ever.bounds().durableProofs());
         return new Description(ever.branch(), ever.asked(), ever.highWatermark(), ever.status().map(later -> Status.UNPROVEN),
             List.of(), bounds, ever.leaderEpoch(), ever.leader(), ever.committed(), ever.current(), ever.nodes(),
@@ -192,7 +199,7 @@ public final class Describe {
 
     private Description description(OptionalLong asked, long highWatermark, OptionalInt epoch, Description.Committed committed,
         Description.Current current, OptionalLong logEnd) {
-        Optional<Leader> leader = epoch.isPresent() ? Leader.of(history, branch, epoch.getAsInt()) : Optional.empty();
+        Optional<Leader> leader = Optional.ofNullable(Leaders.all(analysis, branch).get(epoch.orElse(-1))).map(Leader::from);
         Optional<Status> status = highWatermark == 0 ? Optional.empty()
             : watermarks.atOrOnMain(highWatermark).map(VoterAnswer::below);
         Description.Bounds bounds = new Description.Bounds(branch.exposedEnd(), branch.provenEnd(), span(branch.exposedEnd()),
@@ -205,32 +212,6 @@ public final class Describe {
     }
 
     // ---- the high watermark of the latest leader ----
-
-    /** Epoch of the latest leader that any copy names, in a record, a proof or its quorum-state. Lost records do not count. */
-    private OptionalInt latestEpoch() {
-        Stream<Integer> logs = history.branches().stream().filter(other -> other == branch
-            || !isLost(other) && other.holders().stream().anyMatch(history.series()::isCurrent))
-            .flatMap(other -> other.held().lastEpoch().stream().boxed());
-        Stream<Integer> proven = branch.proofs().stream().flatMap(proof -> proof.epoch().stream().boxed());
-        Stream<Integer> elected = history.series().current().stream().flatMap(node -> Leader.named(node).stream())
-            .map(Leader::epoch);
-        Stream<Integer> known = history.conflict() ? branch.held().lastEpoch().stream().boxed() : Stream.concat(logs, elected);
-        Optional<Integer> latest = Stream.concat(known.filter(epoch -> !lacksCommitted(epoch)), proven)
-            .max(Comparator.naturalOrder());
-        return latest.isPresent() ? OptionalInt.of(latest.get()) : OptionalInt.empty();
-    }
-
-    /** A later leader has every committed record. One whose epoch begins among them is from before a restore. */
-    private boolean lacksCommitted(int epoch) {
-        return epoch > branch.held().lastEpoch().orElse(epoch) && history.branches().stream()
-            .flatMap(other -> other.held().ranges().stream())
-            .anyMatch(range -> range.epoch() == epoch && branch.isProven(range.baseOffset()));
-    }
-
-    private boolean isLost(Branch other) {
-        long last = other.held().endOffset() - 1;
-        return other.held().lastEpoch().isPresent() && history.status(last, other.held().lastEpoch().getAsInt()) == Status.LOST;
-    }
 
     /**
      * Why the high watermark of the latest leader is unknown, so that it would answer with no committed voters; empty where

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.Finding;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.lineage.Generations;
 import kraftaudit.replay.CaptureHistory;
 
 /**
@@ -17,12 +15,20 @@ import kraftaudit.replay.CaptureHistory;
  * @param strains assumptions that this capture weakens
  * @param stopped what {@code --stopped} would decide
  * @param ofTime  whether a time was asked for, so that the high watermarks are upper bounds
+ * @param report  what the rules found, together with the text logs and the lineage of the cluster
+ * @param time    the time that was asked for, in milliseconds since 1970
  */
 public record Described(CaptureHistory cluster, List<Description> answers, List<Strain> strains,
-    Optional<StoppedAnswer> stopped, boolean ofTime) {
+    Optional<StoppedAnswer> stopped, boolean ofTime, ClusterReport report, OptionalLong time) {
     public Described {
         answers = List.copyOf(answers);
         strains = List.copyOf(strains);
+    }
+
+    /** From the metadata log alone. */
+    public Described(CaptureHistory cluster, List<Description> answers, List<Strain> strains, Optional<StoppedAnswer> stopped,
+        boolean ofTime) {
+        this(cluster, answers, strains, stopped, ofTime, withoutFindings(cluster), OptionalLong.empty());
     }
 
     public Described(CaptureHistory cluster, List<Description> answers, List<Strain> strains, Optional<StoppedAnswer> stopped) {
@@ -31,13 +37,10 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
 
     /** Every cluster, now or at a high watermark; clusters that do not go as far have no answers. */
     public static List<Described> of(List<ClusterReport> reports, OptionalLong at) {
-        return reports.stream().map(report -> {
-            CaptureHistory cluster = report.cluster();
-            List<Finding> findings = report.findings();
-            return new Described(cluster,
-                at.isPresent() ? Describe.at(cluster, at.getAsLong()) : Describe.present(report.analysis()),
-                Strain.of(cluster, findings), StoppedAnswer.of(cluster));
-        }).toList();
+        return reports.stream().map(report -> new Described(report.cluster(),
+            at.isPresent() ? Describe.at(report.analysis(), at.getAsLong()) : Describe.present(report),
+            Strain.of(report.cluster(), report.findings()), StoppedAnswer.of(report.cluster()), false, report,
+            OptionalLong.empty())).toList();
     }
 
     /**
@@ -48,13 +51,24 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
      * @throws IOException if a file can no longer be read
      */
     public Described atTime(long time, long highWatermark) throws IOException {
-        return new Described(cluster, Describe.atTime(cluster, time), strains, stopped, true);
+        return atTime(time, report);
     }
 
     /** The same, without an answer for a time whose records a restore has undone. */
     public Described atTime(long time, Analysis generation) throws IOException {
-        List<Description> then = Generations.isUndone(generation, time) ? List.of(Describe.undone(cluster))
-            : Describe.atTime(cluster, time);
-        return new Described(cluster, then, strains, stopped, true);
+        return atTime(time, generation == report.analysis() ? report : withoutFindings(generation));
+    }
+
+    private Described atTime(long time, ClusterReport of) throws IOException {
+        return new Described(cluster, Describe.atTime(of, time), strains, stopped, true, of, OptionalLong.of(time));
+    }
+
+    /** For the released methods that are given no report. */
+    static ClusterReport withoutFindings(CaptureHistory cluster) {
+        return new ClusterReport(cluster, List.of(), List.of(), PartitionLeaders.UNKNOWN);
+    }
+
+    static ClusterReport withoutFindings(Analysis analysis) {
+        return new ClusterReport(analysis.cluster(), List.of(), List.of(), PartitionLeaders.UNKNOWN, analysis);
     }
 }

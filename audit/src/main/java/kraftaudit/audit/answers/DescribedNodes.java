@@ -17,6 +17,7 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Standings;
+import kraftaudit.replay.traces.EmptiedVoters;
 
 /**
  * Voters and observers of an answer. For a leader, observers are the nodes that fetched from it within five minutes and are not
@@ -75,8 +76,16 @@ final class DescribedNodes {
     }
 
     private NodeState state(Voter voter, NodeState.Role role) {
-        List<CopyHistory> copies = Copies.of(history, voter);
+        List<CopyHistory> copies = ofThisSide(Copies.of(history, voter));
         return state(voter.id(), directory(voter), voter, role, copies, "not copied");
+    }
+
+    /** A node that was copied on both sides of a split has a copy for each answer. */
+    private List<CopyHistory> ofThisSide(List<CopyHistory> ofOneNode) {
+        List<CopyHistory> onBranch = history.copies().stream().filter(copy -> history.conflict()
+            && branch.holders().contains(copy.id().name())
+            && ofOneNode.stream().anyMatch(other -> other.id().nodeId().equals(copy.id().nodeId()))).toList();
+        return onBranch.isEmpty() ? ofOneNode : onBranch;
     }
 
     private NodeState state(int id, Optional<DirectoryId> directory, Voter voter, NodeState.Role role, List<CopyHistory> copies,
@@ -112,7 +121,7 @@ final class DescribedNodes {
             boolean voter = voters.stream().anyMatch(v -> Standings.isOf(v, copy));
             boolean reaches = logEnd.isPresent() ? !Standings.of(history, copy).isOver()
                 : Copies.endOn(copy, branch) >= highWatermark && !isLaterDisk(copy);
-            if (id.isPresent() && !voter && reaches) {
+            if (id.isPresent() && !voter && reaches && canHaveFetched(copy)) {
                 copies.computeIfAbsent(id.getAsInt(), i -> new ArrayList<>()).add(copy);
             }
         }
@@ -127,6 +136,17 @@ final class DescribedNodes {
             }
         }
         return observers.values().stream().map(o -> leader.map(l -> l.id() == o.id()).orElse(false) ? leading(o) : o).toList();
+    }
+
+    /** A node fetches the whole log when it first starts, so its records alone do not show that it ran when they were written. */
+    private boolean canHaveFetched(CopyHistory copy) {
+        boolean hasStarted = Copies.tip(copy).endOffset() > 0 || Leader.named(copy).isPresent();
+        if (logEnd.isPresent() || !hasStarted) {
+            return hasStarted;
+        }
+        long nextRecord = branch.state().events().from(highWatermark).stream().mapToLong(next -> next.event().at().timestamp())
+            .findFirst().orElse(Long.MAX_VALUE);
+        return highWatermark > 0 && EmptiedVoters.formatted(copy) <= nextRecord;
     }
 
     /** A new disk fetches the whole log, also that of the time when its node still ran on the disk that it replaced. */

@@ -4,15 +4,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.reader.event.Event;
+import kraftaudit.audit.watermarks.Elected;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.reader.event.Place;
-import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.copy.LogState;
 
 /**
  * The leader of an epoch, and what names it.
@@ -34,12 +32,7 @@ public record Leader(int id, int epoch, OptionalLong offset, long timestamp, Str
     /** The known leader of each epoch. A LeaderChange record takes precedence over a quorum-state. */
     public static Map<Integer, Leader> all(CaptureHistory history, Branch branch) {
         Map<Integer, Leader> leaders = new HashMap<>();
-        for (LogState.Sourced sourced : branch.state().events().of(Event.LeaderChange.class)) {
-            Event.LeaderChange change = (Event.LeaderChange) sourced.event();
-            leaders.putIfAbsent(change.at().epoch(), new Leader(change.leaderId(), change.at().epoch(),
-                OptionalLong.of(change.at().offset()), change.at().timestamp(), sourced.copy(), change.at().place()));
-        }
-        history.copies().forEach(copy -> named(copy).ifPresent(leader -> leaders.putIfAbsent(leader.epoch(), leader)));
+        Leaders.all(history, branch).forEach((epoch, leader) -> leaders.put(epoch, from(leader)));
         return leaders;
     }
 
@@ -51,12 +44,10 @@ public record Leader(int id, int epoch, OptionalLong offset, long timestamp, Str
 
     /** The leader that a copy's quorum-state names. */
     public static Optional<Leader> named(CopyHistory copy) {
-        Optional<QuorumState> state = copy.scan().quorumState().flatMap(file -> file.value());
-        OptionalInt id = state.map(QuorumState::leaderId).orElse(OptionalInt.empty());
-        if (id.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new Leader(id.getAsInt(), state.get().leaderEpoch(), OptionalLong.empty(), -1, copy.id().name(),
-            new Place(copy.scan().quorumState().get().file().name(), 0, 0)));
+        return Leaders.named(copy).map(Leader::from);
+    }
+
+    static Leader from(Elected leader) {
+        return new Leader(leader.id(), leader.epoch(), leader.offset(), leader.timestamp(), leader.copy(), leader.place());
     }
 }

@@ -13,8 +13,10 @@ import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.watermarks.Rivalry;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.traces.StaticList;
 
@@ -74,10 +76,11 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
     }
 
     private static Outcome outcome(VoterAnswer answer) {
-        if (answer.disputed()) {
+        if (answer.rivalry() == Rivalry.SPLIT) {
             return Outcome.SPLIT;
         }
-        return answer.isProven() && !answer.restsOn(StaticList.Basis.LAST_START) ? Outcome.COMMITTED : Outcome.UNDECIDED;
+        return answer.votersAreKnown() && answer.below() == Status.PROVEN && !answer.restsOn(StaticList.Basis.LAST_START)
+            ? Outcome.COMMITTED : Outcome.UNDECIDED;
     }
 
     private static Result check(QuorumRow row) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
@@ -92,14 +92,14 @@ final class AtOption {
     }
 
     /** What was asked for, with the answer of each branch if it is a time. */
-    AskedFor asked(List<Analysis> generations, OptionalLong highWatermark) throws IOException {
-        for (Analysis generation : generations) {
+    AskedFor asked(List<ClusterReport> generations, OptionalLong highWatermark) throws IOException {
+        for (ClusterReport generation : generations) {
             OptionalLong time = time(generation.cluster());
             if (time.isPresent()) {
                 return AskedFor.time(generation, time.getAsLong(), highWatermark.orElseThrow());
             }
         }
-        return new AskedFor(highWatermark, List.of(), Optional.empty());
+        return new AskedFor(highWatermark, List.of());
     }
 
     private boolean isInGap(CaptureHistory cluster) throws IOException {

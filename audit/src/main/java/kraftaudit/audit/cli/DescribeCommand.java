@@ -17,7 +17,7 @@ import kraftaudit.audit.report.DescribeText;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
-import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.rules.QuorumFindings;
 import kraftaudit.audit.shell.Formats;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,9 +58,9 @@ final class DescribeCommand extends CaptureCommand {
         OptionalLong high = at.highWatermark(capture.clusters(),
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
         List<Described> described = new ArrayList<>();
-        for (Described cluster : Described.of(Rules.checkStrains(capture), high)) {
+        for (Described cluster : Described.of(QuorumFindings.of(capture).clusters(), high)) {
             OptionalLong time = at.time(cluster.cluster());
-            described.add(time.isPresent() ? cluster.atTime(time.getAsLong(), capture.analysis(cluster.cluster())) : cluster);
+            described.add(time.isPresent() ? cluster.atTime(time.getAsLong(), cluster.report().analysis()) : cluster);
         }
         tellOfMissing(at.outside(capture.clusters()));
         print(switch (format.format()) {

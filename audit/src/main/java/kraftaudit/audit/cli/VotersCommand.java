@@ -16,9 +16,10 @@ import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.quorum.AskedFor;
+import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.quorum.QuorumTable;
-import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
@@ -30,7 +31,6 @@ import kraftaudit.audit.voters.ChangeListText;
 import kraftaudit.audit.voters.ChangesDocument;
 import kraftaudit.audit.voters.QuorumDocument;
 import kraftaudit.audit.voters.QuorumText;
-import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -99,11 +99,12 @@ final class VotersCommand extends CaptureCommand {
         tellOfMissing(at.beforeChange(capture.clusters()));
         AuditReport report = QuorumFindings.of(chosen.capture());
         List<QuorumTable> tables = tables(report);
-        AskedFor asked = at.asked(capture.analyses(), high);
+        AskedFor asked = at.asked(report.clusters(), high);
         List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(asked)),
             report.sharedFindings().stream()));
         if (format.format() != FormatOption.Format.TEXT) {
-            tellOfMissing(asked.then().stream().filter(AnswerThen::isChanging).map(QuorumWords::bounds).toList());
+            tellOfMissing(asked.then().stream().filter(then -> then.change().isPresent())
+                .map(then -> "The committed voters at that time were " + AnswerWords.withReason(then) + ".").toList());
             tellOfMissing(QuorumText.whyItFails(failing));
             tellOfMissing(tables.stream().flatMap(whole -> whole.breaks().stream()).filter(event -> event.kind().isSuccession())
                 .map(BreakWords::sentence).toList());
@@ -112,9 +113,15 @@ final class VotersCommand extends CaptureCommand {
             case TEXT -> text(capture, new QuorumText(output().style(), asked, table, details).of(tables, failing), asked);
             case CSV -> table ? csv(QuorumDocument.of(tables, asked), high)
                 : VotersCsv.asked(capture, asked, output().csvRaw());
-            case JSON -> Json.write(table ? QuorumDocument.of(tables, asked) : Documents.votersAsked(capture, asked));
+            case JSON -> Json.write(table ? QuorumDocument.of(tables, asked) : document(capture, report, asked));
         });
         return failOn.exitCode(failing::stream);
+    }
+
+    private static Documents.VotersDocument document(CaptureInput capture, AuditReport report, AskedFor asked) {
+        Documents.VotersDocument rows = Documents.votersAsked(capture, asked);
+        return new Documents.VotersDocument(rows.schemaVersion(), rows.tool(), rows.at(), rows.clusters(), rows.outcome(),
+            report.clusters().stream().flatMap(cluster -> asked.answers(cluster).stream()).map(QuorumAnswers::released).toList());
     }
 
     private String changes(CaptureInput capture, List<QuorumTable> tables, List<Finding> failing) {

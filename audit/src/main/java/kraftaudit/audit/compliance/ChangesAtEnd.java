@@ -3,15 +3,15 @@ package kraftaudit.audit.compliance;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
+import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.quorum.QuorumWords;
-import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
@@ -47,10 +47,9 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
             return Optional.of(unproven(END_LATER));
         }
         OptionalLong until = end.table().period().lastTime();
-        if (until.isPresent() && answer.span().source() == VoterSource.VOTERS_RECORD && !isCommitLogged()
-            && Watermarks.atTime(end.analysis().cluster(), until.getAsLong()).stream().anyMatch(AnswerThen::isChanging)) {
-            return Optional.of(unproven(NextStep.of("End the period after the next snapshot and add a server.log, which shows "
-                + "its time, or give --until as a high watermark.")));
+        if (until.isPresent() && answer.span().source() == VoterSource.VOTERS_RECORD && !wasCommittedBy(until.getAsLong())) {
+            return Optional.of(unproven(NextStep.of("End the period later and add the controllers' server.log, which shows "
+                + "when the change took effect, or give --until as a high watermark.")));
         }
         return changes().filter(change -> change.timestamp().orElse(-1) <= end.time() && isInProgress(change)).findFirst()
             .map(change -> Judgement.incomplete("A further change was in progress at the end: " + OpenChanges.describe(change)
@@ -62,10 +61,11 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
             + "prove that they were committed by the end of the period.", step);
     }
 
-    private boolean isCommitLogged() {
-        return nodeLogs().flatMap(end::loggedBy).anyMatch(line -> line.message() instanceof RaftMessage.Committed commit
-            && commit.endOffset() >= answer.span().from() && commit.endOffset() <= end.highWatermark()
-            && end.main().held().epochAt(commit.endOffset() - 1).equals(OptionalInt.of(commit.epoch())));
+    /** A time that only the fetch timeout shows is likely, which is not enough for a pass. */
+    private boolean wasCommittedBy(long time) throws IOException {
+        return QuorumAnswers.of(end.table().cluster()).atTime(time).stream().filter(then -> then.outside().isEmpty())
+            .map(QuorumAnswer::committed).allMatch(committed -> committed.voters().equals(answer.ids())
+                && !committed.timeBasis().equals(Optional.of(TimeBasis.FETCH_TIMEOUT)));
     }
 
     private boolean isInProgress(Reconfiguration change) {

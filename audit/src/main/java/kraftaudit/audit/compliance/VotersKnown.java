@@ -1,18 +1,21 @@
 package kraftaudit.audit.compliance;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quorum.rows.QuorumRow;
-import kraftaudit.audit.stalls.StallWords;
-import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -97,15 +100,25 @@ final class VotersKnown implements PeriodControl {
     public String passed(QuorumTable period) {
         List<VoterAnswer> answers = answers(period).toList();
         VoterAnswer last = answers.get(answers.size() - 1);
-        long end = period.coverage().last().last().orElse(-1);
-        Optional<Stall> stall = Stalls.of(cluster).stream().filter(one -> one.covers(end)).findFirst()
-            .filter(one -> period.period().lastTime().isPresent() && !one.isOngoing());
-        if (stall.isPresent()) {
-            return "The voters were " + English.list(List.copyOf(stall.get().before().ids())) + " at the end, "
-                + StallWords.BY_TEXT_LOG + ". A change was committed only later.";
+        Optional<QuorumAnswer> unsettled = atEndOf(period).filter(then -> then.change().isPresent()
+            && !then.committed().voters().equals(last.ids()));
+        if (unsettled.isPresent()) {
+            return "At the end, the voters were " + AnswerWords.withReason(unsettled.get()) + ".";
         }
         boolean constant = answers.stream().allMatch(answer -> answer.bootstrap() || answer.ids().equals(last.ids()));
         return "The voters were " + QuorumWords.voters(last.span()) + (constant ? "." : " at the end.");
+    }
+
+    /** The last row of a period begins with its record, which can have taken effect only after the period. */
+    private Optional<QuorumAnswer> atEndOf(QuorumTable period) {
+        OptionalLong end = period.period().lastTime();
+        try {
+            return end.isEmpty() ? Optional.empty() : QuorumAnswers.of(whole.cluster()).atTime(end.getAsLong()).stream()
+                .findFirst();
+        } catch (IOException gone) {
+            // The rules about files report that.
+            return Optional.empty();
+        }
     }
 
     @Override

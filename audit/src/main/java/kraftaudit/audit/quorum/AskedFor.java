@@ -4,41 +4,52 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.moment.Certainty;
+import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.rows.QuorumRow;
-import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.Outside;
-import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.CaptureHistory;
 
 /**
  * What {@code --at} selects. At one time, each branch has a high watermark of its own.
  *
  * @param highWatermark that of the main branch; empty for all
  * @param then          the answers of the branches, if a time was asked for
- * @param outside       where that time lies, if the main branch has no record of it
  */
-public record AskedFor(OptionalLong highWatermark, List<AnswerThen> then, Optional<Outside> outside) {
-    public static final AskedFor ALL = new AskedFor(OptionalLong.empty(), List.of(), Optional.empty());
+public record AskedFor(OptionalLong highWatermark, List<QuorumAnswer> then) {
+    public static final AskedFor ALL = new AskedFor(OptionalLong.empty(), List.of());
 
     /** @param highWatermark where the main branch ended then, or one within the gap that has the time */
-    public static AskedFor time(Analysis generation, long time, long highWatermark) throws IOException {
-        if (Generations.isUndone(generation, time)) {
-            return new AskedFor(OptionalLong.of(-1), List.of(), Optional.of(Outside.UNDONE));
+    public static AskedFor time(ClusterReport generation, long time, long highWatermark) throws IOException {
+        List<QuorumAnswer> then = QuorumAnswers.of(generation).atTime(time);
+        Branch main = generation.cluster().main().orElseThrow();
+        Optional<QuorumAnswer> onMain = then.stream().filter(answer -> answer.isOn(main)).findFirst();
+        Optional<Outside> outside = onMain.flatMap(QuorumAnswer::outside);
+        if (outside.isEmpty()) {
+            return new AskedFor(OptionalLong.of(onMain.map(answer -> answer.highWatermark().atMost()).orElse(highWatermark)),
+                then);
         }
-        CaptureHistory cluster = generation.cluster();
-        Branch main = cluster.main().orElseThrow();
-        Optional<Outside> outside = new Watermarks(cluster, main).outside(time);
-        boolean hasRow = outside.isEmpty() || outside.get() == Outside.GAP && !main.held().gaps().isEmpty();
-        List<AnswerThen> then = Watermarks.atTime(cluster, time);
-        long reachable = then.stream().flatMap(answer -> answer.stall().stream()).mapToLong(Stall::highWatermark).findFirst()
-            .orElse(highWatermark);
-        return new AskedFor(OptionalLong.of(hasRow ? reachable : -1), then, outside);
+        boolean hasRow = outside.get() == Outside.GAP && !main.held().gaps().isEmpty();
+        return new AskedFor(OptionalLong.of(hasRow ? highWatermark : -1), then);
+    }
+
+    /** The answers of a cluster for the time, for the high watermark, or else for the present. */
+    public List<QuorumAnswer> answers(ClusterReport report) {
+        if (!then.isEmpty()) {
+            return then.stream().filter(answer -> answer.branch().filter(report.cluster().branches()::contains).isPresent())
+                .toList();
+        }
+        QuorumHistory history = QuorumAnswers.of(report);
+        return highWatermark.isPresent() ? history.atHighWatermark(highWatermark.getAsLong()) : List.of(history.present());
+    }
+
+    /** Where the time lies, if the main branch has no record of it. */
+    public Optional<Outside> outside() {
+        return then.stream().flatMap(answer -> answer.outside().stream()).findFirst();
     }
 
     /** Whether it is a time to which no high watermark of the main branch belongs. */
@@ -46,18 +57,20 @@ public record AskedFor(OptionalLong highWatermark, List<AnswerThen> then, Option
         return highWatermark.equals(OptionalLong.of(-1));
     }
 
-    public Optional<AnswerThen> thenOn(Branch branch) {
-        return then.stream().filter(answer -> answer.latest().branch() == branch).findFirst();
+    public Optional<QuorumAnswer> thenOn(Branch branch) {
+        return then.stream().filter(answer -> answer.isOn(branch) && answer.outside().isEmpty()).findFirst();
     }
 
     /** Empty for all, also of a lost branch whose change was in progress then. -1 for a branch without an answer then. */
     public OptionalLong on(Branch branch) {
-        if (then.isEmpty() && outside.isEmpty() || branch.isMain()) {
+        if (then.isEmpty() || branch.isMain()) {
             return highWatermark;
         }
-        boolean inProgress = then.stream().flatMap(answer -> answer.pending().stream())
-            .anyMatch(pending -> pending.branch() == branch && pending.standing() == Standing.LOST);
-        return inProgress ? OptionalLong.empty() : OptionalLong.of(thenOn(branch).map(AnswerThen::atMost).orElse(-1L));
+        boolean inProgress = then.stream()
+            .filter(answer -> branch.forkOffset().equals(OptionalLong.of(answer.highWatermark().logEnd())))
+            .anyMatch(answer -> answer.change().filter(change -> change.state() == QuorumAnswer.Change.State.LOST).isPresent());
+        return inProgress ? OptionalLong.empty()
+            : OptionalLong.of(thenOn(branch).map(answer -> answer.highWatermark().atMost()).orElse(-1L));
     }
 
     public boolean includes(QuorumRow row) {
@@ -69,7 +82,7 @@ public record AskedFor(OptionalLong highWatermark, List<AnswerThen> then, Option
         if (!isBeyondRows()) {
             return table.rows().stream().filter(this::includes).toList();
         }
-        return List.of(switch (outside.orElseThrow()) {
+        return List.of(switch (outside().orElseThrow()) {
             case BEFORE -> QuorumRow.outsideLog(QuorumRow.Place.BEFORE_LOG).endingAt(
                 table.rows().stream().mapToLong(QuorumRow::from).filter(time -> time >= 0).findFirst().orElse(-1));
             case GAP, UNDONE -> QuorumRow.outsideLog(QuorumRow.Place.GAP);
@@ -80,13 +93,15 @@ public record AskedFor(OptionalLong highWatermark, List<AnswerThen> then, Option
 
     /** Voters that were committed in the end need not have been so at the time. */
     public Standing standing(QuorumRow row) {
-        return row.standing() != Standing.COMMITTED ? row.standing() : standing(row.facts().orElseThrow().voters());
+        boolean dependsOnTime = row.standing() == Standing.COMMITTED || row.standing() == Standing.UNDECIDED;
+        return dependsOnTime ? standing(row.facts().orElseThrow().voters()) : row.standing();
     }
 
     public Standing standing(VoterAnswer answer) {
-        if (outside.isPresent() && answer.branch().isMain()) {
+        if (outside().isPresent() && answer.branch().isMain()) {
             return Standing.NOT_EXAMINED;
         }
-        return thenOn(answer.branch()).map(AnswerThen::standing).orElse(answer.standing());
+        boolean isChanging = thenOn(answer.branch()).filter(own -> own.certainty() == Certainty.CHANGING).isPresent();
+        return isChanging ? Standing.CHANGING : answer.standing();
     }
 }

@@ -18,9 +18,6 @@ final class BreakLines {
     static List<QuorumLine> addedTo(QuorumTable table, List<QuorumLine> ofParts) {
         List<QuorumLine> lines = new ArrayList<>(ofParts.stream().map(line ->
             line.adding(BreakWords.undone(line.cause().flatMap(table::undoing)))).toList());
-        if (Split.succession(table.cluster().analysis()).isPresent()) {
-            lines.replaceAll(line -> line.standing() == Standing.SPLIT ? inOneOfTwoLogs(line) : line);
-        }
         for (Break event : table.breaks()) {
             Optional<QuorumLine> rest = event.basis() == Break.Basis.TEXT_LOG && event.kind() == Break.Kind.RESTORE
                 ? cut(lines, event) : Optional.empty();
@@ -31,12 +28,6 @@ final class BreakLines {
                 "", "", Optional.of(event)));
         }
         return lines;
-    }
-
-    /** A node still has the log from before a restore or a wipe. The line of that break says so, and no quorum has split. */
-    private static QuorumLine inOneOfTwoLogs(QuorumLine line) {
-        return new QuorumLine(line.from(), line.row(), line.cause(), line.voters(), line.change(), line.standing(),
-            "only in that log", line.level(), line.check());
     }
 
     /** The restored log has one row across the restore. This ends that row there, and returns the rest of it. */

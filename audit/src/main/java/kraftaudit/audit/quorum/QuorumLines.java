@@ -20,6 +20,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
+import kraftaudit.audit.watermarks.Rivalry;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.Branch;
@@ -129,8 +130,10 @@ public final class QuorumLines {
         String outcome = standing.word();
         if (standing == Standing.FAILS) {
             outcome += " " + English.list(Stream.of(Family.E, Family.V).flatMap(one -> row.brokenRules(one).stream()).toList());
-        } else if (standing != row.standing()) {
+        } else if (standing == Standing.NOT_EXAMINED) {
             outcome += " then";
+        } else if (standing == Standing.UNDECIDED && cause.isEmpty() && facts.nodesAreKnown()) {
+            outcome = "same voters, if reached";
         }
         boolean unproven = atBound(first, facts.voters().branch()).orElseThrow().voters().below() != Status.PROVEN;
         if (unproven && (standing == Standing.FAILS || standing == Standing.SPLIT)) {
@@ -166,7 +169,7 @@ public final class QuorumLines {
         Optional<Facts> before = atBound(highWatermark - 1, branch);
         VoterAnswer voters = now.voters();
         List<String> news = new ArrayList<>();
-        if (voters.disputed() || !branch.isMain()) {
+        if (voters.rivalry() == Rivalry.SPLIT || !branch.isMain()) {
             boolean named = before.map(Facts::voters)
                 .filter(earlier -> earlier.branch() == branch && earlier.disputed() == voters.disputed()).isPresent();
             news.add(named ? "on " + English.and(branch.holders()) : QuorumWords.whose(table.cluster().cluster(), branch));

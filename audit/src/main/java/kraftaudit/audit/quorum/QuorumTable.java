@@ -27,6 +27,7 @@ import kraftaudit.audit.quorum.rows.ClusterIdNow;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.quorum.rows.QuorumRows;
+import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
@@ -107,6 +108,12 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         return parts().stream().filter(part -> part.changes.contains(change)).findFirst()
             .flatMap(part -> Reconfigurations.undoing(change, part.cluster.analysis()))
             .filter(event -> event.fork().isPresent());
+    }
+
+    /** When a change of any generation took effect; empty unless it was committed. */
+    public Optional<TookEffect> effectOf(Reconfiguration change) {
+        QuorumTable own = earlier.stream().filter(part -> part.changes.contains(change)).findFirst().orElse(this);
+        return QuorumAnswers.effectOf(change, own.cluster.analysis());
     }
 
     /** The cluster id check of nodes that were only formatted. No row has it, because there is no record yet. */

@@ -19,10 +19,8 @@ import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
-import kraftaudit.audit.stalls.StallWords;
-import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.ProofNames;
-import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Rivalry;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -32,7 +30,6 @@ import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdProblem;
 import kraftaudit.replay.copy.Cause;
@@ -54,8 +51,10 @@ public final class QuorumWords {
         }
         Facts facts = row.facts().get();
         List<String> reasons = new ArrayList<>();
-        if (facts.voters().disputed()) {
+        if (facts.voters().rivalry() == Rivalry.SPLIT) {
             reasons.add("a second quorum committed different records at the same offsets");
+        } else if (facts.voters().disputed()) {
+            reasons.add("the logs from before and after a restore or a wipe have different records at these offsets");
         }
         actedOn(facts.voters()).ifPresent(reasons::add);
         if (facts.voters().restsOn(StaticList.Basis.OPERATOR)) {
@@ -111,77 +110,9 @@ public final class QuorumWords {
         return answer.actedOn().map(ids -> "the leader acted on voters " + English.and(ids));
     }
 
-    /** The voters and one word for their certainty, such as {@code 1, 2, 3 (undecided)}. */
-    public static String answer(VoterAnswer answer) {
-        return voters(answer.span()) + " (" + terms(answer, certainty(answer)) + ")";
-    }
-
-    /** The same for a time. If the voters were committed by then, it does not matter how far the high watermark had got. */
-    public static String answer(AnswerThen then) {
-        String certainty = condition(then).isPresent() ? Standing.UNDECIDED.word()
-            : basis(then).orElse(certainty(deciding(then)));
-        return voters(then.latest().span()) + " (" + terms(then.latest(), certainty) + ")";
-    }
-
-    /** The voters at a time, with the condition under which an undecided answer is right. */
-    public static String withConditions(AnswerThen then) {
-        String certainty = condition(then).or(() -> basis(then)).orElse(proof(deciding(then)));
-        return voters(then.latest().span()) + " (" + terms(then.latest(), certainty) + ")";
-    }
-
-    /** What an answer rests on, if that is not a proof. */
-    private static Optional<String> basis(AnswerThen then) {
-        return then.stall().flatMap(Stall::line).map(line -> StallWords.BY_TEXT_LOG);
-    }
-
-    private static String certainty(VoterAnswer answer) {
-        if (answer.standing() == Standing.COMMITTED) {
-            return "proven";
-        }
-        if (answer.stalled()) {
-            return Standing.STALLED.word();
-        }
-        return answer.reached() != Status.UNPROVEN || answer.assumed() ? proof(answer) : Standing.UNDECIDED.word();
-    }
-
     /** Whether the voters can no longer be lost, although no file shows that the high watermark got this far. */
     public static boolean isFinalButNotReached(VoterAnswer answer) {
         return answer.isOnlyDurable() && answer.standing() == Standing.COMMITTED;
-    }
-
-    private static Optional<String> condition(AnswerThen then) {
-        if (then.isOpen()) {
-            return Optional.of("if their record was committed by then");
-        }
-        boolean mayMissChange = !then.onTrack() && !then.latest().assumed() && !then.latest().disputed();
-        return mayMissChange ? Optional.of("if no later change is missing from the copies") : Optional.empty();
-    }
-
-    /** The answer whose proof counts for a time. */
-    private static VoterAnswer deciding(AnswerThen then) {
-        return then.latest().span().source() == VoterSource.STATIC ? then.latest() : then.earliest().orElse(then.latest());
-    }
-
-    /** How far the high watermark had got at a time, and why the voters are undecided if they are. */
-    public static String bounds(AnswerThen then) {
-        String least = Names.number(then.atLeast());
-        String range = Names.number(then.highWatermark());
-        if (then.earliest().isEmpty()) {
-            range = "at most " + range;
-        } else if (then.atLeast() != then.highWatermark()) {
-            range = "between " + least + " and " + range;
-        }
-        String earlier = then.earliest().filter(any -> then.isOpen())
-            .map(earliest -> " At " + least + ", the voters were " + voters(earliest.span()) + ".").orElse("");
-        return "At that time the high watermark was " + range + "." + earlier
-            + then.stall().map(stall -> " " + StallWords.sentences(stall)).orElse("")
-            + (then.onTrack() ? "" : " This assumes that no later records are missing from the copies.");
-    }
-
-    /** How far the voters of an answer are proven, or why they are unknown. */
-    public static String terms(VoterAnswer answer) {
-        return terms(answer,
-            isFinalButNotReached(answer) ? "final, but no file shows that this high watermark was reached" : proof(answer));
     }
 
     /** The record or file that names the voters of an answer, and the kind of its proof. */
@@ -205,16 +136,10 @@ public final class QuorumWords {
             .map(StaticList::source).orElseGet(() -> source(answer));
     }
 
-    private static String terms(VoterAnswer answer, String proof) {
-        List<String> terms = new ArrayList<>(answer.disputed() ? List.of("in one of two logs") : List.of());
-        terms.add(answer.ids().isEmpty() ? answer.span().why() : proof);
-        actedOn(answer).ifPresent(terms::add);
-        return String.join("; ", terms);
-    }
-
     /** Such as {@code on the side of controllers 1 and 2}, or {@code in the log of node1}. */
     public static String whose(CaptureHistory cluster, Branch branch) {
-        return Split.all(cluster).stream().flatMap(split -> Stream.of(split.main(), split.other()))
+        return Split.all(cluster).stream().filter(Split::isBetweenControllers)
+            .flatMap(split -> Stream.of(split.main(), split.other()))
             .filter(side -> side.branch() == branch).findFirst().map(side -> "on the side of " + side.name())
             .orElseGet(() -> "in the log of " + English.and(branch.holders()));
     }
@@ -266,25 +191,6 @@ public final class QuorumWords {
     public static String outcome(Reconfiguration change) {
         String separator = standing(change) == Standing.COMMITTED ? ", " : ": ";
         return standing(change).word() + (change.reason().isEmpty() ? "" : separator + change.reason());
-    }
-
-    private static String proof(VoterAnswer answer) {
-        if (answer.stalled()) {
-            return Standing.STALLED.word();
-        } else if (answer.reached() == Status.UNPROVEN && answer.assumed()) {
-            return assumption(answer) + ", if reached";
-        } else if (answer.reached() == Status.UNPROVEN) {
-            return answer.isOnlyDurable() ? "cannot be lost" : "if it was reached";
-        } else if (answer.bootstrap() || answer.span().isAsFormatted()) {
-            return "as formatted";
-        } else if (answer.span().source() == VoterSource.STATIC) {
-            return answer.assumed() ? assumption(answer) : "static quorum";
-        }
-        return answer.status().map(status -> status == Status.PROVEN ? "proven" : "not proven").orElse("none");
-    }
-
-    private static String assumption(VoterAnswer answer) {
-        return (answer.restsOn(StaticList.Basis.OPERATOR) ? Standing.AS_STATED : Standing.BY_THE_SETTINGS).word();
     }
 
     static String missing(QuorumRow.Place place) {

@@ -88,7 +88,7 @@ public record Split(long offset, Side main, Side other) {
     }
 
     /** It is not so if one controller wrote both histories, as it does when it is restored from an older disk. */
-    private boolean isBetweenControllers() {
+    boolean isBetweenControllers() {
         return !other.controllers().isEmpty() && !main.controllers().isEmpty()
             && Collections.disjoint(other.controllers(), main.controllers());
     }

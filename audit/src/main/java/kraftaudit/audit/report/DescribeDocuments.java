@@ -7,7 +7,10 @@ import java.util.OptionalLong;
 import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.answers.Description;
 import kraftaudit.audit.answers.NodeState;
+import kraftaudit.audit.answers.QuorumAt;
 import kraftaudit.audit.answers.StoppedAnswer;
+import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.DirectoryId;
@@ -49,6 +52,7 @@ public final class DescribeDocuments {
      * @param durableVoters       committed voters at {@code durableEnd}, null at 0
      * @param pending             changes at or above the high watermark
      * @param stalledChange       null unless a voter change is known to have been stalled at that moment
+     * @param quorum              the answer that every view gives for this moment. For a time, its bounds also use the text logs
      */
     public record AnswerDocument(boolean main, OptionalLong forkOffset, List<String> copies, OptionalInt leaderId,
         OptionalInt leaderEpoch, OptionalLong highWatermark, Optional<String> highWatermarkStatus, boolean exposed,
@@ -58,8 +62,8 @@ public final class DescribeDocuments {
         String committedSource, List<Integer> staticVoters, Optional<String> whyEmpty,
         Optional<Documents.SpanDocument> exposedVoters, Optional<Documents.SpanDocument> durableVoters, List<NodeDocument> nodes,
         List<Documents.ProofDocument> proofs, List<ChangeDocuments.ChangeDocument> pending,
-        Optional<StallDocument> stalledChange) {
-        /** An answer without a stalled change. */
+        Optional<StallDocument> stalledChange, Optional<QuorumAt> quorum) {
+        /** An answer without the last two fields. */
         public AnswerDocument(boolean main, OptionalLong forkOffset, List<String> copies, OptionalInt leaderId,
             OptionalInt leaderEpoch, OptionalLong highWatermark, Optional<String> highWatermarkStatus, boolean exposed,
             long exposedEnd, long durableEnd, OptionalLong logEndOffset, OptionalLong maxFollowerLag,
@@ -70,7 +74,8 @@ public final class DescribeDocuments {
             List<NodeDocument> nodes, List<Documents.ProofDocument> proofs, List<ChangeDocuments.ChangeDocument> pending) {
             this(main, forkOffset, copies, leaderId, leaderEpoch, highWatermark, highWatermarkStatus, exposed, exposedEnd,
                 durableEnd, logEndOffset, maxFollowerLag, currentVoters, currentVotersSource, pendingDifference, committedVoters,
-                committedSource, staticVoters, whyEmpty, exposedVoters, durableVoters, nodes, proofs, pending, Optional.empty());
+                committedSource, staticVoters, whyEmpty, exposedVoters, durableVoters, nodes, proofs, pending, Optional.empty(),
+                Optional.empty());
         }
 
         /** @deprecated use {@link #nodes()} */
@@ -122,6 +127,7 @@ public final class DescribeDocuments {
     }
 
     private static AnswerDocument answer(Described described, Description answer) {
+        QuorumAnswer quorum = DescribedMoment.of(described, answer);
         return new AnswerDocument(answer.branch().main(), answer.branch().apart() ? OptionalLong.empty()
             : answer.branch().forkOffset(), answer.branch().copies(),
             answer.leader().map(l -> OptionalInt.of(l.id())).orElse(OptionalInt.empty()), answer.leaderEpoch(), answer.answered(),
@@ -134,7 +140,7 @@ public final class DescribeDocuments {
             answer.bounds().durableVoters().map(Documents::span), answer.nodes().stream().map(DescribeDocuments::node).toList(),
             answer.proofs().stream().map(Documents::proof).toList(),
             answer.pending().stream().map(ChangeDocuments::change).toList(),
-            DescribeText.stall(described, answer).map(DescribeDocuments::stall));
+            quorum.stall().map(DescribeDocuments::stall), Optional.of(QuorumAnswers.released(quorum)));
     }
 
     private static StallDocument stall(Stall stall) {

@@ -1,5 +1,6 @@
 package kraftaudit.audit.report;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,32 +9,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
-import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.CommittedVoters;
-import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.answers.Description;
 import kraftaudit.audit.answers.NodeState;
-import kraftaudit.audit.answers.Strain;
-import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.Certainty;
+import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
-import kraftaudit.audit.stalls.StallWords;
-import kraftaudit.audit.watermarks.AnswerThen;
-import kraftaudit.audit.watermarks.ProofNames;
-import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.audit.watermarks.Stalls;
-import kraftaudit.audit.watermarks.Standing;
-import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.VoterSource;
-import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
 
 /** {@code describe} in the layout of {@code kafka-metadata-quorum describe}, followed by the evidence for the answer. */
@@ -72,7 +60,8 @@ public final class DescribeText {
             }
             first = false;
             if (several || described.answers().size() > 1) {
-                page.line(0, 2, Words.cluster(cluster) + ", " + QuorumWords.whose(cluster, branch(cluster, answer)));
+                page.line(0, 2, Words.cluster(cluster) + ", "
+                    + QuorumWords.whose(cluster, DescribedMoment.branch(cluster, answer)));
                 page.blank();
             }
             boolean hasNoMoment = answer.asked().isEmpty() && answer.logEndOffset().isEmpty() || described.ofTime();
@@ -80,94 +69,64 @@ public final class DescribeText {
                 page.line(0, 2, English.sentences(List.of(outside.why())) + ".");
                 continue;
             }
+            QuorumAnswer quorum = DescribedMoment.of(described, answer);
             if (part == Part.BOTH) {
-                lead(page, described, answer);
+                lead(page, quorum, answer);
             }
             if (part != Part.REPLICATION) {
-                status(page, described, answer, part);
+                status(page, described, answer, quorum, part);
             }
             if (part == Part.BOTH) {
                 overview(page, answer);
             } else if (part == Part.REPLICATION) {
                 replication(page, answer);
             }
-            basis(page, answer, described, part);
+            DescribeEvidence.write(page, described, answer, quorum, part);
         }
     }
 
     /** What {@code describe --at H} prints for a cluster, including assumptions that its findings weaken. */
     public static String at(ClusterReport report, long highWatermark) {
-        CaptureHistory cluster = report.cluster();
-        List<Description> answers = Describe.at(cluster, highWatermark);
-        if (answers.isEmpty()) {
-            return QuorumWords.noHighWatermark(cluster, highWatermark);
-        }
+        Described described = Described.of(List.of(report), OptionalLong.of(highWatermark)).get(0);
+        return described.answers().isEmpty() ? QuorumWords.noHighWatermark(report.cluster(), highWatermark) : plain(described);
+    }
+
+    /**
+     * The same for a time, in milliseconds since 1970.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public static String atTime(ClusterReport report, long time) throws IOException {
+        return plain(Described.of(List.of(report), OptionalLong.empty()).get(0).atTime(time, report.analysis()));
+    }
+
+    private static String plain(Described described) {
         Page page = new Page(Style.PLAIN);
-        render(page, new Described(cluster, answers, Strain.of(cluster, report.findings()), Optional.empty()), Part.BOTH, false);
+        render(page, new Described(described.cluster(), described.answers(), described.strains(), Optional.empty(),
+            described.ofTime(), described.report(), described.time()), Part.BOTH, false,
+            Split.sentences(described.report().analysis()));
         return page.toString();
     }
 
-    private static Branch branch(CaptureHistory cluster, Description answer) {
-        return cluster.branches().stream().filter(branch -> BranchName.of(branch).equals(answer.branch())).findFirst()
-            .orElseThrow();
-    }
-
     /** The answer in a sentence or two, before Kafka's layout. */
-    private static void lead(Page page, Described described, Description answer) {
-        Optional<String> voters = votersInWords(described, answer);
-        if (voters.isEmpty() || answer.committed() instanceof Description.Empty) {
-            CommittedVoters last = CommittedVoters.brief(described.cluster());
-            if (described.ofTime()) {
-                voters.ifPresent(before -> page.line(0, 2, "At that time, the last known committed voters were " + before + ".")
-                    .blank());
-            } else if (answer.asked().isEmpty() && !last.ids().isEmpty()) {
-                page.line(0, 2, "The last known committed voters are " + last.answer() + " (" + last.reason() + ").").blank();
-            }
+    private static void lead(Page page, QuorumAnswer quorum, Description answer) {
+        if (quorum.committed().candidates().isEmpty()) {
             return;
         }
-        if (answer.logEndOffset().isPresent()) {
-            page.line(0, 2, "The committed voters are " + voters.get() + "." + stall(described, answer)
-                .map(stall -> " " + StallWords.sentences(stall)).orElse(inProgress(answer))).blank();
-            return;
-        }
-        String when = described.ofTime() ? "At that time" : "At high watermark " + Names.number(answer.highWatermark());
-        String earlier = then(described, answer).filter(AnswerThen::isOpen).flatMap(then -> then.earliest()
-                .flatMap(VoterAnswer::ids).filter(ids -> !then.latest().ids().equals(Optional.of(ids))))
-            .map(ids -> " They may still have been " + English.list(ids) + ".").orElse("");
-        page.line(0, 2, when + ", the committed voters were " + voters.get() + "." + earlier + inProgress(answer)).blank();
-    }
-
-    private static String inProgress(Description answer) {
-        return answer.pendingDifference().filter(d -> !d.isEmpty()).map(d -> " A change was in progress: " + d.text() + ".")
-            .orElse("");
-    }
-
-    private static Optional<String> votersInWords(Described described, Description answer) {
-        Watermarks watermarks = new Watermarks(described.cluster(), branch(described.cluster(), answer));
-        Optional<String> then = then(described, answer).map(QuorumWords::answer);
-        return watermarks.atOrOnMain(then(described, answer).map(AnswerThen::highWatermark).orElse(answer.highWatermark()))
-            .map(at -> then.orElseGet(() -> QuorumWords.answer(at)) + source(at.span()));
-    }
-
-    /** Empty unless a time was asked for. */
-    private static Optional<AnswerThen> then(Described described, Description answer) {
-        return !described.ofTime() ? Optional.empty()
-            : new Watermarks(described.cluster(), branch(described.cluster(), answer))
-                .between(answer.bounds().exposedEnd(), answer.highWatermark(), Optional.empty());
-    }
-
-    /** The change that had stalled at the time that was asked for, or else the one that is stalled now. */
-    static Optional<Stall> stall(Described described, Description answer) {
-        if (described.ofTime()) {
-            return then(described, answer).flatMap(AnswerThen::stall);
-        }
-        return Stalls.ongoing(described.cluster()).filter(stall -> answer.branch().main()
-            && answer.asked().stream().allMatch(stall::covers));
+        // Kafka would have listed no committed voters while its leader did not know the high watermark.
+        String voters = answer.committed() instanceof Description.Empty ? "last known committed voters" : "committed voters";
+        String subject = switch (quorum.asked()) {
+            case PRESENT -> "The " + voters + " are ";
+            case TIME -> "At that time, the " + voters + " were ";
+            case HIGH_WATERMARK -> "At high watermark " + Names.number(answer.highWatermark()) + ", the " + voters + " were ";
+        };
+        Optional<String> change = AnswerWords.change(quorum).filter(any -> quorum.asked() != QuorumAnswer.Asked.PRESENT);
+        page.line(0, 2, subject + AnswerWords.withReason(quorum) + "." + change.map(" "::concat).orElse("")).blank();
     }
 
     // ---- --status ----
 
-    private static void status(Page page, Described described, Description answer, Part part) {
+    private static void status(Page page, Described described, Description answer, QuorumAnswer quorum, Part part) {
         CaptureHistory cluster = described.cluster();
         field(page, "ClusterId", cluster.clusterIds().isEmpty() ? UNKNOWN : String.join(", ", cluster.clusterIds()));
         boolean between = answer.asked().isEmpty() && answer.logEndOffset().isEmpty();
@@ -175,22 +134,7 @@ public final class DescribeText {
             .orElse(between && answer.leaderEpoch().isEmpty() ? "none" : UNKNOWN));
         field(page, "LeaderEpoch", answer.leaderEpoch().isPresent() ? Integer.toString(answer.leaderEpoch().getAsInt())
             : UNKNOWN);
-        boolean inferred = answer.asked().isEmpty() && answer.answered().isPresent();
-        boolean unshown = answer.asked().isPresent() && answer.highWatermark() > 0 && !answer.exposed();
-        boolean isFinal = unshown && !described.ofTime() && new Watermarks(cluster, branch(cluster, answer))
-            .at(answer.highWatermark()).filter(at -> at.isOnlyDurable() && !at.disputed()).isPresent();
-        boolean open = unshown && !isFinal;
-        String condition = described.ofTime() ? " (at most)" : " (if it was reached)";
-        String bound = answer.exposed() ? " (at least; Kafka does not store the exact value)"
-            : " (these records are final; a leader is shown to have reached " + answer.bounds().exposedEnd() + ")";
-        field(page, "HighWatermark", text(answer.answered()) + (open ? condition : "") + (inferred || isFinal ? bound : ""));
-        long possible = Math.min(answer.bounds().durableEnd(), Stalls.highestPossible(cluster, branch(cluster, answer)));
-        Optional<Stall> stall = stall(described, answer).filter(any -> answer.answered().isPresent());
-        if (stall.isPresent()) {
-            page.line(NAME, NAME, "(not above " + stall.get().highWatermark() + " while the voter change is stalled)");
-        } else if (inferred && part == Part.BOTH && possible > answer.highWatermark()) {
-            page.line(NAME, NAME, "(it may have reached " + possible + ": the earlier records can no longer be lost)");
-        }
+        highWatermark(page, answer, quorum, part);
         boolean idsOnly = part == Part.BOTH;
         if (!idsOnly) {
             field(page, "MaxFollowerLag", text(answer.maxFollowerLag()));
@@ -199,21 +143,59 @@ public final class DescribeText {
         nodes(page, "CurrentVoters", answer.current().voters().map(set -> voters(set, idsOnly)));
         nodes(page, "CommittedVoters", between ? Optional.of(List.of())
             : answer.committedVoters().map(set -> voters(set, idsOnly)));
-        if (answer.committed() instanceof Description.Empty empty) {
-            CommittedVoters proven = CommittedVoters.of(cluster);
-            page.line(NAME, NAME, between || described.ofTime() ? "(" + empty.why() + ")"
-                : "last known: " + proven.answer() + " (" + proven.reason() + ")");
-        } else if (answer.committed() instanceof Description.Fixed fixed && answer.committedVoters().isEmpty()) {
-            page.line(NAME, NAME, "(by the settings: " + QuorumWords.voters(fixed.span()) + ")");
-        } else if (described.ofTime()) {
-            then(described, answer).filter(voters -> voters.standing() == Standing.UNDECIDED)
-                .ifPresent(voters -> page.line(NAME, NAME, "(not proven for that time)"));
-        } else if (open) {
-            page.line(NAME, NAME, "(if this high watermark was reached)");
-        }
+        caveat(answer, quorum).ifPresent(words -> page.line(NAME, NAME, words));
         nodes(page, "CurrentObservers", answer.current().voters().map(known -> answer.observers().stream()
             .map(o -> idsOnly ? Integer.toString(o.id()) : node(o.id(), o.directoryId().map(Object::toString), List.of()))
             .toList()));
+    }
+
+    private static void highWatermark(Page page, Description answer, QuorumAnswer quorum, Part part) {
+        QuorumAnswer.HighWatermark range = quorum.highWatermark();
+        if (answer.answered().isEmpty()) {
+            field(page, "HighWatermark", UNKNOWN);
+            return;
+        }
+        boolean isTime = quorum.asked() == QuorumAnswer.Asked.TIME;
+        field(page, "HighWatermark", isTime ? range.atMost() + (range.atLeast() < range.atMost() ? " (at most)" : "")
+            : answer.highWatermark() + bound(answer, quorum));
+        long possible = Math.min(answer.bounds().durableEnd(), range.atMost());
+        if (quorum.stall().isPresent()) {
+            page.line(NAME, NAME, "(not above " + quorum.stall().get().highWatermark() + " while the voter change is stalled)");
+        } else if (answer.asked().isEmpty() && part == Part.BOTH && possible > answer.highWatermark()) {
+            page.line(NAME, NAME, "(it may have reached " + possible + ": the earlier records can no longer be lost)");
+        }
+    }
+
+    /** What the files show of the present high watermark, or of one that was asked for. */
+    private static String bound(Description answer, QuorumAnswer quorum) {
+        if (answer.exposed() || answer.highWatermark() == 0) {
+            return answer.asked().isEmpty() ? " (at least; Kafka does not store the exact value)" : "";
+        }
+        return mayNotBeReached(answer, quorum) ? " (if it was reached)"
+            : " (these records are final; a leader is shown to have reached " + answer.bounds().exposedEnd() + ")";
+    }
+
+    private static boolean mayNotBeReached(Description answer, QuorumAnswer quorum) {
+        boolean isFinal = answer.status().equals(Optional.of(Status.PROVEN)) && quorum.certainty() != Certainty.SPLIT;
+        return quorum.asked() == QuorumAnswer.Asked.HIGH_WATERMARK && answer.highWatermark() > 0 && !answer.exposed() && !isFinal;
+    }
+
+    /** The line below the committed voters, if Kafka's layout alone would mislead. */
+    private static Optional<String> caveat(Description answer, QuorumAnswer quorum) {
+        if (answer.committed() instanceof Description.Empty empty) {
+            boolean isPresent = quorum.asked() == QuorumAnswer.Asked.PRESENT;
+            return Optional.of(isPresent ? "last known: " + AnswerWords.withReason(quorum) : "(" + empty.why() + ")");
+        } else if (answer.committed() instanceof Description.Fixed fixed && answer.committedVoters().isEmpty()) {
+            return Optional.of("(by the settings: " + QuorumWords.voters(fixed.span()) + ")");
+        } else if (quorum.committed().candidates().size() > 1) {
+            return Optional.of("(" + AnswerWords.voters(quorum) + ")");
+        }
+        return mayNotBeReached(answer, quorum) ? Optional.of("(if this high watermark was reached)") : Optional.empty();
+    }
+
+    /** Without a known leader, any voter can have been it. */
+    private static String role(NodeState node, Description answer) {
+        return node.role() == NodeState.Role.FOLLOWER && answer.leader().isEmpty() ? "-" : node.role().word();
     }
 
     private static void field(Page page, String name, String value) {
@@ -272,7 +254,7 @@ public final class DescribeText {
         for (NodeState node : answer.nodes()) {
             String missing = node.sentinel() ? "-1" : UNKNOWN;
             rows.add(List.of(Integer.toString(node.id()), node.directoryId().map(Object::toString).orElse("-"),
-                node.sentinel() ? "-1" : text(node.logEndOffset()), lag(node), missing, missing, node.role().word()));
+                node.sentinel() ? "-1" : text(node.logEndOffset()), lag(node), missing, missing, role(node, answer)));
         }
         page.compact(rows);
     }
@@ -286,7 +268,7 @@ public final class DescribeText {
             anyEndpoint ? "Endpoints" : ""));
         for (NodeState node : answer.nodes()) {
             rows.add(cells(List.of(Integer.toString(node.id()), node.directoryId().map(Object::toString).orElse("-"),
-                node.role().word()), atEnd ? List.of(node.sentinel() ? "-1" : text(node.logEndOffset()), lag(node)) : List.of(),
+                role(node, answer)), atEnd ? List.of(node.sentinel() ? "-1" : text(node.logEndOffset()), lag(node)) : List.of(),
                 English.list(node.endpoints())));
         }
         if (!answer.nodes().isEmpty()) {
@@ -296,124 +278,5 @@ public final class DescribeText {
 
     private static List<String> cells(List<String> identity, List<String> progress, String endpoints) {
         return Stream.of(identity, progress, List.of(endpoints)).flatMap(List::stream).toList();
-    }
-
-    // ---- what it rests on ----
-
-    private static void basis(Page page, Description answer, Described described, Part part) {
-        page.heading("Evidence");
-        Optional<AnswerThen> then = then(described, answer);
-        then.ifPresentOrElse(known -> bounds(page, known), () -> highWatermark(page, answer));
-        boolean isInLead = part == Part.BOTH && answer.committed() instanceof Description.Recorded;
-        if (!isInLead) {
-            committed(page, answer, votersInWords(described, answer));
-        }
-        page.line(2, 6, "Current voters: " + answer.current().voters().map(set -> English.list(List.copyOf(set.ids())))
-            .orElse(UNKNOWN) + " (" + answer.current().source() + ")." + inProgress(answer));
-        // The answer for an earlier moment does not rest on how far the log got afterwards.
-        boolean atEnd = answer.logEndOffset().isPresent();
-        if (atEnd) {
-            durable(page, answer);
-        }
-        for (Transition change : answer.pending()) {
-            page.line(2, 6, "This high watermark excludes the change at offset " + Names.number(change.offset()) + ": "
-                + VoterChangesText.what(change.change()) + " (outcome: " + outcome(change, described).word() + ")");
-        }
-        ProofText.assumptions(page, 2, atEnd ? shown(answer) : shownFor(answer), described.strains());
-        described.stopped().filter(any -> atEnd || !answer.exposed())
-            .ifPresent(found -> VoterChangesText.stopped(page, 2, found));
-        notes(page, answer, part);
-    }
-
-    private static Standing outcome(Transition change, Described described) {
-        if (Stalls.ongoing(described.cluster()).filter(stall -> stall.record().equals(change.appended())).isPresent()) {
-            return Standing.STALLED;
-        }
-        return switch (change.status()) {
-            case PROVEN -> Standing.COMMITTED;
-            case UNPROVEN -> Standing.UNDECIDED;
-            case LOST -> Standing.LOST;
-        };
-    }
-
-    private static void bounds(Page page, AnswerThen then) {
-        page.line(2, 6, QuorumWords.bounds(then));
-        then.assumptions().forEach(one -> page.line(2, 6, "The proof for that time assumes that " + ProofNames.of(one) + "."));
-    }
-
-    private static void highWatermark(Page page, Description answer) {
-        String h = Names.number(answer.highWatermark());
-        if (answer.highWatermark() == 0) {
-            page.line(2, 6, answer.asked().isPresent() ? "Nothing is committed at high watermark 0."
-                : "The files do not prove any high watermark.");
-        } else if (answer.exposed()) {
-            page.line(2, 6, "The files prove that the high watermark reached " + h + ".");
-        } else if (answer.status().equals(Optional.of(Status.PROVEN))) {
-            page.line(2, 6, "The records below " + h + " can no longer be lost, but no file shows that a leader knew it.");
-        } else {
-            page.line(2, 6, "The files do not prove that the high watermark reached " + h + ". This is the answer if it did.");
-        }
-        shownFor(answer).forEach(proof -> evidence(page, proof));
-    }
-
-    private static void evidence(Page page, Proof proof) {
-        page.line(6, 8, ProofText.evidence(proof));
-    }
-
-    private static void committed(Page page, Description answer, Optional<String> voters) {
-        if (answer.committed() instanceof Description.Empty empty) {
-            page.line(2, 6, "No committed voters are shown, because " + empty.why() + ".");
-            voters.filter(any -> answer.asked().isEmpty() && answer.highWatermark() > 0).ifPresent(before ->
-                page.line(6, 8, "At high watermark " + Names.number(answer.highWatermark()) + " they were " + before + "."));
-            return;
-        }
-        page.line(2, 6, "Committed voters: " + voters.orElse(UNKNOWN) + (answer.committed() instanceof Description.Fixed
-            ? ". A static quorum has no voters record, and KIP-1204 does not say what Kafka would list." : ""));
-    }
-
-    private static List<Proof> shownFor(Description answer) {
-        return answer.proofs().stream().filter(p -> p.kind().exposed() || !answer.exposed()).toList();
-    }
-
-    /** Every proof that is named in the text. */
-    private static List<Proof> shown(Description answer) {
-        return Stream.concat(shownFor(answer).stream(), answer.bounds().durableProofs().stream()).distinct().toList();
-    }
-
-    private static void durable(Page page, Description answer) {
-        Description.Bounds bounds = answer.bounds();
-        if (bounds.durableEnd() > Math.max(bounds.exposedEnd(), answer.highWatermark())) {
-            page.line(2, 6, "The records below " + Names.number(bounds.durableEnd()) + " can no longer be lost."
-                + bounds.durableVoters().map(span -> " At that offset, the voters are " + QuorumWords.voters(span) + ".")
-                    .orElse(""));
-            bounds.durableProofs().stream().filter(p -> !shownFor(answer).contains(p))
-                .forEach(proof -> evidence(page, proof));
-        }
-    }
-
-    private static String source(VoterSpan span) {
-        return span.record().filter(record -> record.offset() >= 0).map(record -> span.source() == VoterSource.CHECKPOINT
-            ? ", from the checkpoint that ends at " + Names.number(record.offset() + 1)
-            : ", set at offset " + Names.number(record.offset())).orElse("");
-    }
-
-    private static void notes(Page page, Description answer, Part part) {
-        for (NodeState node : answer.nodes()) {
-            if (!node.note().isEmpty()) {
-                page.line(2, 6, "Node " + node.id() + ": " + node.note() + ".");
-            }
-        }
-        if (answer.nodes().stream().anyMatch(NodeState::sentinel)) {
-            page.line(2, 6, "The status Committed marks a committed voter that is neither a current voter nor an observer. "
-                + "KIP-1204 shows -1 for it.");
-        }
-        page.line(2, 6, "The observers are the other copied nodes and the unfenced brokers. Kafka does not store which of them "
-            + "were fetching.");
-        if (answer.logEndOffset().isPresent()) {
-            page.line(2, 6, "LogEndOffset and Lag count only the records that match the log described here. Kafka does not "
-                + "store fetch times.");
-        } else if (part != Part.BOTH) {
-            page.line(2, 6, "Kafka does not store the log ends and fetch times of earlier moments.");
-        }
     }
 }

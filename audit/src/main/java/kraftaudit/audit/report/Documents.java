@@ -15,7 +15,9 @@ import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.QuorumAt;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
@@ -75,9 +77,19 @@ public final class Documents {
         }
     }
 
-    /** Output of {@code voters}. */
+    /**
+     * Output of {@code voters}.
+     *
+     * @param quorum the answers for the moment of {@code --at}, or else for the present, in the order of the clusters
+     */
     public record VotersDocument(int schemaVersion, Product tool, OptionalLong at, List<ClusterVoters> clusters,
-        Optional<String> outcome) {
+        Optional<String> outcome, List<QuorumAt> quorum) {
+        /** Without those answers. */
+        public VotersDocument(int schemaVersion, Product tool, OptionalLong at, List<ClusterVoters> clusters,
+            Optional<String> outcome) {
+            this(schemaVersion, tool, at, clusters, outcome, List.of());
+        }
+
         /** Without the word for the voters at one moment. */
         public VotersDocument(int schemaVersion, Product tool, OptionalLong at, List<ClusterVoters> clusters) {
             this(schemaVersion, tool, at, clusters, Optional.empty());
@@ -254,7 +266,9 @@ public final class Documents {
         OptionalLong at = asked.highWatermark();
         Optional<Standing> standing = asked.outside().map(outside -> Standing.NOT_EXAMINED);
         if (standing.isEmpty() && at.isPresent() && input.clusters().size() == 1) {
-            standing = Watermarks.at(input.clusters().get(0), at.getAsLong()).stream().findFirst().map(asked::standing);
+            Analysis analysis = input.analyses().get(0);
+            standing = analysis.cluster().branches().stream()
+                .flatMap(branch -> Watermarks.of(analysis, branch).at(at.getAsLong()).stream()).findFirst().map(asked::standing);
         }
         return new VotersDocument(SCHEMA_VERSION, Product.THIS, asked.isBeyondRows() ? OptionalLong.empty() : at,
             voters(input, at, asked::on).clusters(), standing.map(Standing::word));

@@ -16,6 +16,7 @@ import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.AccessSummary;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.moment.EffectWords;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
@@ -89,7 +90,9 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
             List<List<String>> rows = new ArrayList<>(List.of(List.of("time", "change", "voters", "outcome", "evidence")));
             changes.forEach(one -> rows.add(List.of(When.text(one.timestamp().orElse(-1)),
                 one.summary(), QuorumWords.voters(one), QuorumWords.outcome(one) + BreakWords.undone(history.undoing(one)),
-                one.evidence())));
+                one.evidence() + history.effectOf(one)
+                    .map(effect -> ". It took effect " + EffectWords.withEvidence(effect, one.timestamp().orElse(-1)))
+                    .orElse(""))));
             page.element("h3", "Every change of the voters");
             page.table("changes", rows, List.of(), List.of());
         }

@@ -82,7 +82,7 @@ public final class VotersCsv {
         Predicate<VoterSpan> wanted, AskedFor asked) {
         CaptureHistory cluster = report.cluster();
         for (Branch branch : cluster.branches()) {
-            Watermarks watermarks = new Watermarks(cluster, branch);
+            Watermarks watermarks = Watermarks.of(report.analysis(), branch);
             SpanChecks checks = new SpanChecks(report, branch);
             for (VoterSpan span : watermarks.rows(at.apply(branch)).stream().filter(wanted).toList()) {
                 long highWatermark = at.apply(branch).orElse(span.from());

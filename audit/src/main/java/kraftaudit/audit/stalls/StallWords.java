@@ -10,9 +10,6 @@ import kraftaudit.replay.copy.VoterChange;
 
 /** Turns a {@link Stall} into words. Every view takes them from here. */
 public final class StallWords {
-    /** What an answer rests on instead of a proof, if only a leader's text log shows the stall. */
-    public static final String BY_TEXT_LOG = "by the leader's text log";
-
     private StallWords() {
     }
 

@@ -8,6 +8,7 @@ import kraftaudit.audit.answers.When;
 import kraftaudit.audit.controllers.LostRecords;
 import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.moment.EffectWords;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
@@ -55,6 +56,8 @@ public final class ChangeListText {
         table.undoing(change).ifPresent(event -> rows.add(List.of("undone", "by " + BreakWords.name(event))));
         rows.add(List.of("voters", QuorumWords.voters(change)));
         rows.add(List.of("evidence", change.evidence()));
+        table.effectOf(change).ifPresent(effect -> rows.add(List.of("took effect",
+            EffectWords.withEvidence(effect, change.timestamp().orElse(-1)))));
         page.table(2, rows);
     }
 }

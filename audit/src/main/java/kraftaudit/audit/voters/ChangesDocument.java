@@ -8,11 +8,13 @@ import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.lineage.SecondLogs;
+import kraftaudit.audit.moment.EffectWords;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Stalls;
 
@@ -25,13 +27,19 @@ import kraftaudit.audit.watermarks.Stalls;
 public record ChangesDocument(int schemaVersion, List<Row> changes, List<String> notes, List<String> coverage) {
     public static final List<String> HEADER = List.of("cluster_id", "timestamp", "offset", "epoch", "change", "voter_id",
         "directory_id", "voters_before", "voters_after", "outcome", "source", "evidence", "generation", "undone_at",
-        "stalled");
+        "stalled", "effective_from", "effective_until", "effective_basis", "effective_evidence");
 
-    /** What is not known is null. */
+    /**
+     * What is not known is null.
+     *
+     * @param effectiveFrom  a committed change took effect no earlier than this, and no later than {@code effectiveUntil}
+     * @param effectiveBasis what {@code effectiveUntil} rests on: LATER_RECORD, which is a proof, TEXT_LOGS or FETCH_TIMEOUT
+     */
     public record Row(String clusterId, Optional<String> timestamp, OptionalLong offset, OptionalInt epoch,
         Reconfiguration.Kind change, OptionalInt voterId, Optional<String> directoryId, Optional<List<Integer>> votersBefore,
         Optional<List<Integer>> votersAfter, Reconfiguration.Outcome outcome, Reconfiguration.Source source, String evidence,
-        int generation, Optional<String> undoneAt, boolean stalled) {
+        int generation, Optional<String> undoneAt, boolean stalled, Optional<String> effectiveFrom,
+        Optional<String> effectiveUntil, Optional<String> effectiveBasis, Optional<String> effectiveEvidence) {
     }
 
     public static ChangesDocument of(List<QuorumTable> tables) {
@@ -51,11 +59,14 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
 
     private static Row row(QuorumTable table, Reconfiguration change, boolean stalled) {
         String clusterId = table.cluster().clusterId();
+        Optional<TookEffect> effect = table.effectOf(change);
         return new Row(clusterId, Times.iso(change.timestamp()), change.offset(), change.epoch(), change.kind(), change.voterId(),
             change.directoryId().map(Object::toString), known(change.before()), known(change.after()), change.outcome(),
             change.source(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence(),
             Generations.number(table.cluster().analysis(), change.timestamp().orElse(-1)),
-            table.undoing(change).flatMap(event -> Times.iso(event.time())), stalled);
+            table.undoing(change).flatMap(event -> Times.iso(event.time())), stalled,
+            effect.flatMap(known -> Times.iso(known.from())), effect.flatMap(known -> Times.iso(known.until())),
+            effect.flatMap(TookEffect::by).map(commit -> commit.basis().name()), effect.map(EffectWords::evidence));
     }
 
     private static Optional<List<Integer>> known(List<Integer> ids) {
@@ -70,7 +81,8 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
                 .number(row.voterId()).text(row.directoryId()).text(row.votersBefore().map(QuorumDocument::joined))
                 .text(row.votersAfter().map(QuorumDocument::joined)).text(row.outcome().name()).text(row.source().name())
                 .text(row.evidence()).number(row.generation()).text(row.undoneAt())
-                .text(Boolean.toString(row.stalled())).end();
+                .text(Boolean.toString(row.stalled())).text(row.effectiveFrom()).text(row.effectiveUntil())
+                .text(row.effectiveBasis()).text(row.effectiveEvidence()).end();
         }
         return cells.toString();
     }

@@ -10,6 +10,8 @@ import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
@@ -21,7 +23,6 @@ import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.report.VoterChangesText;
-import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.ProofKind;
@@ -69,17 +70,20 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
             return formatted(table, row, table.formatted().get());
         }
         Optional<VoterAnswer> voters = facts.map(Facts::voters);
-        Optional<AnswerThen> then = voters.flatMap(answer -> at.thenOn(answer.branch()));
+        Optional<QuorumAnswer> then = voters.flatMap(answer -> at.thenOn(answer.branch()));
         Optional<Integer> level = facts.flatMap(Facts::level);
-        String note = at.standing(row) == row.standing() || then.isEmpty() ? QuorumWords.note(row)
-            : "at that time, the committed voters were " + QuorumWords.withConditions(then.get());
+        String note = then.filter(answer -> !answer.isProvenByRecords() && row.standing() == Standing.COMMITTED)
+            .map(answer -> "at that time, the committed voters were " + AnswerWords.withReason(answer))
+            .orElseGet(() -> QuorumWords.note(row));
         return new Row(table.cluster().clusterId(), Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(),
             voters.flatMap(VoterAnswer::ids), voters.flatMap(VoterAnswer::status),
             voters.map(answer -> answer.proofs(row.last().orElseThrow())).orElse(List.of()), level,
             facts.flatMap(Facts::required), facts.flatMap(Facts::clusterId), row.result(), name(level), facts.map(Facts::check),
             voters.map(answer -> answer.span().source()), row.brokenRules(), note, voters.map(VoterAnswer::reached),
             voters.stream().flatMap(answer -> answer.branch().holders().stream()).sorted().toList(),
-            then.flatMap(AnswerThen::appended).or(row::appended), voters.flatMap(VoterAnswer::actedOn), at.standing(row).word(),
+            then.filter(answer -> answer.committed().voters().isPresent()).flatMap(QuorumAnswer::change)
+                .map(QuorumAnswer.Change::to).or(row::appended),
+            voters.flatMap(VoterAnswer::actedOn), at.standing(row).word(),
             Generations.number(table.cluster().analysis(), row.from()));
     }
 

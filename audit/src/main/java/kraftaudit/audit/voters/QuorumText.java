@@ -11,15 +11,19 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Lookalikes;
 import kraftaudit.audit.Severity;
-import kraftaudit.audit.answers.BeyondCopies;
 import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.CommittedVoters;
-import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.Certainty;
+import kraftaudit.audit.moment.Committed;
+import kraftaudit.audit.moment.Proviso;
+import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.AskedFor;
+import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -33,11 +37,8 @@ import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.stalls.StallWords;
-import kraftaudit.audit.watermarks.AnswerThen;
-import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.Standing;
-import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
@@ -97,56 +98,52 @@ public final class QuorumText {
     private void answers(QuorumTable table) {
         CaptureHistory cluster = table.cluster().cluster();
         Split.sentences(table.cluster().analysis()).forEach(sentence -> page.line(Page.Mark.BAD, sentence, 0, 2, ""));
-        if (askedFor.outside().isPresent()) {
-            String side = askedFor.then().isEmpty() ? ""
-                : cluster.main().map(main -> ", " + QuorumWords.whose(cluster, main)).orElse("");
-            page.line(0, 2, "Committed voters at that time" + side + ": " + Standing.NOT_EXAMINED.word() + " ("
-                + askedFor.outside().get().why() + ")");
+        List<QuorumAnswer> answers = askedFor.answers(table.cluster());
+        if (at.isEmpty()) {
+            AnswersText.answer(page, CommittedVoters.ofPresent(table.cluster().analysis()));
         } else if (askedFor.then().isEmpty()) {
-            at.ifPresent(highWatermark -> answersAt(table, highWatermark));
+            answersAt(table, answers);
+        } else {
+            answers.forEach(answer -> answer(cluster, answer, answers, "at that time"));
         }
-        askedFor.then().stream().filter(answer -> cluster.branches().contains(answer.latest().branch()))
-            .forEach(answer -> answerThen(cluster, answer));
         if (askedFor.isBeyondRows()) {
             return;
         }
-        // Neither a set that was only written, nor the end of the copies, must be read as the last word.
-        boolean endsEarly = BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent();
-        if (at.isEmpty()) {
-            AnswersText.answer(page, CommittedVoters.ofPresent(table.cluster().analysis()));
-        } else if (table.committedAt(at.getAsLong()).isEmpty() || endsEarly) {
-            CommittedVoters latest = CommittedVoters.ofPresent(Generations.present(table.cluster().analysis()));
-            page.line(0, 2, "Latest committed voters: " + latest.answer() + " (" + latest.reason() + ")");
+        if (at.isPresent()) {
+            latest(table, answers);
         }
         page.line(0, 2, "Cluster id check" + (at.isEmpty() ? ": " : " of the whole log: ") + ClusterIdWords.summary(table));
     }
 
-    private void answerThen(CaptureHistory cluster, AnswerThen answer) {
-        String whose = askedFor.then().size() > 1 || !answer.latest().branch().isMain()
-            ? ", " + QuorumWords.whose(cluster, answer.latest().branch()) : "";
-        page.line(0, 2, "Committed voters at that time" + whose + ": " + QuorumWords.answer(answer));
-        page.line(0, 2, QuorumWords.bounds(answer));
-        answer.appended().ifPresent(ids -> page.line(0, 2, "Appended voters at that time" + whose + ": " + English.list(ids)
-            + " (a change was in progress)"));
+    private void answersAt(QuorumTable table, List<QuorumAnswer> answers) {
+        String when = "at high watermark " + Names.number(at.orElseThrow());
+        for (QuorumRow row : table.at(at.getAsLong())) {
+            Optional<QuorumAnswer> answer = row.facts()
+                .flatMap(facts -> answers.stream().filter(one -> one.isOn(facts.voters().branch())).findFirst());
+            if (answer.isPresent()) {
+                answer(table.cluster().cluster(), answer.get(), answers, when);
+            } else {
+                page.line(0, 2, "Committed voters " + when + ": "
+                    + asFormatted(table).orElse("unknown (no copy holds the records below it)"));
+            }
+        }
     }
 
-    private void appended(VoterAnswer answer, long highWatermark, String whose) {
-        answer.appended(highWatermark).ifPresent(ids -> page.line(0, 2, "Appended voters at high watermark "
-            + Names.number(highWatermark) + whose + ": " + English.list(ids) + " (a change was in progress)"));
+    private void answer(CaptureHistory cluster, QuorumAnswer answer, List<QuorumAnswer> all, String when) {
+        Branch branch = answer.branch().orElseThrow();
+        String whose = all.size() > 1 || !branch.isMain() ? ", " + QuorumWords.whose(cluster, branch) : "";
+        page.line(0, 2, "Committed voters " + when + whose + ": " + AnswerWords.withReason(answer));
+        Stream.of(AnswerWords.highWatermark(answer), AnswerWords.change(answer)).flatMap(Optional::stream)
+            .forEach(sentence -> page.line(0, 2, sentence));
     }
 
-    private void answersAt(QuorumTable table, long highWatermark) {
-        CaptureHistory cluster = table.cluster().cluster();
-        List<QuorumRow> rows = table.at(highWatermark);
-        String where = " at high watermark " + Names.number(highWatermark);
-        for (QuorumRow row : rows) {
-            Optional<VoterAnswer> answer = row.facts().map(QuorumRow.Facts::voters);
-            String whose = answer.filter(its -> rows.size() > 1 || !its.branch().isMain())
-                .map(its -> ", " + QuorumWords.whose(cluster, its.branch())).orElse("");
-            page.line(0, 2, "Committed voters" + where + whose + ": "
-                + answer.map(QuorumWords::answer).or(() -> asFormatted(table))
-                    .orElse("unknown (no copy holds the records below it)"));
-            answer.ifPresent(its -> appended(its, highWatermark, whose));
+    /** Neither a set that was only written, nor the end of the copies, must be read as the last word. */
+    private void latest(QuorumTable table, List<QuorumAnswer> answers) {
+        CommittedVoters latest = CommittedVoters.ofPresent(Generations.present(table.cluster().analysis()));
+        boolean isProven = answers.stream().limit(1).anyMatch(answer -> answer.certainty() == Certainty.PROVEN);
+        Committed present = QuorumAnswers.of(table.cluster()).present().committed();
+        if (!isProven || present.provisos().contains(Proviso.Plain.END_IS_MISSING)) {
+            page.line(0, 2, "Latest committed voters: " + latest.answer() + " (" + latest.reason() + ")");
         }
     }
 
@@ -177,7 +174,7 @@ public final class QuorumText {
         String whose = Split.all(cluster).stream().findFirst().map(split -> " That is the log of " + split.main().name() + ".")
             .orElse("");
         cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main) + whose));
-        if (askedFor.then().isEmpty()) {
+        if (at.isEmpty()) {
             // The first line has already named a stall that is ongoing.
             Stalls.of(cluster).stream().filter(stall -> !stall.isOngoing())
                 .forEach(stall -> page.line(0, 2, StallWords.sentences(stall)));
@@ -205,12 +202,10 @@ public final class QuorumText {
             page.line(0, 2, "These voters can no longer be lost, but no file shows that the high watermark reached "
                 + Names.number(asked) + ".");
         }
-        Stream<String> ofTime = askedFor.then().stream()
-            .flatMap(then -> then.assumptions().stream())
-            .map(one -> "the proof for that time assumes that " + ProofNames.of(one));
-        Stream.concat(ofTime, Watermarks.at(cluster, asked).stream().flatMap(one -> QuorumWords.assumes(one, asked).stream()))
-            .distinct()
-            .forEach(clause -> page.line(0, 2, English.sentences(List.of(clause)) + "."));
+        Stream<String> ofProof = Watermarks.at(cluster, asked).stream().flatMap(one -> QuorumWords.assumes(one, asked).stream())
+            .map(clause -> English.sentences(List.of(clause)) + ".");
+        Stream.concat(askedFor.then().stream().flatMap(then -> AnswerWords.assumptions(then).stream()), ofProof).distinct()
+            .forEach(sentence -> page.line(0, 2, sentence));
         boolean onYourWord = cluster.branches().stream().flatMap(branch -> branch.proofs().stream())
             .anyMatch(proof -> proof.kind() == ProofKind.OPERATOR);
         if (onYourWord) {

@@ -4,8 +4,10 @@ package kraftaudit.audit.watermarks;
 public enum Standing {
     COMMITTED("committed"),
     UNDECIDED("undecided"),
+    CHANGING("changing"),
     STALLED("stalled"),
     LOST("LOST"),
+    UNDONE("undone"),
     ABORTED("aborted"),
     SPLIT("SPLIT"),
     FAILS("FAILS"),

@@ -21,14 +21,23 @@ import kraftaudit.replay.traces.StaticList;
  * @param span      the voters and their source; it can cover more high watermarks than this answer does
  * @param below     the status of the record below the high watermark. LOST only from {@link Watermarks#evenIfLost}
  * @param exposed   whether a leader's high watermark is proven to have passed that record
- * @param disputed  whether another quorum committed other records below it
+ * @param rivalry   whether another log has committed other records below it
  * @param bootstrap whether it lies within the first batch of a new cluster, which writes the voters to the log
  * @param list      what shows the voters of a static quorum in this epoch; empty if they are unknown or dynamic
  * @param actedOn   the older voters that elected the leader, if it had missed those of its own log
  * @param stalled   whether the record of these voters has stalled, so that the high watermark cannot have got this far yet
  */
-public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean exposed, boolean disputed, boolean bootstrap,
+public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean exposed, Rivalry rivalry, boolean bootstrap,
     Optional<StaticList.Basis> list, Optional<List<Integer>> actedOn, boolean stalled) {
+    public boolean disputed() {
+        return rivalry != Rivalry.NONE;
+    }
+
+    /** The same answer, with an earlier span that has the same voters as their source. */
+    public VoterAnswer from(VoterSpan earlier) {
+        return new VoterAnswer(branch, earlier, below, exposed, rivalry, bootstrap, list, actedOn, stalled);
+    }
+
     /** Whether these static voters are only a later setting or the operator's statement. */
     public boolean assumed() {
         return restsOn(StaticList.Basis.LAST_START) || restsOn(StaticList.Basis.OPERATOR);
@@ -60,6 +69,14 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
             .min(Comparator.comparingInt(List::size)).orElse(List.of());
     }
 
+    /** The same for the records below a log end, which prove a high watermark. */
+    public List<Assumption> assumptionsUntil(long highWatermark, long logEnd) {
+        List<Proof> proofs = branch.proofs().stream().filter(proof -> proof.kind().exposed() && proof.shownAt() < logEnd
+            && proof.endOffset() >= span.from() && proof.endOffset() <= highWatermark).toList();
+        return proofs.stream().anyMatch(Proof::isFirm) ? List.of() : proofs.stream().limit(1)
+            .flatMap(proof -> proof.assumptions().stream()).filter(Assumption::canBreakUnseen).toList();
+    }
+
     /** A node acts only on committed records. It cannot have seen another leader's in place of one that cannot be lost. */
     private boolean isOpen(Assumption assumption, Proof proof) {
         boolean ofAnotherLog = assumption == Assumption.ONE_BROKER_EPOCH || assumption == Assumption.ONE_LEVEL_RECORD;
@@ -78,12 +95,14 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
 
     /** Whether the cluster can never have other committed voters at this high watermark. */
     public boolean isProven() {
-        return votersAreKnown() && below == Status.PROVEN && !disputed;
+        return votersAreKnown() && below == Status.PROVEN && !disputed();
     }
 
     public Standing standing() {
-        if (disputed) {
+        if (rivalry == Rivalry.SPLIT) {
             return Standing.SPLIT;
+        } else if (rivalry == Rivalry.EARLIER_LOG) {
+            return Standing.UNDONE;
         } else if (below == Status.LOST || span.status().equals(Optional.of(Status.LOST))) {
             return Standing.LOST;
         } else if (stalled) {
@@ -95,7 +114,7 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
         } else if (assumed()) {
             return restsOn(StaticList.Basis.OPERATOR) ? Standing.AS_STATED : Standing.BY_THE_SETTINGS;
         }
-        return isProven() ? Standing.COMMITTED : Standing.UNDECIDED;
+        return votersAreKnown() && below == Status.PROVEN ? Standing.COMMITTED : Standing.UNDECIDED;
     }
 
     /** Whether these are static voters, and their election or their leader shows them. */

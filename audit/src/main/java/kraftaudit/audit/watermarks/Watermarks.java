@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
@@ -27,7 +27,6 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.Proof;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
@@ -37,8 +36,6 @@ import kraftaudit.replay.traces.StaticList;
 
 /** The {@link VoterAnswer} for every high watermark of one branch. */
 public final class Watermarks {
-    private static final Set<ProofKind> BY_RECORDS = Set.of(ProofKind.EPOCH_DATA, ProofKind.LATER_CHANGE, ProofKind.BROKER_EVENT);
-
     private final CaptureHistory cluster;
     private final Branch branch;
     private final NavigableMap<Long, VoterSpan> spans = new TreeMap<>();
@@ -48,11 +45,18 @@ public final class Watermarks {
     private final Map<Integer, StaticList> staticLists;
     /** The first offset at which another quorum committed other records. */
     private final long disputedFrom;
+    private final Rivalry rivalry;
     /** The offset of the voters record in the first batch of the log; -1 if there is none. */
     private final long firstVoters;
     private final List<Stall> stalls;
 
+    /** Without the lineage, any two logs that contradict each other count as a split. */
     public Watermarks(CaptureHistory cluster, Branch branch) {
+        this(cluster, branch, Rivalry.SPLIT);
+    }
+
+    private Watermarks(CaptureHistory cluster, Branch branch, Rivalry rivalry) {
+        this.rivalry = rivalry;
         this.cluster = cluster;
         this.branch = branch;
         cluster.spansOf(branch).stream().filter(span -> span.from() <= span.to()).forEach(span -> spans.put(span.from(), span));
@@ -60,29 +64,31 @@ public final class Watermarks {
             .forEach(election -> minorityLeaders.put(election.at().epoch(), election));
         boolean wasStatic = spans.values().stream().anyMatch(span -> span.source() == VoterSource.STATIC);
         staticLists = wasStatic ? cluster.staticLists(branch) : Map.of();
-        disputedFrom = !cluster.conflict() ? Long.MAX_VALUE
-            : cluster.branches().stream().flatMapToLong(other -> other.forkOffset().stream()).min().orElse(Long.MAX_VALUE);
+        disputedFrom = cluster.conflict() ? firstFork(cluster) : Long.MAX_VALUE;
         firstVoters = branch.state().events().only(Event.Voters.class).map(Event::at).findFirst()
             .filter(at -> at.baseOffset() == 0).map(RecordAt::offset).orElse(-1L);
         stalls = branch.isMain() ? Stalls.of(cluster) : List.of();
     }
 
+    /** With what the lineage knows about two logs that contradict each other. It is worked out once for each branch. */
+    public static Watermarks of(Analysis analysis, Branch branch) {
+        record ByBranch(Map<Branch, Watermarks> all) {
+        }
+        CaptureHistory cluster = analysis.cluster();
+        boolean isSuccession = cluster.conflict() && analysis.lineage().behindConflict(cluster).isPresent();
+        Rivalry successor = branch.isMain() ? Rivalry.LATER_LOG : Rivalry.EARLIER_LOG;
+        return analysis.derived(ByBranch.class, whole -> new ByBranch(new ConcurrentHashMap<>())).all()
+            .computeIfAbsent(branch, first -> new Watermarks(cluster, branch, isSuccession ? successor : Rivalry.SPLIT));
+    }
+
+    /** The lowest offset at which two branches differ. */
+    public static long firstFork(CaptureHistory cluster) {
+        return cluster.branches().stream().flatMapToLong(other -> other.forkOffset().stream()).min().orElse(Long.MAX_VALUE);
+    }
+
     /** The answers of all branches that reach a high watermark with records of their own, the main branch first. */
     public static List<VoterAnswer> at(CaptureHistory cluster, long highWatermark) {
         return cluster.branches().stream().flatMap(branch -> new Watermarks(cluster, branch).at(highWatermark).stream()).toList();
-    }
-
-    /** The same for a time. Each side of a split has its own end then, and a branch that does not cover it has no answer. */
-    public static List<AnswerThen> atTime(CaptureHistory cluster, long time) throws IOException {
-        List<AnswerThen> answers = new ArrayList<>();
-        for (Branch branch : cluster.branches()) {
-            Watermarks watermarks = new Watermarks(cluster, branch);
-            if (watermarks.outside(time).isEmpty()) {
-                long end = watermarks.endAt(time);
-                watermarks.between(watermarks.reachedBy(end, time), end, watermarks.pending(end, time)).ifPresent(answers::add);
-            }
-        }
-        return answers;
     }
 
     /** Empty if the branch has the records of a time, in milliseconds since 1970. */
@@ -108,18 +114,13 @@ public final class Watermarks {
             && tail.held().epochAt(end).equals(epoch) && !branch.held().epochAt(end).equals(epoch)).findFirst();
     }
 
-    /** Other voters that the leader appended before the high watermark moved on, even if this branch lacks their record. */
-    public Optional<List<Integer>> inProgress(long highWatermark) {
-        Optional<VoterAnswer> answer = at(highWatermark);
-        return answer.flatMap(committed -> committed.appended(highWatermark)).or(() -> tail(highWatermark)
-            .flatMap(tail -> tail.state().voters().at(tail.held().endBelow(highWatermark) - 1).value())
-            .map(set -> List.copyOf(set.ids())).filter(ids -> !answer.flatMap(VoterAnswer::ids).orElse(ids).equals(ids)));
-    }
-
-    private Optional<VoterAnswer> pending(long end, long time) throws IOException {
-        Optional<Watermarks> tail = tail(end).map(other -> new Watermarks(cluster, other));
-        return tail.isEmpty() ? Optional.empty() : tail.get().evenIfLost(tail.get().endAt(time))
-            .filter(answer -> !answer.ids().equals(at(end).flatMap(VoterAnswer::ids)));
+    /** What the leader had certainly written before the high watermark moved on, even if this branch lacks those records. */
+    public Optional<VoterAnswer> appendedAt(long highWatermark) {
+        Optional<Branch> tail = tail(highWatermark);
+        if (tail.isPresent()) {
+            return new Watermarks(cluster, tail.get()).evenIfLost(tail.get().held().endBelow(highWatermark));
+        }
+        return at(highWatermark).flatMap(committed -> evenIfLost(committed.lastAppended(highWatermark) + 1));
     }
 
     /** Empty beyond the end of the branch, up to its fork, and above a lost record, where there never was a high watermark. */
@@ -131,7 +132,7 @@ public final class Watermarks {
     public Optional<VoterAnswer> evenIfLost(long highWatermark) {
         return spanAt(highWatermark)
             .map(span -> new VoterAnswer(branch, span, below(highWatermark), isExposed(highWatermark),
-                highWatermark > disputedFrom, highWatermark <= firstVoters, basis(span, highWatermark),
+                highWatermark > disputedFrom ? rivalry : Rivalry.NONE, highWatermark <= firstVoters, basis(span, highWatermark),
                 actedOn(span, highWatermark), stallAt(highWatermark).filter(Stall::isOngoing).isPresent()));
     }
 
@@ -158,28 +159,8 @@ public final class Watermarks {
         return searched.get(time);
     }
 
-    /** The high watermark that the records until a time prove. Later records, and files such as checkpoints, do not say when. */
-    private long reachedBy(long end, long time) {
-        Stream<Proof> own = branch.proofs().stream().filter(proof -> proof.shownAt() < end);
-        Stream<Proof> ofTail = tail(end).stream().flatMap(tail -> tail.proofs().stream()).filter(Proof::isFirm);
-        return Stream.concat(own, ofTail)
-            .filter(proof -> BY_RECORDS.contains(proof.kind()) && proof.timestamp() >= 0 && proof.timestamp() <= time)
-            .mapToLong(Proof::endOffset).filter(reached -> reached <= end).max().orElse(0);
-    }
-
-    /** The answer while the high watermark was at least {@code reached}, and the log ended at {@code end}. */
-    public Optional<AnswerThen> between(long reached, long end, Optional<VoterAnswer> pending) {
-        // Whatever was committed by then comes before a committed record that was written later.
-        boolean onTrack = branch.isProven(end);
-        Optional<VoterAnswer> earliest = reached > 0 ? atOrOnMain(reached) : Optional.empty();
-        Optional<Stall> stall = stallAt(end).filter(stalled -> stalled.highWatermark() >= reached);
-        Optional<VoterAnswer> appended = stall.isPresent() ? at(end) : pending;
-        return at(stall.map(Stall::highWatermark).orElse(end))
-            .map(latest -> new AnswerThen(reached, end, earliest, latest, onTrack, appended, stall));
-    }
-
     /** The change that was stalled while the log had this end. */
-    private Optional<Stall> stallAt(long logEnd) {
+    public Optional<Stall> stallAt(long logEnd) {
         return stalls.stream().filter(stall -> stall.covers(logEnd)).findFirst();
     }
 

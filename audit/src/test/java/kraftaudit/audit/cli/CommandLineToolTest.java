@@ -306,7 +306,7 @@ class CommandLineToolTest {
     @Test
     void whatTheOperatorAddsIsUsed() {
         String dynamic = Samples.folder("static-to-dynamic").toString();
-        assertTrue(run("voters", "--at", "40", dynamic).out().contains("at high watermark 40: 1, 2, 3 (undecided)"));
+        assertTrue(run("voters", "--at", "40", dynamic).out().contains("not prove that the high watermark reached 40"));
         assertTrue(run("voters", "--high-watermark", "35@1", dynamic).out().contains("The proofs rely on the value"));
         Ran told = run("voters", "--details", "--at", "40", "--high-watermark", "35@1", dynamic);
         assertTrue(told.out().contains("OPERATOR") && told.out().contains("supplied by the person who ran the audit"),

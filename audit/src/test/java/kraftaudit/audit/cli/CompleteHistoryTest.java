@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.files.TemporaryFolder;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Checkpoints;
@@ -161,8 +162,8 @@ class CompleteHistoryTest {
     }
 
     @Test
-    void describeMarksVotersThatWereNotProvenAtThatTime() {
-        CausesTest.assertHas(Ran.run("describe", "--at", "09:44:24", "../samples/voter-changes.tar.xz").flat(),
-            "(not proven for that time) CurrentObservers");
+    void describeMarksVotersThatWereChangingAtThatTime() {
+        CausesTest.assertHas(Ran.run("describe", "--at", "2026-12-30T09:44:23.930Z", "../samples/voter-changes.tar.xz").flat(),
+            "(changing from 1, 2, 3 to 1, 2, 3, 4) CurrentObservers");
     }
 }

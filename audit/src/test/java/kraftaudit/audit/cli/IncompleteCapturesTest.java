@@ -162,7 +162,7 @@ class IncompleteCapturesTest {
         String described = flat("describe", folder);
         assertTrue(described.contains("LeaderEpoch: 2000000000") && described.contains("HighWatermark: unknown")
             && described.contains("CommittedVoters: unknown"), described);
-        assertTrue(described.contains("they were 1, 2, 3 (proven)"), described);
+        assertTrue(described.contains("last known: 1, 2, 3 (proven"), described);
     }
 
     @Test

@@ -4,21 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.answers.CommittedSpan;
-import kraftaudit.audit.watermarks.AnswerThen;
-import kraftaudit.audit.watermarks.Standing;
+import kraftaudit.audit.answers.QuorumAt;
 import kraftaudit.audit.watermarks.Stalls;
-import kraftaudit.audit.watermarks.Watermarks;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVRecord;
@@ -89,11 +86,12 @@ class StalledChangeTest {
         assertTrue(polls.size() > 10, polls.size() + " polls");
         try (KraftAudit audit = KraftAudit.read(CAPTURES.resolve("afterwards"))) {
             for (String[] poll : polls) {
-                AnswerThen then = at(audit.clusters().get(0), poll[1]);
-                assertEquals(Optional.of(OLD_VOTERS), then.latest().ids(), poll[1]);
-                assertEquals(Optional.of(List.of(1, 2)), then.appended(), poll[1]);
-                assertEquals(Standing.COMMITTED, then.standing(), poll[1]);
-                assertEquals(Long.parseLong(poll[4]), then.highWatermark(), poll[1]);
+                QuorumAt then = audit.quorumAt(audit.clusters().get(0), Instant.parse(poll[1])).get(0);
+                assertEquals(Optional.of(OLD_VOTERS), then.committedIds(), poll[1]);
+                assertEquals(Optional.of(List.of(1, 2)), then.currentIds(), poll[1]);
+                assertEquals(List.of("PROVEN", "STALLED", "TEXT_LOGS"),
+                    List.of(then.certainty(), then.change().orElseThrow(), then.timeBasis().orElseThrow()), poll[1]);
+                assertEquals(OptionalLong.of(Long.parseLong(poll[4])), then.highWatermarkAtMost(), poll[1]);
             }
         }
     }
@@ -109,12 +107,14 @@ class StalledChangeTest {
 
     /** The metadata log alone does not show when controller 1 got the record. */
     @Test
-    void withoutTextLogsTheTimeIsUndecided() throws Exception {
+    void withoutTextLogsBothSetsAreCandidates() throws Exception {
         for (String node : List.of("node1", "node2", "node3")) {
             Samples.copy(CAPTURES.resolve("afterwards").resolve(node).resolve("data"), folder.resolve(node));
         }
         try (KraftAudit audit = KraftAudit.read(folder)) {
-            assertEquals(Standing.UNDECIDED, at(audit.clusters().get(0), "2027-01-02T21:16:00Z").standing());
+            QuorumAt then = audit.quorumAt(audit.clusters().get(0), Instant.parse("2027-01-02T21:16:00Z")).get(0);
+            assertEquals(List.of(OLD_VOTERS, List.of(1, 2)), then.candidates());
+            assertEquals("CHANGING", then.certainty());
         }
     }
 
@@ -126,10 +126,6 @@ class StalledChangeTest {
             String text = run(capture, command, option).flat();
             assertTrue(text.contains(cause), text);
         }
-    }
-
-    private static AnswerThen at(CaptureHistory cluster, String time) throws IOException {
-        return Watermarks.atTime(cluster, Instant.parse(time).toEpochMilli()).get(0);
     }
 
     private static Ran run(String capture, String... arguments) {

@@ -165,7 +165,7 @@ class VoterChangesTest {
     @Test
     void theTableSkipsNoHighWatermarkBeforeAnUndecidedChange() throws Exception {
         String text = Ran.run("voters", unpacked("queued-change-real").resolve("input/node1").toString()).flat();
-        assertTrue(text.matches(".* 39 1, 2, 3 .* 40 to 47 1, 2, 3 no change undecided \\S+ 48 to 50 .*"), text);
+        assertTrue(text.matches(".* 39 1, 2, 3 .* 40 to 47 1, 2, 3 no change same voters, if reached \\S+ 48 to 50 .*"), text);
     }
 
     /** Controller 1 was removed at offset 152, and then came back with a new disk. Controller 4 observed all the time. */
@@ -211,7 +211,7 @@ class VoterChangesTest {
     void aChangeInProgressShowsAtItsTime() throws Exception {
         String at = "--at=20:07:00";
         String sample = Samples.folder("lost-voter-change").toString();
-        assertTrue(Ran.run("voters", at, sample).flat().contains("1, 2, 3, 4 (a change was in progress)"));
+        assertTrue(Ran.run("voters", at, sample).flat().contains("A change to 1, 2, 3, 4 was in progress, and was lost later."));
         assertEquals(List.of("1;2;3 1;2;3;4 committed"),
             cells(Ran.run("voters", at, "--table", "--format=csv", sample), "committed_voters", "appended_voters", "outcome"));
         assertTrue(cells(Ran.run("voters", at, "--format=csv", sample), "voter_id", "outcome").contains("4 LOST"));
@@ -297,7 +297,8 @@ class VoterChangesTest {
         String node = unpacked("two-lost-changes").resolve("node4").toString();
         assertTrue(Ran.run("voters", node).flat().contains("Without the server.log of controllers 1, 2 and 3"));
         String withoutLeader = Ran.run("describe", node, "--at", "12:57:30").flat();
-        assertTrue(withoutLeader.startsWith("At that time, the last known committed voters were 1, 2, 3 ("), withoutLeader);
+        assertTrue(withoutLeader.startsWith("At that time, the last known committed voters were changing from 1, 2 to 1, 2, 3 ("),
+            withoutLeader);
         Ran.run("audit", node, "--since", "12:57:50", "--until", "12:58:10", "--output", folder.resolve("case").toString());
         assertTrue(Files.readString(folder.resolve("case/voter-changes.csv")).contains("\"1;2;3;4\",LOST"));
     }

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
@@ -17,13 +16,9 @@ import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.answers.Readiness;
-import kraftaudit.audit.quorum.QuorumWords;
-import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.traces.StaticList;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Checkpoints;
@@ -64,7 +59,8 @@ class WatermarkCasesTest {
     @Test
     void theVotersOfASplitQuorumAreThoseFromBeforeTheSplit() {
         String text = Ran.run("audit", Samples.folder("split-quorum").toString()).flat();
-        assertTrue(text.contains("1, 2, 3, 4, 5 (proven, last set at 2026-12-17 07:48:14Z, before the split)"), text);
+        assertTrue(text.contains("1, 2, 3, 4, 5 (in one of two logs, last set at 2026-12-17 07:48:14Z; set before the split)"),
+            text);
     }
 
     private Path stalledRemoval(String capture) throws Exception {
@@ -92,7 +88,7 @@ class WatermarkCasesTest {
         assertTrue(answer.get("exposedEnd").asLong() <= live && live <= answer.get("highWatermark").asLong(), answer::toString);
         assertFalse(answer.get("exposed").asBoolean());
         for (String command : List.of("voters", "describe")) {
-            assertEquals(open, Ran.run(command, "--at", time, later).out().contains("1, 3 (undecided)"), command);
+            assertEquals(open, Ran.run(command, "--at", time, later).flat().contains("changing from 1, 2, 3 to 1, 3"), command);
         }
         assertEquals(open, Ran.run("voters", "--format=csv", "--at", time, later).err().contains("1, 2, 3"));
     }
@@ -144,17 +140,6 @@ class WatermarkCasesTest {
                 .mapToLong(row -> Long.parseLong(row.get("high_watermark_to"))).max().orElseThrow(), table);
         }
         assertEquals(List.of(), cells(folder, 101, "reached"));
-    }
-
-    @Test
-    void assumedVotersKeepTheirCaveatBeyondTheProof() throws Exception {
-        try (KraftAudit audit = KraftAudit.read(Samples.folder("static-resized"))) {
-            VoterAnswer known = Watermarks.at(audit.clusters().get(0), 40).get(0);
-            for (Status below : List.of(Status.PROVEN, Status.UNPROVEN)) {
-                assertTrue(QuorumWords.answer(new VoterAnswer(known.branch(), known.span(), below, false, false, false,
-                    Optional.of(StaticList.Basis.LAST_START), Optional.empty(), false)).contains("by the settings"));
-            }
-        }
     }
 
     @ParameterizedTest

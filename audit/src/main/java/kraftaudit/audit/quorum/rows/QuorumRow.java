@@ -104,7 +104,7 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
     public Standing standing() {
         Standing ofVoters = facts.map(known -> known.voters().standing()).orElse(Standing.NOT_EXAMINED);
         boolean broken = !brokenRules(Family.E).isEmpty() || !brokenRules(Family.V).isEmpty();
-        return broken && ofVoters != Standing.SPLIT ? Standing.FAILS : ofVoters;
+        return broken && facts.filter(known -> known.voters().disputed()).isEmpty() ? Standing.FAILS : ofVoters;
     }
 
     /** The result of the cluster id check alone. */

@@ -62,7 +62,7 @@ public final class QuorumRows {
     /** The rows without their times, which only the files have. Lost records at the end of the branch have no row. */
     public List<QuorumRow> undated() {
         List<QuorumRow> rows = new ArrayList<>();
-        Watermarks watermarks = new Watermarks(cluster, branch);
+        Watermarks watermarks = Watermarks.of(report.analysis(), branch);
         NavigableSet<Long> borders = borders();
         borders.addAll(watermarks.borders());
         borders.removeIf(first -> watermarks.evenIfLost(first).isEmpty());

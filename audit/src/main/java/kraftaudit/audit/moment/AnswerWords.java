@@ -1,0 +1,157 @@
+package kraftaudit.audit.moment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import kraftaudit.audit.English;
+import kraftaudit.audit.moment.QuorumAnswer.Asked;
+import kraftaudit.audit.moment.QuorumAnswer.Change;
+import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.watermarks.ProofNames;
+import kraftaudit.audit.watermarks.Standing;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.words.Names;
+
+/** Turns a {@link QuorumAnswer} into words. Every view takes them from here. */
+public final class AnswerWords {
+    private static final String IN_ONE_LOG = "in one of two logs";
+
+    private AnswerWords() {
+    }
+
+    /** Such as {@code 1, 2, 4 (committed; the text logs show the time)}. */
+    public static String withReason(QuorumAnswer answer) {
+        return voters(answer) + " (" + reason(answer) + ")";
+    }
+
+    /** The committed voters, or the candidates for them. */
+    public static String voters(QuorumAnswer answer) {
+        List<String> sets = answer.committed().candidates().stream()
+            .map(ids -> ids.isEmpty() ? "unknown voters" : English.list(ids)).toList();
+        if (sets.isEmpty()) {
+            return answer.certainty() == Certainty.NOT_EXAMINED ? Standing.NOT_EXAMINED.word() : "unknown";
+        } else if (sets.size() == 1) {
+            return sets.get(0);
+        }
+        return answer.certainty() == Certainty.UNDECIDED ? "either " + String.join(" or ", sets)
+            : "changing from " + String.join(" to ", sets);
+    }
+
+    /** How certain the voters are, and what else a reader has to know about them. */
+    public static String reason(QuorumAnswer answer) {
+        return reason(answer, certainty(answer));
+    }
+
+    /** The same for the present, with the offset or the file that names the voters. */
+    public static String reasonInDetail(QuorumAnswer present) {
+        return reason(present, present.committed().source().map(source -> SourceWords.inDetail(present, source)).orElse(""));
+    }
+
+    private static String reason(QuorumAnswer answer, String certainty) {
+        boolean isOfBothLogs = answer.committed().proviso(Proviso.EitherLog.class).isPresent();
+        List<String> clauses = new ArrayList<>(List.of(isOfBothLogs ? "" : certainty));
+        if (answer.asked() == Asked.PRESENT && answer.committed().source().isPresent() && !isOfBothLogs) {
+            answer.change().map(AnswerWords::outcome).ifPresent(clauses::add);
+        }
+        answer.committed().provisos().forEach(proviso -> clauses.add(ProvisoWords.clause(proviso, answer.committed())));
+        return clauses.stream().filter(clause -> !clause.isEmpty()).collect(Collectors.joining("; "));
+    }
+
+    private static String certainty(QuorumAnswer answer) {
+        if (answer.committed().candidates().size() > 1 && answer.certainty() != Certainty.UNDECIDED) {
+            return "the change took effect at about that time";
+        }
+        return switch (answer.certainty()) {
+            case PROVEN, SPLIT, CHANGING -> proven(answer);
+            case UNDECIDED -> undecided(answer.committed());
+            case STALLED -> Standing.STALLED.word();
+            case AS_FORMATTED -> Standing.AS_FORMATTED.word();
+            case BY_THE_SETTINGS -> Standing.BY_THE_SETTINGS.word();
+            case AS_STATED -> Standing.AS_STATED.word();
+            case UNKNOWN, NOT_EXAMINED -> "";
+        };
+    }
+
+    /** If it is open which log is in use, a proviso says so. */
+    private static String undecided(Committed committed) {
+        boolean isLogged = committed.timeBasis().equals(Optional.of(TimeBasis.TEXT_LOGS));
+        String word = Standing.UNDECIDED.word() + (isLogged ? ": only the text logs show the commit" : "");
+        return committed.source().isPresent() ? word : "";
+    }
+
+    /** A time is only called proven if a record proves it. */
+    private static String proven(QuorumAnswer answer) {
+        VoterAnswer source = answer.committed().source().orElseThrow();
+        if (answer.certainty() == Certainty.SPLIT) {
+            String origin = answer.asked() == Asked.PRESENT ? SourceWords.briefly(source) : "";
+            return origin.isEmpty() ? IN_ONE_LOG : IN_ONE_LOG + ", " + origin;
+        } else if (answer.asked() == Asked.HIGH_WATERMARK) {
+            return "proven";
+        } else if (answer.asked() == Asked.PRESENT) {
+            boolean isFromLogStart = answer.committed().proviso(Proviso.Since.class).isEmpty() && SourceWords.isUnchanged(source);
+            String origin = isFromLogStart ? SourceWords.UNCHANGED : SourceWords.briefly(source);
+            return origin.isEmpty() ? "proven" : "proven, " + origin;
+        }
+        return answer.committed().timeBasis().map(basis -> switch (basis) {
+            case LATER_RECORD -> "proven by the records until then";
+            case TEXT_LOGS -> "committed; the text logs show the time";
+            case FETCH_TIMEOUT -> "committed; the time is likely, by the leader's fetch timeout";
+        }).orElse("committed; no copied record changes them before that time");
+    }
+
+    private static String outcome(Change change) {
+        if (change.stall().isPresent()) {
+            return StallWords.clause(change.stall().get()) + ": " + StallWords.outlook(change.stall().get());
+        }
+        return "a change to " + English.list(change.to()) + (change.state() == Change.State.LOST ? " was lost" : " is undecided");
+    }
+
+    /** Sentences about the change that was in progress; empty if there was none, or if the voters already say so. */
+    public static Optional<String> change(QuorumAnswer answer) {
+        return answer.stall().map(StallWords::sentences).or(() -> changeBriefly(answer));
+    }
+
+    /** The same in one short sentence. */
+    public static Optional<String> changeBriefly(QuorumAnswer answer) {
+        return answer.change().filter(change -> answer.committed().candidates().size() < 2)
+            .map(change -> "A change to " + English.list(change.to()) + switch (change.state()) {
+                case STALLED -> " had stalled.";
+                case TAKING_EFFECT, COMMITTED_LATER -> " was in progress, and was committed later.";
+                case UNDECIDED -> " was in progress; its outcome is undecided.";
+                case LOST -> " was in progress, and was lost later.";
+            });
+    }
+
+    /** Such as {@code between 43 and 50}. */
+    public static String range(HighWatermark range) {
+        String most = Names.number(range.atMost());
+        if (range.atLeast() == range.atMost()) {
+            return most;
+        }
+        return range.atLeast() == 0 ? "at most " + most : "between " + Names.number(range.atLeast()) + " and " + most;
+    }
+
+    /** A sentence on the high watermark of a time, or on one that was asked for and is not proven to have been reached. */
+    public static Optional<String> highWatermark(QuorumAnswer answer) {
+        HighWatermark range = answer.highWatermark();
+        if (answer.asked() == Asked.TIME && answer.outside().isEmpty()) {
+            return Optional.of("At that time the high watermark was " + range(range) + ".");
+        } else if (answer.asked() == Asked.HIGH_WATERMARK && range.proven() < range.atMost()) {
+            return Optional.of("The files do not prove that the high watermark reached " + Names.number(range.atMost()) + ".");
+        }
+        return Optional.empty();
+    }
+
+    /** What Kafka can have broken without a trace, if only such a proof shows that the voters were committed by then. */
+    public static List<String> assumptions(QuorumAnswer answer) {
+        if (!answer.committed().timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD))) {
+            return List.of();
+        }
+        HighWatermark range = answer.highWatermark();
+        return answer.committed().source().orElseThrow().assumptionsUntil(range.proven(), range.logEnd()).stream()
+            .map(one -> "The proof for that time assumes that " + ProofNames.of(one) + ".").toList();
+    }
+}

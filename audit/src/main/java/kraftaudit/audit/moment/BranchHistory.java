@@ -1,0 +1,170 @@
+package kraftaudit.audit.moment;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.moment.QuorumAnswer.Asked;
+import kraftaudit.audit.moment.QuorumAnswer.Change;
+import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
+import kraftaudit.audit.moment.QuorumAnswer.Leadership;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRows;
+import kraftaudit.audit.watermarks.Elected;
+import kraftaudit.audit.watermarks.Leaders;
+import kraftaudit.audit.watermarks.Rivalry;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.traces.StaticList;
+
+/** The answer for each high watermark of one branch. The answers for a time and for the present are made of these. */
+final class BranchHistory {
+    private final ClusterReport report;
+    private final Branch branch;
+    private final Watermarks watermarks;
+    private final List<DiscardedChange> lost;
+    private final Map<Integer, Elected> leaders;
+    private List<QuorumRow> rows;
+
+    BranchHistory(ClusterReport report, Branch branch, List<DiscardedChange> lost) {
+        this.report = report;
+        this.branch = branch;
+        this.lost = List.copyOf(lost);
+        watermarks = Watermarks.of(report.analysis(), branch);
+        leaders = Leaders.all(report.analysis(), branch);
+    }
+
+    Optional<QuorumAnswer> at(long highWatermark) {
+        return watermarks.at(highWatermark).map(voters -> {
+            boolean isReached = voters.reached() == Status.PROVEN;
+            long proven = isReached ? highWatermark : Math.min(highWatermark, branch.exposedEnd());
+            Optional<Change> change = changeAt(highWatermark, voters);
+            return new QuorumAnswer(Asked.HIGH_WATERMARK, Optional.of(branch), committed(voters), change,
+                change.map(Change::to).or(voters::ids), leaderOf(branch.held().epochAt(highWatermark - 1)),
+                new HighWatermark(proven, highWatermark, highWatermark, highWatermark), clusterIdCheck(highWatermark));
+        });
+    }
+
+    /** The change that a leader had written when this was its high watermark. */
+    private Optional<Change> changeAt(long highWatermark, VoterAnswer voters) {
+        Optional<Stall> stall = watermarks.stallAt(highWatermark + 1)
+            .filter(stalled -> stalled.isOngoing() || stalled.highWatermark() == highWatermark);
+        if (stall.isPresent()) {
+            return stall.map(Change::of);
+        }
+        return watermarks.appendedAt(highWatermark).flatMap(written -> pending(written, voters));
+    }
+
+    /** The change that leads to some written voters, unless it keeps the same nodes. */
+    Optional<Change> pending(VoterAnswer written, VoterAnswer committed) {
+        Status outcome = isLost(written.span()) ? Status.LOST : written.span().status().orElse(written.below());
+        return written.ids().filter(ids -> !committed.ids().orElse(ids).equals(ids)).map(ids -> Change.pending(outcome, ids));
+    }
+
+    private boolean isLost(VoterSpan span) {
+        return span.record().filter(record -> lost.stream().anyMatch(change -> change.offset() == record.offset()
+            && change.epoch().equals(OptionalInt.of(record.epoch())))).isPresent();
+    }
+
+    /** The committed voters, if the high watermark was one of those that have this answer. */
+    Committed committed(VoterAnswer voters) {
+        if (voters.ids().isEmpty()) {
+            return new Committed(Certainty.UNKNOWN, List.of(), Optional.of(voters), Optional.empty(),
+                List.of(new Proviso.NotNamed(voters.span())));
+        }
+        List<Proviso> provisos = new ArrayList<>();
+        aboutOtherLog(voters).ifPresent(provisos::add);
+        voters.actedOn().map(Proviso.LeaderActedOn::new).ifPresent(provisos::add);
+        return new Committed(certainty(voters), List.of(voters.ids().get()), Optional.of(voters), Optional.empty(), provisos);
+    }
+
+    /** Voters stay proven until a record names other nodes, even if the high watermark is not proven that far. */
+    private Certainty certainty(VoterAnswer voters) {
+        if (voters.rivalry() == Rivalry.SPLIT) {
+            return Certainty.SPLIT;
+        } else if (voters.bootstrap() || voters.span().isAsFormatted()) {
+            return Certainty.AS_FORMATTED;
+        } else if (voters.assumed()) {
+            return voters.restsOn(StaticList.Basis.OPERATOR) ? Certainty.AS_STATED : Certainty.BY_THE_SETTINGS;
+        } else if (withSameNodes(voters).stream().anyMatch(this::isProven)) {
+            return Certainty.PROVEN;
+        }
+        return voters.stalled() ? Certainty.STALLED : Certainty.UNDECIDED;
+    }
+
+    private boolean isProven(VoterSpan span) {
+        return onBranchOrMain(Math.max(1, span.from())).filter(first -> first.votersAreKnown() && !first.assumed()
+            && first.below() == Status.PROVEN).isPresent();
+    }
+
+    /** The span of an answer and those before it that have the same nodes, the oldest first. */
+    List<VoterSpan> withSameNodes(VoterAnswer voters) {
+        Deque<VoterSpan> spans = new ArrayDeque<>();
+        Optional<VoterAnswer> earlier = Optional.of(voters);
+        while (earlier.isPresent() && earlier.get().ids().equals(voters.ids())) {
+            spans.addFirst(earlier.get().span());
+            earlier = onBranchOrMain(earlier.get().span().from() - 1);
+        }
+        return List.copyOf(spans);
+    }
+
+    /** Up to its fork, a branch has the answers of the main one. */
+    Optional<VoterAnswer> onBranchOrMain(long highWatermark) {
+        boolean isShared = highWatermark <= branch.forkOffset().orElse(-1);
+        return (isShared ? Watermarks.of(analysis(), report.cluster().main().orElseThrow()) : watermarks)
+            .evenIfLost(highWatermark);
+    }
+
+    private Optional<Proviso> aboutOtherLog(VoterAnswer voters) {
+        if (voters.rivalry() == Rivalry.NONE) {
+            return Optional.empty();
+        } else if (voters.rivalry() == Rivalry.SPLIT) {
+            long fork = Watermarks.firstFork(report.cluster());
+            boolean isOlder = voters.span().record().filter(record -> record.offset() < fork).isPresent();
+            return Optional.of(isOlder ? Proviso.Plain.BEFORE_SPLIT : Proviso.Plain.ON_ONE_SIDE_OF_SPLIT);
+        }
+        Break event = analysis().lineage().behindConflict(report.cluster()).orElseThrow();
+        return Optional.of(voters.rivalry() == Rivalry.LATER_LOG ? new Proviso.Since(event) : new Proviso.Until(event));
+    }
+
+    Optional<Leadership> leaderOf(OptionalInt epoch) {
+        return epoch.stream().mapToObj(known -> new Leadership(known,
+            Stream.ofNullable(leaders.get(known)).mapToInt(Elected::id).findFirst())).findFirst();
+    }
+
+    synchronized ClusterIdCheck.Result clusterIdCheck(long highWatermark) {
+        if (rows == null) {
+            rows = new QuorumRows(report, branch).undated();
+        }
+        return rows.stream().filter(row -> row.holds(highWatermark)).findFirst().map(QuorumRow::clusterIdResult)
+            .orElse(ClusterIdCheck.Result.UNDECIDED);
+    }
+
+    Analysis analysis() {
+        return report.analysis();
+    }
+
+    Branch branch() {
+        return branch;
+    }
+
+    Watermarks watermarks() {
+        return watermarks;
+    }
+
+    List<DiscardedChange> lost() {
+        return lost;
+    }
+}

@@ -1,0 +1,44 @@
+package kraftaudit.audit.moment;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.watermarks.VoterAnswer;
+
+/**
+ * The committed voters of a moment.
+ *
+ * @param candidates each set of node ids that they can have been, the oldest first. A definite answer has exactly one
+ * @param source     the record, checkpoint or static list that names the last of them, with its proofs
+ * @param timeBasis  for a time, the weakest evidence that the answer needs; empty if no copied record changes the voters before
+ *                   it
+ */
+public record Committed(Certainty certainty, List<List<Integer>> candidates, Optional<VoterAnswer> source,
+    Optional<TimeBasis> timeBasis, List<Proviso> provisos) {
+    public Committed {
+        candidates = List.copyOf(candidates);
+        provisos = List.copyOf(provisos);
+    }
+
+    static Committed unknown(Certainty certainty, List<Proviso> why) {
+        return new Committed(certainty, List.of(), Optional.empty(), Optional.empty(), why);
+    }
+
+    /** The voters, unless there are several candidates or none. */
+    public Optional<List<Integer>> voters() {
+        return candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty();
+    }
+
+    public <T extends Proviso> Optional<T> proviso(Class<T> type) {
+        return provisos.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    Committed timedBy(Optional<TimeBasis> basis) {
+        return new Committed(certainty, candidates, source, basis, provisos);
+    }
+
+    Committed with(List<Proviso> more) {
+        return new Committed(certainty, candidates, source, timeBasis, Stream.concat(provisos.stream(), more.stream()).toList());
+    }
+}

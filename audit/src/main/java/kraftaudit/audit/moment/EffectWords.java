@@ -1,0 +1,63 @@
+package kraftaudit.audit.moment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import kraftaudit.audit.English;
+import kraftaudit.audit.timing.Commit;
+import kraftaudit.audit.timing.FetchTimeout;
+import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.watermarks.ProofNames;
+import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
+
+/** Says when a voter change took effect, and what shows that. */
+public final class EffectWords {
+    private EffectWords() {
+    }
+
+    public static String withEvidence(TookEffect effect, long named) {
+        return interval(effect, named) + "; " + evidence(effect);
+    }
+
+    /** Such as {@code between 09:44:23.120Z and 09:44:23.640Z}, without the date if it is that of a time that was just named. */
+    private static String interval(TookEffect effect, long named) {
+        OptionalLong from = effect.from();
+        OptionalLong until = effect.until();
+        if (from.isPresent() && until.isPresent()) {
+            return "between " + exactly(from.getAsLong(), named) + " and " + exactly(until.getAsLong(), from.getAsLong());
+        } else if (from.isPresent()) {
+            return "at or after " + exactly(from.getAsLong(), named);
+        }
+        return until.isPresent() ? "by " + exactly(until.getAsLong(), named) : "at an unknown time";
+    }
+
+    private static String exactly(long time, long named) {
+        String millis = Long.toString(1000 + Math.floorMod(time, 1000)).substring(1);
+        return TimeWords.second(time, named).replaceFirst("(\\d\\d:\\d\\d:\\d\\d)", "$1." + millis);
+    }
+
+    /** What the ends of the interval rest on. */
+    public static String evidence(TookEffect effect) {
+        List<String> clauses = new ArrayList<>();
+        clauses.add(effect.by().map(EffectWords::shownBy).orElse("the files end before they show the commit"));
+        if (effect.skew().widest() > 0) {
+            clauses.add("the nodes' clocks differ by about " + TimeWords.lasted(effect.skew().widest()));
+        }
+        return String.join("; ", clauses);
+    }
+
+    private static String shownBy(Commit commit) {
+        if (commit instanceof Commit.ByRecord later) {
+            return "proven by " + ProofNames.of(later.proof().kind()) + " at offset " + Names.number(later.proof().shownAt());
+        } else if (commit instanceof Commit.Logged logged) {
+            return "high watermark " + Names.number(logged.highWatermark()) + " was logged at " + logged.line();
+        } else if (commit instanceof Commit.ByMajority majority) {
+            return "a majority of the new voters had it, as logged at " + English.and(majority.lines());
+        }
+        FetchTimeout timeout = ((Commit.ByTimeout) commit).timeout();
+        return "likely, because its leader would have resigned by then without a majority, with "
+            + (timeout.isAssumed() ? "an assumed fetch timeout of at most " : "its fetch timeout of ")
+            + TimeWords.lasted(timeout.millis());
+    }
+}

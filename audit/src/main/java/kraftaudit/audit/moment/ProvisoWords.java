@@ -1,0 +1,56 @@
+package kraftaudit.audit.moment;
+
+import java.util.stream.Collectors;
+import kraftaudit.audit.English;
+import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.words.TimeWords;
+
+/** A clause for each {@link Proviso}. */
+final class ProvisoWords {
+    private ProvisoWords() {
+    }
+
+    static String clause(Proviso proviso, Committed committed) {
+        if (proviso instanceof Proviso.Plain plain) {
+            return plain(plain);
+        } else if (proviso instanceof Proviso.NoRecords none) {
+            return none.where().why();
+        } else if (proviso instanceof Proviso.NotNamed unnamed) {
+            return unnamed.span().why().isEmpty() ? "these files do not name them" : unnamed.span().why();
+        } else if (proviso instanceof Proviso.LastWritten last) {
+            return "the last ones written are " + English.list(last.voters());
+        } else if (proviso instanceof Proviso.LeaderActedOn older) {
+            return "the leader acted on voters " + English.and(older.voters());
+        } else if (proviso instanceof Proviso.OtherList list) {
+            String source = list.isStatedByOperator() ? "--static-voters states " : "controller.quorum.voters is now ";
+            return source + English.list(list.voters());
+        } else if (proviso instanceof Proviso.ClocksDisagree clocks) {
+            return "the nodes' clocks differ by about " + TimeWords.lasted(clocks.skew().widest());
+        } else if (proviso instanceof Proviso.Since since) {
+            return "this is the log since " + BreakWords.name(since.event());
+        } else if (proviso instanceof Proviso.Until until) {
+            return "only until " + BreakWords.name(until.event());
+        }
+        return eitherLog((Proviso.EitherLog) proviso, committed);
+    }
+
+    private static String plain(Proviso.Plain proviso) {
+        return switch (proviso) {
+            case NO_LOG -> "the files contain no metadata log or checkpoint";
+            case NOTHING_PROVEN -> "nothing in these files proves a commit";
+            case BEFORE_SPLIT -> "set before the split";
+            case ON_ONE_SIDE_OF_SPLIT -> "on one side of the split";
+            case END_IS_MISSING -> "the end of the log is missing and may contain a change";
+            case MAY_MISS_A_CHANGE -> "this assumes that no later records are missing from the copies";
+        };
+    }
+
+    private static String eitherLog(Proviso.EitherLog either, Committed committed) {
+        String event = BreakWords.name(either.event());
+        if (committed.voters().isPresent()) {
+            return "the same on both sides of " + event;
+        }
+        return "undecided because of " + event + "; the copies have "
+            + either.voters().stream().map(English::list).collect(Collectors.joining(" or "));
+    }
+}

@@ -1,0 +1,101 @@
+package kraftaudit.audit.moment;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.watermarks.Outside;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
+
+/**
+ * The quorum at one moment, in one branch of the log.
+ *
+ * @param branch         empty if no copy has a log
+ * @param change         a voter change that had been written, and is not known to have been committed by then
+ * @param currentVoters  the latest voters that the leader had written, which Kafka acts on; empty if they are unknown
+ * @param leader         empty if the files show none
+ * @param clusterIdCheck at the upper bound of the high watermark
+ */
+public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed committed, Optional<Change> change,
+    Optional<List<Integer>> currentVoters, Optional<Leadership> leader, HighWatermark highWatermark,
+    ClusterIdCheck.Result clusterIdCheck) {
+
+    public enum Asked { PRESENT, HIGH_WATERMARK, TIME }
+
+    /** @param id empty if retention has deleted the election, and no other file names the leader */
+    public record Leadership(int epoch, OptionalInt id) {
+    }
+
+    /**
+     * The range in which the high watermark was.
+     *
+     * @param proven  the part of the lower bound that is proven; 0 if nothing is
+     * @param atLeast the lower bound, which can rest on a text log or a timeout
+     * @param atMost  the upper bound, unless later records are missing from the copies
+     * @param logEnd  where the copied log ended
+     */
+    public record HighWatermark(long proven, long atLeast, long atMost, long logEnd) {
+        static final HighWatermark UNKNOWN = new HighWatermark(0, 0, 0, 0);
+    }
+
+    /** @param to ids of the voters that it asks for */
+    public record Change(State state, List<Integer> to, Optional<Stall> stall) {
+        public enum State {
+            /** It was committed, at about this moment. */
+            TAKING_EFFECT,
+            /** It was committed after this moment. */
+            COMMITTED_LATER,
+            STALLED,
+            UNDECIDED,
+            LOST
+        }
+
+        static Change of(State state, List<Integer> to) {
+            return new Change(state, to, Optional.empty());
+        }
+
+        static Change of(Stall stall) {
+            return new Change(State.STALLED, List.copyOf(stall.after().ids()), Optional.of(stall));
+        }
+
+        /** A change that was written but not committed yet, by what became of its record. */
+        static Change pending(Status outcome, List<Integer> to) {
+            return of(switch (outcome) {
+                case PROVEN -> State.COMMITTED_LATER;
+                case UNPROVEN -> State.UNDECIDED;
+                case LOST -> State.LOST;
+            }, to);
+        }
+    }
+
+    /** An answer that only says why there is none. */
+    static QuorumAnswer unknown(Asked asked, Optional<Branch> branch, Certainty certainty, Proviso why) {
+        return new QuorumAnswer(asked, branch, Committed.unknown(certainty, List.of(why)), Optional.empty(), Optional.empty(),
+            Optional.empty(), HighWatermark.UNKNOWN, ClusterIdCheck.Result.UNDECIDED);
+    }
+
+    public Certainty certainty() {
+        return committed.certainty();
+    }
+
+    public Optional<Stall> stall() {
+        return change.flatMap(Change::stall);
+    }
+
+    /** Whether this is an answer for a time that needs neither a text log, nor a timeout, nor any assumption about the copies. */
+    public boolean isProvenByRecords() {
+        return committed.timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD)) && committed.provisos().isEmpty();
+    }
+
+    public boolean isOn(Branch other) {
+        return branch.orElse(null) == other;
+    }
+
+    /** Where the time lies, if no copy has its records. */
+    public Optional<Outside> outside() {
+        return committed.proviso(Proviso.NoRecords.class).map(Proviso.NoRecords::where);
+    }
+}

@@ -1,0 +1,84 @@
+package kraftaudit.audit.moment;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.moment.QuorumAnswer.Asked;
+import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.watermarks.Outside;
+import kraftaudit.replay.Branch;
+
+/**
+ * Answers for the moments of one generation of a cluster. A question can have an answer in several branches of the log, as it
+ * does after a split. The main branch comes first.
+ */
+public final class QuorumHistory {
+    private final Analysis analysis;
+    private final List<BranchHistory> branches;
+
+    /** @param report with the findings of the rules about the cluster id */
+    public QuorumHistory(ClusterReport report, List<DiscardedChange> lost) {
+        analysis = report.analysis();
+        branches = report.cluster().branches().stream().map(branch -> new BranchHistory(report, branch, lost)).toList();
+    }
+
+    /** The last committed voters. */
+    public QuorumAnswer present() {
+        if (branches.isEmpty()) {
+            return QuorumAnswer.unknown(Asked.PRESENT, Optional.empty(), Certainty.UNKNOWN, Proviso.Plain.NO_LOG);
+        }
+        return new Present(branches.get(0)).answer();
+    }
+
+    /** The same in one branch, for the other side of a split. */
+    public QuorumAnswer present(Branch branch) {
+        return new Present(branches.get(analysis.cluster().branches().indexOf(branch))).answer();
+    }
+
+    /** Empty beyond the end of the log, and where the record below the high watermark was lost. */
+    public List<QuorumAnswer> atHighWatermark(long highWatermark) {
+        return branches.stream().flatMap(branch -> branch.at(highWatermark).stream()).toList();
+    }
+
+    /**
+     * The answers for a time, in milliseconds since 1970. If the main branch has no records of it, the first answer says so.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public List<QuorumAnswer> atTime(long time) throws IOException {
+        if (branches.isEmpty()) {
+            return List.of(QuorumAnswer.unknown(Asked.TIME, Optional.empty(), Certainty.UNKNOWN, Proviso.Plain.NO_LOG));
+        }
+        if (Generations.isUndone(analysis, time)) {
+            return List.of(notExamined(Outside.UNDONE));
+        }
+        List<QuorumAnswer> answers = new ArrayList<>();
+        for (BranchHistory branch : branches) {
+            Optional<Outside> outside = outside(branch, time);
+            if (outside.isEmpty()) {
+                new AtTime(branch, time).answer().ifPresent(answers::add);
+            } else if (branch.branch().isMain()) {
+                answers.add(notExamined(outside.get()));
+            }
+        }
+        return answers;
+    }
+
+    /** The last records seem older than they are if their leader's clock was behind. */
+    private Optional<Outside> outside(BranchHistory branch, long time) throws IOException {
+        Optional<Outside> outside = branch.watermarks().outside(time);
+        if (!outside.equals(Optional.of(Outside.AFTER))) {
+            return outside;
+        }
+        long behind = CommitTimes.of(analysis, branch.branch()).skewAt(time).behind();
+        return branch.watermarks().outside(time - behind).filter(Outside.AFTER::equals);
+    }
+
+    private QuorumAnswer notExamined(Outside where) {
+        return QuorumAnswer.unknown(Asked.TIME, analysis.cluster().main(), Certainty.NOT_EXAMINED, new Proviso.NoRecords(where));
+    }
+}

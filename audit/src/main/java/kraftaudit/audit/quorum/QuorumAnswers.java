@@ -1,0 +1,70 @@
+package kraftaudit.audit.quorum;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.ClusterIdSpan;
+import kraftaudit.audit.answers.QuorumAt;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.Reconfigurations;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.Committed;
+import kraftaudit.audit.moment.DiscardedChange;
+import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.moment.QuorumAnswer.Leadership;
+import kraftaudit.audit.moment.QuorumHistory;
+import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.timing.Skew;
+import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.timing.WrittenChange;
+import kraftaudit.replay.Branch;
+
+/** Connects the list of voter changes and the released types with {@link QuorumHistory}, which uses neither. */
+public final class QuorumAnswers {
+    private QuorumAnswers() {
+    }
+
+    public static QuorumHistory of(ClusterReport report) {
+        return new QuorumHistory(report, Reconfigurations.of(report.analysis()).all().stream()
+            .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
+            .map(lost -> new DiscardedChange(lost.offset().orElseThrow(), lost.epoch(), lost.timestamp(), lost.after()))
+            .toList());
+    }
+
+    /** When a change took effect; empty unless it was committed. */
+    public static Optional<TookEffect> effectOf(Reconfiguration change, Analysis analysis) {
+        if (change.outcome() != Reconfiguration.Outcome.COMMITTED) {
+            return Optional.empty();
+        }
+        WrittenChange written = new WrittenChange(change.offset().orElseThrow(), change.epoch(), change.timestamp(),
+            change.after());
+        boolean isUndone = change.source() == Reconfiguration.Source.TEXT_LOG
+            && Reconfigurations.undoing(change, analysis).isPresent();
+        if (isUndone) {
+            // The log has other records at its offset now, and their commits say nothing about it.
+            return Optional.of(new TookEffect(change.timestamp(), Optional.empty(), false, Skew.NONE));
+        }
+        Branch branch = analysis.cluster().branches().stream()
+            .filter(one -> one.held().epochAt(written.offset()).equals(change.epoch())).findFirst()
+            .or(analysis.cluster()::main).orElseThrow();
+        return Optional.of(CommitTimes.of(analysis, branch).of(written));
+    }
+
+    /** The same answer for the library and for JSON. */
+    public static QuorumAt released(QuorumAnswer answer) {
+        Committed committed = answer.committed();
+        QuorumAnswer.HighWatermark range = answer.highWatermark();
+        boolean hasRange = answer.branch().isPresent() && answer.outside().isEmpty();
+        return new QuorumAt(answer.branch().stream().allMatch(Branch::isMain),
+            answer.branch().stream().flatMap(branch -> branch.holders().stream()).sorted().toList(), answer.certainty().name(),
+            committed.voters(), committed.candidates(), committed.timeBasis().map(Enum::name), answer.currentVoters(),
+            answer.change().map(change -> change.state().name()),
+            answer.leader().map(Leadership::id).orElse(OptionalInt.empty()),
+            answer.leader().stream().mapToInt(Leadership::epoch).findFirst(),
+            hasRange ? OptionalLong.of(range.atLeast()) : OptionalLong.empty(),
+            hasRange ? OptionalLong.of(range.atMost()) : OptionalLong.empty(),
+            ClusterIdSpan.Result.valueOf(answer.clusterIdCheck().name()), AnswerWords.withReason(answer));
+    }
+}

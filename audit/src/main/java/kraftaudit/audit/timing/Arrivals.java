@@ -1,0 +1,69 @@
+package kraftaudit.audit.timing;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.LongPredicate;
+
+/** When the new voters got the record of a change, as far as their text logs show it. */
+final class Arrivals {
+    /** A follower reports a record in its next fetch, which it sends at once. That gets as long as the record took. */
+    private static final long QUICKEST_REPORT_MS = 500;
+    /** Kafka's default controller.quorum.request.timeout.ms. */
+    private static final long SLOWEST_REPORT_MS = 2000;
+
+    private final WrittenChange change;
+    private final long written;
+    private final int followersNeeded;
+    private final int followers;
+    /** At most one for each follower. */
+    private final List<Witness.Arrival> logged = new ArrayList<>();
+
+    /** @param change one whose time is known */
+    Arrivals(WrittenChange change, OptionalInt leader, List<Witness> witnesses) {
+        this.change = change;
+        written = change.time().orElseThrow();
+        List<Integer> others = change.voters().stream().filter(id -> !leader.equals(OptionalInt.of(id))).toList();
+        followers = others.size();
+        followersNeeded = change.majority() - (change.voters().size() - followers);
+        for (int follower : others) {
+            witnesses.stream().filter(witness -> witness.node() == follower)
+                .flatMap(witness -> witness.arrivalOf(change).stream()).min(Comparator.comparingLong(Witness.Arrival::latest))
+                .ifPresent(logged::add);
+        }
+    }
+
+    /** No majority had the record before this time. A follower without a text log can have had it from the beginning. */
+    long earliestMajority() {
+        List<Long> lateFirst = logged.stream().filter(Witness.Arrival::isFirst).map(Witness.Arrival::earliest)
+            .sorted(Comparator.reverseOrder()).toList();
+        int dispensable = followers - followersNeeded;
+        return lateFirst.size() > dispensable ? Math.max(written, lateFirst.get(dispensable)) : written;
+    }
+
+    /** The first followers that got the record from its own leader, if they make a majority. */
+    private Optional<List<Witness.Arrival>> majority() {
+        List<Witness.Arrival> first = logged.stream().filter(arrival -> change.epoch().equals(OptionalInt.of(arrival.epoch())))
+            .sorted(Comparator.comparingLong(Witness.Arrival::latest)).limit(followersNeeded).toList();
+        return first.size() == followersNeeded ? Optional.of(first) : Optional.empty();
+    }
+
+    /** The earliest time for the last line of that majority; the time of the record if there is none. */
+    long earliestLoggedMajority() {
+        return majority().stream().flatMap(List::stream).mapToLong(Witness.Arrival::earliest).reduce(written, Math::max);
+    }
+
+    /** @param stillLed whether the leader is shown to have led after a time, so that it can have got their reports */
+    Optional<Commit> commit(LongPredicate stillLed) {
+        List<Witness.Arrival> majority = majority().orElse(List.of());
+        long complete = majority.stream().mapToLong(Witness.Arrival::latest).reduce(written, Math::max);
+        if (majority.isEmpty() || !stillLed.test(complete)) {
+            return Optional.empty();
+        }
+        long report = Math.min(SLOWEST_REPORT_MS, Math.max(QUICKEST_REPORT_MS, complete - written));
+        return Optional.of(new Commit.ByMajority(change.offset() + 1, complete + report,
+            majority.stream().map(Witness.Arrival::line).toList()));
+    }
+}

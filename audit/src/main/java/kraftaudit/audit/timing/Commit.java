@@ -1,0 +1,56 @@
+package kraftaudit.audit.timing;
+
+import java.util.List;
+import kraftaudit.replay.Proof;
+import kraftaudit.replay.cluster.LogLine;
+
+/** Evidence that the high watermark had reached a value by a time on the leader's clock. */
+public sealed interface Commit {
+    long highWatermark();
+
+    long time();
+
+    TimeBasis basis();
+
+    /** A later record proves it. */
+    record ByRecord(Proof proof) implements Commit {
+        @Override
+        public long highWatermark() {
+            return proof.endOffset();
+        }
+
+        @Override
+        public long time() {
+            return proof.timestamp();
+        }
+
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.LATER_RECORD;
+        }
+    }
+
+    /** A node logged that high watermark. */
+    record Logged(long highWatermark, long time, LogLine line) implements Commit {
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.TEXT_LOGS;
+        }
+    }
+
+    /** A majority of the new voters logged a voters record, and their next fetches committed it. */
+    record ByMajority(long highWatermark, long time, List<LogLine> lines) implements Commit {
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.TEXT_LOGS;
+        }
+    }
+
+    /** The leader went on writing after a voters record for longer than it leads without a majority. */
+    record ByTimeout(long highWatermark, long time, FetchTimeout timeout) implements Commit {
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.FETCH_TIMEOUT;
+        }
+    }
+}

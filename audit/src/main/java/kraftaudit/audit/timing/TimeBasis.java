@@ -1,0 +1,11 @@
+package kraftaudit.audit.timing;
+
+/** What a time rests on, the strongest first. Only the first is a proof. */
+public enum TimeBasis {
+    /** A record that could only be written after the commit. */
+    LATER_RECORD,
+    /** The lines of one or more nodes, which no checksum covers. */
+    TEXT_LOGS,
+    /** The leader would have resigned if a majority had not been fetching. A follower that is far behind fetches too. */
+    FETCH_TIMEOUT
+}

@@ -1,0 +1,151 @@
+package kraftaudit.audit.timing;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.audit.reconfiguration.NodeReplay;
+import kraftaudit.audit.reconfiguration.Sighting;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.traces.RaftMessage;
+
+/**
+ * What the text log of one node says about a branch, with its times converted to the leader's clock.
+ *
+ * <p>A node cannot log a record before it is written. So if even its promptest line is late, either its clock is ahead or the
+ * node is slow, and both readings are kept. If a line is clearly early, its clock is behind by an unknown amount, and it dates
+ * nothing.
+ */
+final class Witness {
+    /** Clocks drift and are set, so only lines this near are compared. A node logs a snapshot every hour. */
+    static final long NEAR_MS = Duration.ofHours(2).toMillis();
+    /** A busy node can log a record this late, so smaller differences between clocks do not show. */
+    static final long TOLERANCE_MS = 2000;
+
+    private final int node;
+    private final RecordTimes records;
+    private final List<RaftLine> lines;
+    private final List<Sighting> sightings;
+    private final List<HighWatermarkLine> highWatermarks = new ArrayList<>();
+    /** The lines that follow a record of an epoch, and so show how this node's clock compares with that leader's. */
+    private final Map<Integer, List<RaftLine>> echoes = new HashMap<>();
+
+    private record HighWatermarkLine(long highWatermark, int epoch, RaftLine line) {
+    }
+
+    /**
+     * When a node got a voters record.
+     *
+     * @param epoch   of the leader that sent it; -1 if the node read it at a start
+     * @param isFirst whether the text log shows that the node did not have it before
+     */
+    record Arrival(long earliest, long latest, int epoch, boolean isFirst, LogLine line) {
+    }
+
+    /** @param lines in their order, and only those that are about this log */
+    Witness(int node, List<RaftLine> lines, Branch branch, RecordTimes records) {
+        this.node = node;
+        this.lines = lines;
+        this.records = records;
+        sightings = new NodeReplay(lines).sightings().stream().filter(one -> one.truncated().isEmpty())
+            .sorted(Comparator.comparing(one -> one.line().time())).toList();
+        for (RaftLine line : lines.stream().filter(Witness::isDated).toList()) {
+            if (line.message() instanceof RaftMessage.Committed commit) {
+                highWatermarks.add(new HighWatermarkLine(commit.endOffset(), commit.epoch(), line));
+                addEcho(commit.epoch(), line);
+            } else if (line.message() instanceof RaftMessage.Entered entered && !entered.leads()) {
+                addEcho(entered.epoch(), line);
+            } else if (line.message() instanceof RaftMessage.Left left) {
+                highWatermarks.add(new HighWatermarkLine(left.highWatermark(), left.epoch(), line));
+            }
+        }
+        sightings.stream().filter(one -> isDated(one.line())).forEach(one -> addEcho(one.epoch(), one.line()));
+        highWatermarks.removeIf(logged -> branch.held().epochAt(logged.highWatermark() - 1).orElse(0) > logged.epoch());
+    }
+
+    private void addEcho(int epoch, RaftLine line) {
+        echoes.computeIfAbsent(epoch, first -> new ArrayList<>()).add(line);
+    }
+
+    int node() {
+        return node;
+    }
+
+    /** The first high watermark that it logged above an offset. */
+    Optional<Commit> firstAbove(long offset) {
+        return highWatermarks.stream().filter(logged -> logged.highWatermark() > offset).findFirst().flatMap(this::commit);
+    }
+
+    /** Whether it logged that the leader of an epoch had committed an offset. */
+    boolean sawCommitted(long offset, int epoch) {
+        return highWatermarks.stream().anyMatch(logged -> logged.highWatermark() > offset && logged.epoch() == epoch);
+    }
+
+    /** The highest high watermark that it had logged by a time, when the log had this end. */
+    Optional<Commit> highestBy(long time, long logEnd) {
+        List<HighWatermarkLine> highestFirst = highWatermarks.stream()
+            .filter(logged -> logged.highWatermark() <= logEnd && logged.line().time().millis() <= time)
+            .sorted(Comparator.comparingLong(HighWatermarkLine::highWatermark).reversed()).toList();
+        for (HighWatermarkLine logged : highestFirst) {
+            Optional<Commit> commit = commit(logged).filter(dated -> dated.time() <= time);
+            if (commit.isPresent()) {
+                return commit;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Commit> commit(HighWatermarkLine logged) {
+        long time = logged.line().time().millis();
+        long lag = Math.min(time - records.at(logged.highWatermark() - 1).orElse(time), lag(logged.epoch(), time).orElse(0));
+        return lag < -TOLERANCE_MS ? Optional.empty()
+            : Optional.of(new Commit.Logged(logged.highWatermark(), time - Math.min(0, lag), logged.line().line()));
+    }
+
+    /** Its first line about a change whose time is known. */
+    Optional<Arrival> arrivalOf(WrittenChange change) {
+        Optional<Sighting> first = sightings.stream().filter(one -> one.record().offset() == change.offset()
+            && List.copyOf(one.record().voters().ids()).equals(change.voters())).findFirst();
+        return first.filter(one -> isDated(one.line())).flatMap(one -> arrival(one, change.time().orElseThrow()));
+    }
+
+    private Optional<Arrival> arrival(Sighting sighting, long written) {
+        long time = sighting.line().time().millis();
+        long lag = Math.min(time - written, lag(sighting.epoch(), time).orElse(Long.MAX_VALUE));
+        boolean isFirst = sighting.epoch() >= 0 && isCompleteBetween(written, time);
+        return lag < -TOLERANCE_MS ? Optional.empty() : Optional.of(
+            new Arrival(time - Math.max(0, lag), time - Math.min(0, lag), sighting.epoch(), isFirst, sighting.line().line()));
+    }
+
+    private boolean isCompleteBetween(long from, long until) {
+        return lines.stream().filter(line -> from <= line.time().millis() && line.time().millis() <= until)
+            .noneMatch(line -> line.message() == RaftMessage.Break.GAP || line.message() == RaftMessage.Break.UNREADABLE);
+    }
+
+    /** The shortest delay between a record of an epoch and this node's line about it, among the lines near a time. */
+    OptionalLong lag(int epoch, long near) {
+        return echoes.getOrDefault(epoch, List.of()).stream().filter(line -> Math.abs(line.time().millis() - near) <= NEAR_MS)
+            .flatMapToLong(line -> timeOfSubject(line, epoch).stream().map(written -> line.time().millis() - written))
+            .filter(delay -> delay >= -NEAR_MS).min();
+    }
+
+    /** When the record that a line is about was written, if that was in this epoch. */
+    private OptionalLong timeOfSubject(RaftLine line, int epoch) {
+        if (line.message() instanceof RaftMessage.Committed commit) {
+            return records.at(commit.endOffset() - 1, epoch);
+        } else if (line.message() instanceof RaftMessage.Voters voters) {
+            return records.at(voters.offset(), epoch);
+        }
+        return records.electionOf(epoch);
+    }
+
+    private static boolean isDated(RaftLine line) {
+        return !line.mayBeForged() && line.time().utc().isPresent();
+    }
+}

@@ -1,0 +1,22 @@
+package kraftaudit.audit.timing;
+
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/**
+ * The record of a voter change.
+ *
+ * @param epoch  of the leader that wrote it; empty if that is unknown
+ * @param time   when it was written; empty if that is unknown
+ * @param voters ids of the new voters, ascending
+ */
+public record WrittenChange(long offset, OptionalInt epoch, OptionalLong time, List<Integer> voters) {
+    public WrittenChange {
+        voters = List.copyOf(voters);
+    }
+
+    int majority() {
+        return voters.size() / 2 + 1;
+    }
+}

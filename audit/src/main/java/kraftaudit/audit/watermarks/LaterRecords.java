@@ -1,0 +1,77 @@
+package kraftaudit.audit.watermarks;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.LeaderEpochs;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.MissingRecords;
+import kraftaudit.replay.copy.VoterSet;
+
+/** Signs that the log went on after the end of every copy. Then no answer about its end is the last word. */
+public final class LaterRecords {
+    private LaterRecords() {
+    }
+
+    /** Whether there is any sign of them. */
+    public static boolean areLikely(CaptureHistory history, Optional<VoterSet> voters) {
+        long end = history.main().map(main -> main.held().endOffset()).orElse(0L);
+        return !enteredEpochs(history).isEmpty() || cutCopy(history, Math.max(end, history.provenEnd())).isPresent()
+            || leader(history, voters).isPresent();
+    }
+
+    /** The names of the copies that entered an epoch of which no copy has a record, by the first such epoch of each. */
+    public static Map<LeaderEpochs.Start, List<String>> enteredEpochs(CaptureHistory history) {
+        int last = lastEpoch(history);
+        Map<LeaderEpochs.Start, List<String>> later = new LinkedHashMap<>();
+        history.copies().forEach(copy -> copy.scan().leaderEpochs().flatMap(FileReading::value).stream()
+            .flatMap(epochs -> epochs.starts().stream()).filter(start -> start.epoch() > last).findFirst()
+            .ifPresent(start -> later.computeIfAbsent(start, key -> new ArrayList<>()).add(copy.id().name())));
+        return later;
+    }
+
+    /** A copy that is cut short, and whose disk can have had records beyond an end offset. */
+    public static Optional<CopyHistory> cutCopy(CaptureHistory history, long end) {
+        return history.copies().stream().filter(copy -> {
+            MissingRecords missing = MissingRecords.of(copy, history.copies());
+            return missing.atEnd() && Math.max(missing.reached(), missing.end() + 1) > end;
+        }).findFirst();
+    }
+
+    /**
+     * The last leader, if only quorum-state remembers it and it may have committed records. It cannot have if too many voters
+     * lack them, unless the logs are older than the files beside them, as that of the leader itself would be.
+     */
+    public static Optional<Elected> leader(CaptureHistory history, Optional<VoterSet> voters) {
+        return history.copies().stream().flatMap(copy -> Leaders.named(copy).stream())
+            .max(Comparator.comparingInt(Elected::epoch)).filter(leader -> leader.epoch() > lastEpoch(history))
+            .filter(leader -> voters.stream().allMatch(set -> mayHaveMajority(leader, set, history))
+                || history.copies().stream().anyMatch(copy -> copy.id().nodeId().equals(OptionalInt.of(leader.id()))));
+    }
+
+    /** If a follower's leader-epoch-checkpoint was not copied, nothing shows that it had none of the leader's records. */
+    private static boolean mayHaveMajority(Elected leader, VoterSet voters, CaptureHistory history) {
+        Predicate<CopyHistory> doubtful = copy -> copy.scan().leaderEpochs().flatMap(FileReading::value).isEmpty()
+            && Leaders.named(copy).filter(named -> named.epoch() == leader.epoch()).isPresent();
+        long mayHaveRecords = voters.voters().stream()
+            .filter(voter -> history.series().copiesOf(voter).stream().allMatch(doubtful)).count();
+        return !voters.hasId(leader.id()) || mayHaveRecords >= voters.majority();
+    }
+
+    /** Records behind damage count too, although a restart would drop them. */
+    private static int lastEpoch(CaptureHistory history) {
+        IntStream ofCheckpoints = history.copies().stream().flatMap(copy -> copy.checkpoints().stream())
+            .filter(CheckpointFacts::startable).mapToInt(checkpoint -> checkpoint.id().epoch());
+        IntStream ofLogs = history.copies().stream().flatMapToInt(copy -> copy.held().lastEpoch().stream());
+        return IntStream.concat(ofCheckpoints, ofLogs).max().orElse(-1);
+    }
+}

@@ -1,0 +1,91 @@
+package kraftaudit.audit.watermarks;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.Place;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.QuorumState;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.traces.RaftMessage;
+
+/** Finds out who led each epoch of a branch. */
+public final class Leaders {
+    private Leaders() {
+    }
+
+    /** By epoch. A LeaderChange record takes precedence over a quorum-state. */
+    public static Map<Integer, Elected> all(CaptureHistory history, Branch branch) {
+        Map<Integer, Elected> leaders = new HashMap<>();
+        for (LogState.Sourced sourced : branch.state().events().of(Event.LeaderChange.class)) {
+            Event.LeaderChange change = (Event.LeaderChange) sourced.event();
+            leaders.putIfAbsent(change.at().epoch(), new Elected(change.leaderId(), change.at().epoch(),
+                OptionalLong.of(change.at().offset()), change.at().timestamp(), sourced.copy(), change.at().place()));
+        }
+        history.copies().forEach(copy -> named(copy).ifPresent(leader -> leaders.putIfAbsent(leader.epoch(), leader)));
+        return leaders;
+    }
+
+    /** The same, with the nodes that logged that they led. After a break, such a line can be about another use of the epoch. */
+    public static Map<Integer, Elected> all(Analysis analysis, Branch branch) {
+        Map<Integer, Elected> leaders = all(analysis.cluster(), branch);
+        List<NodeLog> logs = analysis.textLogs().nodes().stream().filter(log -> log.nodeId().isPresent()).toList();
+        if (logs.isEmpty() || analysis.cluster().conflict() || !analysis.lineage().breaks().isEmpty()) {
+            return leaders;
+        }
+        for (NodeLog log : logs) {
+            for (NodeLog.RaftLine line : log.raftLines()) {
+                if (line.message() instanceof RaftMessage.Entered led && led.leads() && !line.mayBeForged()) {
+                    leaders.putIfAbsent(led.epoch(), new Elected(log.nodeId().getAsInt(), led.epoch(), OptionalLong.empty(), -1,
+                        "", new Place(line.line().file(), 0, 0)));
+                }
+            }
+        }
+        return leaders;
+    }
+
+    /** The leader that a copy's quorum-state names. */
+    public static Optional<Elected> named(CopyHistory copy) {
+        Optional<QuorumState> state = copy.scan().quorumState().flatMap(FileReading::value);
+        OptionalInt id = state.map(QuorumState::leaderId).orElse(OptionalInt.empty());
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Elected(id.getAsInt(), state.get().leaderEpoch(), OptionalLong.empty(), -1, copy.id().name(),
+            new Place(copy.scan().quorumState().get().file().name(), 0, 0)));
+    }
+
+    /** Epoch of the latest leader that any copy names, in a record, a proof or its quorum-state. Lost records do not count. */
+    public static OptionalInt latestEpoch(CaptureHistory history, Branch branch) {
+        IntStream logs = history.branches().stream().filter(other -> other == branch
+            || !isLost(history, other) && other.holders().stream().anyMatch(history.series()::isCurrent))
+            .flatMapToInt(other -> other.held().lastEpoch().stream());
+        IntStream elected = history.series().current().stream().flatMap(node -> named(node).stream()).mapToInt(Elected::epoch);
+        IntStream known = history.conflict() ? branch.held().lastEpoch().stream() : IntStream.concat(logs, elected);
+        IntStream proven = branch.proofs().stream().flatMapToInt(proof -> proof.epoch().stream());
+        return IntStream.concat(known.filter(epoch -> !lacksCommitted(history, branch, epoch)), proven).max();
+    }
+
+    /** A later leader has every committed record. One whose epoch begins among them is from before a restore. */
+    private static boolean lacksCommitted(CaptureHistory history, Branch branch, int epoch) {
+        return epoch > branch.held().lastEpoch().orElse(epoch) && history.branches().stream()
+            .flatMap(other -> other.held().ranges().stream())
+            .anyMatch(range -> range.epoch() == epoch && branch.isProven(range.baseOffset()));
+    }
+
+    private static boolean isLost(CaptureHistory history, Branch other) {
+        long last = other.held().endOffset() - 1;
+        return other.held().lastEpoch().isPresent() && history.status(last, other.held().lastEpoch().getAsInt()) == Status.LOST;
+    }
+}
