@@ -63,7 +63,7 @@ class ReconfigurationWindowTest {
             search("aborted");
             opened.shows("summary", "Adding controller 4: aborted");
             opened.run(select);
-            opened.shows("cursor", "between 12 and 27");
+            opened.shows("cursor", "and was lost later. At that time the high watermark was 27.");
             opened.until(() -> row.getAsInt() >= 0 && table.getSelectionModel().getSelectedIndex() == row.getAsInt());
             assertEquals(Optional.of(lost), view.model().selected().get());
             assertEquals(diagnosis, list.getSelectionModel().getSelectedIndex());

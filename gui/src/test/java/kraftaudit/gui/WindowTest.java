@@ -54,7 +54,7 @@ class WindowTest extends LostVoterChange {
         String state = opened.state();
         assertTrue(state.contains("Committed voters\n1, 2, 3\nproven, offset 46"), state);
         assertTrue(state.contains("Appended on node1, node4\n1, 2, 3, 4\nlost, offset 54"), state);
-        assertTrue(opened.words("drawer").startsWith("Lost record at offset 54, 20:06:59Z\n"), opened.words("drawer"));
+        assertTrue(opened.words("drawer").startsWith("At the lost record at offset 54, 20:06:59Z, "), opened.words("drawer"));
         assertEquals(55, model().cursor().get(), "the cursor stands right behind the lost record");
         assertEquals(Optional.of(Status.LOST), model().selected().get().orElseThrow().status());
         String moment = moment();

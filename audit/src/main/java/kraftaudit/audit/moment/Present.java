@@ -91,7 +91,7 @@ final class Present {
             provisos.add(Proviso.Plain.END_IS_MISSING);
         }
         Committed voters = history.committed(firstOfSame(committed.get())).with(provisos);
-        return branch.isMain() ? inLineage(voters) : voters;
+        return voters.proviso(Proviso.Until.class).isPresent() ? voters : inLineage(voters);
     }
 
     /** A record that repeats the voters changes nothing, so the answer names the one that first set them. */

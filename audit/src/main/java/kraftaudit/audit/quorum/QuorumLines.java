@@ -174,6 +174,9 @@ public final class QuorumLines {
                 .filter(earlier -> earlier.branch() == branch && earlier.disputed() == voters.disputed()).isPresent();
             news.add(named ? "on " + English.and(branch.holders()) : QuorumWords.whose(table.cluster().cluster(), branch));
         }
+        if (voters.rivalry() == Rivalry.LATER_LOG && before.filter(earlier -> !earlier.voters().disputed()).isPresent()) {
+            news.add("the earlier log differs from here on");
+        }
         if (before.filter(earlier -> earlier.voters().actedOn().equals(voters.actedOn())).isEmpty()) {
             QuorumWords.actedOn(voters).ifPresent(news::add);
         }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,8 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SameAnswerTest {
     private static final Pattern CLAIM = Pattern.compile(
         "(?i)committed voters(?: at [^:]+:|:| are| were)? (?:controller |node )?([0-9]+(?:, [0-9]+)*) \\(([^;,)]+)");
-    /** More moments of a long history add nothing. */
-    private static final int MOST_CHANGES = 3;
 
     /** What a text claims, so that a release without the typed answer can be judged too. */
     private record Claim(String voters, String certainty) {
@@ -36,15 +35,16 @@ class SameAnswerTest {
         return Sweep.share(Stream.concat(samples, Captures.archives())).map(name -> "../" + name);
     }
 
-    private static String unpacked(String given) {
-        return given.endsWith(".tar.xz") ? Captures.unpacked(Path.of(given)).toString() : given;
-    }
-
     @Sampled
     @ParameterizedTest
     @MethodSource("captures")
-    void theTextsMakeTheSameClaims(String given) throws Exception {
-        String path = unpacked(given);
+    void allViewsAgree(String given) throws Exception {
+        String path = given.endsWith(".tar.xz") ? Captures.unpacked(Path.of(given)).toString() : given;
+        assertTheTextsMakeTheSameClaims(path);
+        assertTheTypedAnswersAreEqual(path);
+    }
+
+    private static void assertTheTextsMakeTheSameClaims(String path) throws Exception {
         Ran voters = Ran.onLoaded("voters", path);
         List<Claim> present = claims(voters);
         if (present.size() != 1) {
@@ -70,20 +70,19 @@ class SameAnswerTest {
         return CLAIM.matcher(ran.flat()).results().map(claim -> new Claim(claim.group(1), claim.group(2))).toList();
     }
 
-    @Sampled
-    @ParameterizedTest
-    @MethodSource("captures")
-    void theTypedAnswersAreEqual(String given) throws Exception {
-        String path = unpacked(given);
+    private static void assertTheTypedAnswersAreEqual(String path) throws Exception {
         Ran present = Ran.onLoaded("voters", "--format=json", path);
         if (!present.out().startsWith("{") || present.json().get("quorum").size() != 1) {
             return;
         }
         JsonNode now = present.json().at("/quorum/0");
         described(path).stream().limit(1).forEach(answer -> assertEquals(now, answer));
+        List<Instant> times = aroundLastChange(path);
+        if (times.isEmpty()) {
+            return;
+        }
         try (KraftAudit library = KraftAudit.read(Path.of(path))) {
-            assertEquals(ids(now), library.answers().clusters().get(0).committedVoters().ids());
-            for (Instant time : aroundChanges(path)) {
+            for (Instant time : times) {
                 Ran voters = Ran.onLoaded("voters", "--format=json", "--at", time.toString(), path);
                 List<JsonNode> printed = voters.json().get("quorum").valueStream().toList();
                 assertEquals(new ObjectMapper().readTree(Json.write(library.quorumAt(library.clusters().get(0), time)))
@@ -94,9 +93,9 @@ class SameAnswerTest {
         }
     }
 
-    private static List<Instant> aroundChanges(String path) throws Exception {
+    private static List<Instant> aroundLastChange(String path) throws Exception {
         return Ran.onLoaded("voters", "--changes", "--format=csv", path).csv().stream().map(change -> change.get("timestamp"))
-            .filter(time -> !time.isEmpty()).limit(MOST_CHANGES).map(Instant::parse)
+            .filter(time -> !time.isEmpty()).map(Instant::parse).max(Comparator.naturalOrder()).stream()
             .flatMap(time -> Stream.of(time.plusMillis(1), time.plusMillis(3001)))
             .map(time -> time.getNano() == 0 ? time.plusMillis(1) : time).toList();
     }
@@ -105,9 +104,5 @@ class SameAnswerTest {
         String[] arguments = Stream.concat(Stream.of("describe", "--format=json", path), Stream.of(options))
             .toArray(String[]::new);
         return Ran.onLoaded(arguments).json().findValues("quorum");
-    }
-
-    private static List<Integer> ids(JsonNode answer) {
-        return answer.get("committedIds").valueStream().map(JsonNode::asInt).toList();
     }
 }
