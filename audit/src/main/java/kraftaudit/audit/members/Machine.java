@@ -13,6 +13,7 @@ import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.Twins;
 
 /**
  * The copied files of one machine.
@@ -93,20 +94,8 @@ record Machine(NodeCopy copy, Analysis history) {
         return copy.settingsFile().flatMap(FileReading::value).flatMap(Addresses::advertised);
     }
 
-    /** Whether another copy with the same node id is shown to be from another machine. */
-    boolean isApartFrom(Machine other) {
-        return hasOtherAddressThan(other) || differ(host(), other.host());
-    }
-
-    boolean hasOtherAddressThan(Machine other) {
-        return differ(address(), other.address());
-    }
-
-    private Optional<String> host() {
-        return copy.disks().get(0).notes().map(CopyNotes::host);
-    }
-
-    private static <T> boolean differ(Optional<T> one, Optional<T> other) {
-        return one.isPresent() && other.isPresent() && !one.equals(other);
+    Twins.Claimant claimant() {
+        return new Twins.Claimant(address(), copy.disks().get(0).notes().map(CopyNotes::host), directoryId(), hasRecords(),
+            copy.lastTime());
     }
 }

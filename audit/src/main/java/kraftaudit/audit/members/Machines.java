@@ -19,13 +19,11 @@ import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.lineage.Standings;
+import kraftaudit.replay.lineage.Twins;
 import kraftaudit.replay.members.Ids;
 
 /** Decides which copied machine is which node. The node id on a disk does not settle that, because disks get cloned. */
 final class Machines {
-    /** Two copies whose logs both end this close to the end were fetching at the same time. */
-    private static final long TOGETHER_MS = 10_000;
-
     private final Analysis analysis;
     private final Listings listings;
     private final SortedMap<Integer, Machine> byId = new TreeMap<>();
@@ -59,7 +57,8 @@ final class Machines {
 
     /** Whether several copies with one node id can be those of one machine on different days. */
     private static boolean areOfOneMachine(List<Machine> sameId) {
-        return sameId.size() > 1 && sameId.stream().noneMatch(sameId.get(0)::hasOtherAddressThan);
+        return sameId.size() > 1 && sameId.stream().map(Machine::claimant)
+            .noneMatch(sameId.get(0).claimant()::hasOtherAddressThan);
     }
 
     /** A disk with a taken node id is a clone if its settings name a free one, and otherwise a twin. */
@@ -96,7 +95,7 @@ final class Machines {
         List<Machine> others = new ArrayList<>();
         for (Machine other : claimants.stream().skip(1).toList()) {
             boolean isTwin = listings.isController(id) && ranTogether(id, claimants.get(0), other);
-            if (isTwin && others.stream().allMatch(other::isApartFrom)) {
+            if (isTwin && others.stream().map(Machine::claimant).allMatch(other.claimant()::isApartFrom)) {
                 others.add(other);
             }
         }
@@ -166,15 +165,12 @@ final class Machines {
 
     /** Whether its log goes on until the end. */
     boolean isLive(Machine machine) {
-        return analysis.last().timestamp() - machine.copy().lastTime() <= TOGETHER_MS;
+        return Twins.isLive(machine.copy().lastTime(), analysis.last().timestamp());
     }
 
-    /** A process votes for some seconds before it registers, so only a pause between the two shows that the node has moved. */
     private boolean ranTogether(int id, Machine later, Machine earlier) {
-        boolean overlap = later.address().flatMap(address -> listings.firstRegistered(id, address))
-            .filter(time -> time < earlier.copy().lastTime() + TOGETHER_MS).isPresent();
-        boolean wasEmptied = !earlier.hasRecords() && earlier.directoryId().equals(later.directoryId());
-        return later.isApartFrom(earlier) && (isLive(earlier) || overlap || wasEmptied);
+        return Twins.ranTogether(later.claimant(), earlier.claimant(),
+            later.address().flatMap(address -> listings.firstRegistered(id, address)), analysis.last().timestamp());
     }
 
     private boolean isCurrent(Machine machine) {

@@ -344,7 +344,7 @@ final class MemberFacts {
         traits.put(Trait.UNGATED, mayHoldMessages(id) && !analysis.replicas().liveness(id).mayBeDown());
         traits.put(Trait.AUTO_JOIN, autoJoin);
         traits.put(Trait.REJOINED, autoJoin && listings.cameStraightBack(id));
-        traits.put(Trait.RETIRED, isController && !isVoter && listings.hasVoted(id, machine.flatMap(Machine::directoryId)));
+        traits.put(Trait.FORMER_VOTER, isController && !isVoter && listings.hasVoted(id, machine.flatMap(Machine::directoryId)));
         traits.put(Trait.REGISTERED, listings.registration(id).isPresent());
         traits.put(Trait.NEW_PORT, old.isPresent() && !keepsPort);
         traits.put(Trait.NEW_HOST, old.isPresent() && keepsPort);

@@ -22,7 +22,6 @@ import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Member;
 import kraftaudit.replay.members.Member.Role;
-import kraftaudit.replay.members.Member.Trait;
 import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.nodes.NodeEnd;
 
@@ -94,11 +93,7 @@ public final class Members {
 
     /** Whether a controller was taken out of the quorum, and no longer runs. */
     public boolean isRetired(int id) {
-        if (analysis.absences().isRetired(id)) {
-            return true;
-        }
-        return quorum.flatMap(known -> known.find(id)).filter(member -> member.has(Trait.RETIRED) && !member.isRunning()
-            && member.role() == Role.CONTROLLER).isPresent();
+        return analysis.absences().isRetired(id);
     }
 
     /** Whether a copy is of a twin or a clone, and not of the node whose id is on its disk. */

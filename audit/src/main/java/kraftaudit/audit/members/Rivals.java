@@ -62,7 +62,7 @@ record Rivals(Analysis kept, List<Analysis> foreign) {
             return sharesVoters || callsTheSame || listsOnlyItself(other);
         }
         return callsTheSame && machines(other).allMatch(one -> machines(kept).filter(own -> own.copy().id() == one.copy().id())
-            .allMatch(one::hasOtherAddressThan));
+            .map(Machine::claimant).allMatch(one.claimant()::hasOtherAddressThan));
     }
 
     static Stream<Machine> machines(Analysis history) {

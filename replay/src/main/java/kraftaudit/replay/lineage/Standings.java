@@ -43,13 +43,11 @@ public final class Standings {
         /** It ends before another disk took the place of its own. */
         FORMER_DISK,
         /** Its node was removed from the voters, and is not shown to run. */
-        RETIRED,
-        /** Another current copy has the same node id. */
-        TWIN;
+        RETIRED;
 
         /** Whether the copy is evidence about its own time only. */
         public boolean isOver() {
-            return this != CURRENT && this != TWIN;
+            return this != CURRENT;
         }
     }
 
@@ -61,12 +59,7 @@ public final class Standings {
         if (!history.series().isCurrent(copy.id().name())) {
             return Standing.EARLIER;
         }
-        if (retiredAt(history, node).isPresent()) {
-            return Standing.RETIRED;
-        }
-        boolean hasTwin = history.series().of(node).stream().anyMatch(other -> other != copy
-            && history.series().isCurrent(other.id().name()) && !isOfFormerDisk(history, other));
-        return hasTwin ? Standing.TWIN : Standing.CURRENT;
+        return retiredAt(history, node).isPresent() ? Standing.RETIRED : Standing.CURRENT;
     }
 
     /**
@@ -159,7 +152,7 @@ public final class Standings {
         long end = history.series().current().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max()
             .orElse(0);
         long recent = recentFrom(without.get().record().map(Cause::timestamp).orElse(0L), end);
-        boolean fetches = !isSeenStopped(history, node) && own.stream().anyMatch(copy -> copy.held().endOffset() > removal
+        boolean fetches = !isSeenStopped(history, node) && own.stream().anyMatch(copy -> copy.held().sharedEnd(main.held()) > removal
             && CopyDates.lastWritten(copy).orElse(0) > end - STILL_FETCHING_MS);
         boolean seenRunning = history.options().runningNodes().contains(node) || own.stream()
             .flatMap(copy -> CopyDates.of(copy).notes().stream()).anyMatch(notes -> notes.kafka() == CopyNotes.Kafka.RUNNING

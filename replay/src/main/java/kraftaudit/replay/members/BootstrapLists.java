@@ -131,7 +131,7 @@ final class BootstrapLists {
         if (draft.now().isVoter(member) || member.needsNewDisk()) {
             return false;
         }
-        boolean waitsForSettings = member.hasWrongSettings() && !member.has(Trait.RETIRED) && !first.isVoter(member);
+        boolean waitsForSettings = member.hasWrongSettings() && !member.has(Trait.FORMER_VOTER) && !first.isVoter(member);
         return member.role() != Role.CONTROLLER || member.isRunning() || waitsForSettings;
     }
 }

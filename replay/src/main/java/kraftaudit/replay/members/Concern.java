@@ -85,7 +85,7 @@ public record Concern(Type type, List<Integer> nodes) {
             case DEAD_ADDRESS -> quorum.voters(voter -> voter.has(Trait.DEAD_ADDRESS));
             case UNAUTHORIZED -> having(quorum, Trait.UNAUTHORIZED);
             case STALE_BOOTSTRAP -> quorum.ids(member -> quorum.hasStaleBootstrap(member) && !member.has(Trait.WRONG_ADDRESSES));
-            case REFUSED -> quorum.ids(member -> member.has(Trait.REFUSED) && (!member.has(Trait.RETIRED)
+            case REFUSED -> quorum.ids(member -> member.has(Trait.REFUSED) && (!member.has(Trait.FORMER_VOTER)
                 || isInUse(quorum, member)));
             case WRONG_ADDRESSES -> quorum.ids(member -> isInUse(quorum, member) && member.has(Trait.WRONG_ADDRESSES)
                 && (!quorum.isDynamic() || quorum.isVoter(member) || !member.isRunning() || member.log() != Log.CAUGHT_UP));
@@ -104,11 +104,11 @@ public record Concern(Type type, List<Integer> nodes) {
 
     private static boolean isInUse(Quorum quorum, Member member) {
         return quorum.isVoter(member) || member.role() != Role.CONTROLLER || member.isRunning()
-            || member.process() == Process.SILENT && !member.has(Trait.RETIRED);
+            || member.process() == Process.SILENT && !member.has(Trait.FORMER_VOTER);
     }
 
     private static boolean hasOtherList(Quorum quorum, Member member) {
-        if (quorum.isDynamic() || member.disk() == Disk.FOREIGN || member.has(Trait.RETIRED) && !isInUse(quorum, member)) {
+        if (quorum.isDynamic() || member.disk() == Disk.FOREIGN || member.has(Trait.FORMER_VOTER) && !isInUse(quorum, member)) {
             return false;
         }
         return Stream.of(member.configured(), member.isRunning() ? member.inForce() : List.<Integer>of())

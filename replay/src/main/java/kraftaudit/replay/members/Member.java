@@ -83,8 +83,8 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         UNGATED,
         /** While it runs, it adds itself to the voters. */
         AUTO_JOIN,
-        /** Somebody removed it from the voters. */
-        RETIRED,
+        /** Somebody removed it from the voters. Whether it has also retired is for the lineage to say. */
+        FORMER_VOTER,
         /** Somebody removed it, and auto-join undid that. */
         REJOINED,
         /** The metadata has a registration of it as a controller. */

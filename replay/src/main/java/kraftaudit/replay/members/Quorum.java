@@ -136,7 +136,7 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
 
     /** The controllers that could vote and do not. One that somebody removed or shut down is not waiting for that. */
     public List<Integer> spares() {
-        return ids(member -> member.isController() && !isVoter(member) && !member.has(Trait.RETIRED)
+        return ids(member -> member.isController() && !isVoter(member) && !member.has(Trait.FORMER_VOTER)
             && (member.isRunning() || member.has(Trait.CLONE) || member.has(Trait.UNAUTHORIZED)
             || member.disk() == Disk.FOREIGN
             || member.process() == Process.SILENT && member.has(Trait.WRONG_ADDRESSES)));

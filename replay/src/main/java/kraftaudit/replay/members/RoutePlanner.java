@@ -120,7 +120,8 @@ public final class RoutePlanner {
             draft.take(Kind.STOP, draft.among(unused, spare -> end.isDynamic() || spare.has(Trait.OTHER_KIND)));
         }
         draft.take(Kind.LEAVE_OUT, Ids.minus(draft.now().ids(member -> member.isController() && member.process() == Process.DOWN
-            && !end.isVoter(member) && !member.has(Trait.RETIRED) && (member.needsNewDisk() || !end.isDynamic())), formerVoters));
+            && !end.isVoter(member) && !member.has(Trait.FORMER_VOTER) && (member.needsNewDisk() || !end.isDynamic())),
+            formerVoters));
     }
 
     private static boolean cannotFollow(Member voter) {

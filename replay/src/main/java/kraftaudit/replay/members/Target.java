@@ -60,7 +60,7 @@ public record Target(List<Integer> voters, boolean becomesDynamic) {
         List<Integer> joining = Ids.minus(list, quorum.voters());
         List<Integer> leaving = Ids.minus(quorum.voters(), list);
         boolean joinersExist = quorum.ids(member -> member.isController() && member.disk() != Disk.NOT_COPIED
-            && !member.has(Trait.RETIRED)).containsAll(joining);
+            && !member.has(Trait.FORMER_VOTER)).containsAll(joining);
         boolean leaversAreGone = quorum.ids(member -> member.isAway()
             && (quorum.phase() == Phase.LED || member.disk() == Disk.NOT_COPIED)).containsAll(leaving);
         return !Ids.common(list, quorum.voters()).isEmpty() && !list.equals(quorum.voters()) && joinersExist && leaversAreGone;

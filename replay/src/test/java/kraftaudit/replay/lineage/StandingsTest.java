@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Set;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.WrittenCopies;
 import kraftaudit.replay.cluster.TextLogs;
@@ -50,8 +49,8 @@ class StandingsTest {
         D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 0-12 disk=3:3              | CURRENT
         D; voters 1 2; noop; voters 1 2 3'; noop | 12; 3 formatted=5                | CURRENT
         S; noop 50                               | 3 0-10 in=old; 3 disk=3:2 formatted=20 | FORMER_DISK
-        S; noop 50                               | 3 0-10 in=old; 3 disk=3:2 formatted=9  | TWIN
-        S; noop 50                               | 3 0-10 in=old; 3 0-10 disk=3:2 formatted=20 | TWIN
+        S; noop 50                               | 3 0-10 in=old; 3 disk=3:2 formatted=9  | CURRENT
+        S; noop 50                               | 3 0-10 in=old; 3 0-10 disk=3:2 formatted=20 | CURRENT
         S; noop 50                               | 3 0-10; 12 formatted=20          | CURRENT
         S; static 1 2; lead 2                    | 12; 3 0-10                       | RETIRED
         lead 1 + kraft 1 + voters 1 2; noop 50   | 12; 3 0-0                        | CURRENT
@@ -68,7 +67,7 @@ class StandingsTest {
     void aStanding(String logs, String copies, Standings.Standing expected) throws Exception {
         CaptureHistory history = WrittenLineage.of(folder, logs, copies, "").present().history();
         assertEquals(expected, Standings.of(history, history.series().of(3).get(0)));
-        assertEquals(!Set.of(Standings.Standing.CURRENT, Standings.Standing.TWIN).contains(expected), expected.isOver());
+        assertEquals(expected != Standings.Standing.CURRENT, expected.isOver());
         assertEquals(expected == Standings.Standing.RETIRED, Standings.retirements(history, TextLogs.NONE).containsKey(3));
     }
 

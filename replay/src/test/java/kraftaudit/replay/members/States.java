@@ -118,7 +118,7 @@ final class States {
             case FORGOT_LEADING -> isVoter && member.log() == Log.EMPTY;
             case DYNAMIC_FORMAT -> isCopied && !quorum.isDynamic() && quorum.leader().filter(id -> id != member.id()).isPresent();
             case OTHER_KIND -> isCopied && quorum.isDynamic();
-            case RETIRED -> isCopied && !isVoter;
+            case FORMER_VOTER -> isCopied && !isVoter;
             case REJOINED -> isVoter && member.has(Trait.AUTO_JOIN);
             case NEW_MACHINE -> member.disk() == Disk.BLANK;
             case UNAUTHORIZED -> !isVoter && member.process() == Process.DOWN;
