@@ -18,6 +18,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Absence;
@@ -87,13 +88,19 @@ final class OtherHistories {
     private Extent extentOfRival(Branch rival) {
         Extent extent = extentOf(rival, cluster);
         long stopped = rival.holders().stream().flatMap(name -> cluster.copy(name).stream())
-            .map(copy -> Histories.of(analysis).node(copy.id().nodeId().orElse(-1)))
-            .mapToLong(node -> node.isLeftStopped() ? shutdown(node) : Long.MAX_VALUE).max().orElse(Long.MAX_VALUE);
+            .mapToLong(copy -> lastShutdown(copy.id().nodeId().orElse(-1)).map(ending -> ending.at().utc().orElse(Long.MAX_VALUE))
+                .orElse(Long.MAX_VALUE)).max().orElse(Long.MAX_VALUE);
         return new Extent(extent.first(), extent.last(), new Interval(Long.MIN_VALUE, stopped));
     }
 
-    private static long shutdown(NodeHistory node) {
-        return node.last().flatMap(Absence::ending).orElseThrow().at().utc().orElse(Long.MAX_VALUE);
+    /** The history of a retired node has no end, so its text log has to show it. */
+    private Optional<Ending> lastShutdown(int id) {
+        if (analysis.absences().isRetired(id)) {
+            return analysis.textLogs().ofNode(id).stream().flatMap(log -> log.current().stream())
+                .flatMap(process -> process.ending().stream()).filter(ending -> ending.kind() == Ending.Kind.STOPPED).findFirst();
+        }
+        NodeHistory node = Histories.of(analysis).node(id);
+        return node.isLeftStopped() ? node.last().flatMap(Absence::ending) : Optional.empty();
     }
 
     /** Records that the committed log excludes are lost, unless a second quorum or an emptied voter may have committed them. */
