@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,7 +18,6 @@ import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.quorum.QuorumAnswers;
-import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.written.Sampled;
 import kraftaudit.written.Sweep;
 import kraftaudit.written.WrittenLog;
@@ -36,7 +34,7 @@ class TimeSimulationTest {
     private static final int HISTORIES = Integer.getInteger("histories", Sweep.of(20));
     private static final long FIRST_SEED = Long.getLong("seed", Sweep.seed(1));
     private static final int STEP_MS = 260;
-    private static final String EXCUSED = "histories with a wrong answer after a fault between a record and its report";
+    private static final String EXCUSED = "histories with a wrong answer under a limit that the manual names";
 
     private final Map<String, Long> counts = new TreeMap<>();
     private final List<String> faults = new ArrayList<>();
@@ -74,26 +72,34 @@ class TimeSimulationTest {
         boolean isExcused = false;
         for (Set<Integer> textLogs : List.of(Set.of(1, 2, 3, 4, 5), some, Set.<Integer>of())) {
             QuorumHistory answers = QuorumAnswers.of(load(history.capture(textLogs::contains)));
-            Optional<Long> wrong = Optional.empty();
-            for (long time = WrittenLog.START; time < history.quorum.now && wrong.isEmpty(); time += STEP_MS) {
+            for (long time = WrittenLog.START; time < history.quorum.now; time += STEP_MS) {
                 QuorumAnswer answer = answers.atTime(time + shiftMs).get(0);
-                if (!isRight(answer, history.quorum, time)) {
-                    wrong = Optional.of(time);
-                    long asked = time;
-                    // The commit that the answer counted on can have come at any later time, so only its cause is dated.
-                    if (history.interruptedReports.stream().anyMatch(fault -> fault <= asked && asked - fault <= 2500)
-                        && answer.committed().timeBasis().equals(Optional.of(TimeBasis.TEXT_LOGS))) {
-                        isExcused = true;
-                    } else {
-                        faults.add("seed " + seed + " with the text logs " + textLogs + " at " + (time - WrittenLog.START)
-                            + " ms: "
-                            + AnswerWords.withReason(answer) + " " + answer.highWatermark() + ", not "
-                            + history.quorum.highWatermarks.floorEntry(time) + "\n");
-                    }
+                if (isRight(answer, history.quorum, time)) {
+                    continue;
                 }
+                if (isKnownLimit(answer, history, time)) {
+                    isExcused = true;
+                } else {
+                    faults.add("seed " + seed + " with the text logs " + textLogs + " at " + (time - WrittenLog.START) + " ms: "
+                        + AnswerWords.withReason(answer) + ", not " + history.quorum.highWatermarks.floorEntry(time) + "\n");
+                }
+                break;
             }
         }
         counts.merge(EXCUSED, isExcused ? 1L : 0L, Long::sum);
+    }
+
+    /** A voter can fail between its line and its next fetch, and one that is far behind keeps its leader in office too. */
+    private static boolean isKnownLimit(QuorumAnswer answer, TimedHistory history, long time) {
+        return answer.committed().timeBasis().filter(basis -> switch (basis) {
+            case LATER_RECORD -> false;
+            case TEXT_LOGS -> hasRecent(history.interruptedReports, time, 2500);
+            case FETCH_TIMEOUT -> hasRecent(history.quorum.lateFetches, time, history.quorum.fetchTimeout * 3L / 2);
+        }).isPresent();
+    }
+
+    private static boolean hasRecent(List<Long> events, long time, long withinMs) {
+        return events.stream().anyMatch(event -> event <= time && time - event <= withinMs);
     }
 
     /** The answers by time need no rule. */

@@ -26,6 +26,8 @@ final class TimedQuorum {
     final int fetchTimeout;
     /** The highest high watermark of any leader, from each time at which it moved. */
     final NavigableMap<Long, Integer> highWatermarks = new TreeMap<>();
+    /** When a voter fetched that lacked an uncommitted change although a fetch for it was overdue. */
+    final List<Long> lateFetches = new ArrayList<>();
     long now = WrittenLog.START;
     private List<Entry> committed = List.of();
 
@@ -189,6 +191,11 @@ final class TimedQuorum {
         if (sharedEnd(leader.log, follower.log) == follower.log.size()) {
             leader.ends.put(follower.id, follower.log.size());
             commit(leader);
+        }
+        int change = leader.lastVotersOffset();
+        if (leader.voters().contains(follower.id) && leader.ends.getOrDefault(follower.id, 0) <= change
+            && leader.highWatermark <= change && now - leader.log.get(change).time() > IDLE_MS) {
+            lateFetches.add(now);
         }
         leader.fetched.add(follower.id);
         long reporting = leader.voters().stream().filter(id -> id == leader.id || leader.fetched.contains(id)).count();
