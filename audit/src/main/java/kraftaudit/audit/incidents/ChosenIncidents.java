@@ -78,8 +78,12 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             }
         }
         for (Stall stall : StallOutages.causes(period.cluster())) {
-            incidents.stream().filter(incident -> StallOutages.explains(stall, incident)).forEach(incident ->
-                lostMajorities.put(incident, List.of(StallWords.cause(stall))));
+            for (Incident incident : incidents) {
+                if (StallOutages.explains(stall, incident)) {
+                    Stream<String> others = lostMajorities.getOrDefault(incident, List.of()).stream();
+                    lostMajorities.put(incident, Stream.concat(others, Stream.of(StallWords.cause(stall))).toList());
+                }
+            }
         }
         return new ChosenIncidents(period.cluster(), period.coverage(), period.health().assumedMinIsr(), incidents,
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),

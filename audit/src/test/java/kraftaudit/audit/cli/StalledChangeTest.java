@@ -19,6 +19,7 @@ import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.WrittenCopies;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVRecord;
@@ -126,6 +127,24 @@ class StalledChangeTest {
             String text = run(capture, command, option).flat();
             assertTrue(text.contains(cause), text);
         }
+    }
+
+    /** The removal is at offset 10. */
+    @Test
+    void aStallDoesNotReplaceTheOtherCauses() throws Exception {
+        WrittenCopies.write(folder, "lead 2 + kraft 1 + voters 1 2 3; mv 21; noop 6; voters 1 2; wait 90; lead 2; noop 9", "123");
+        new WrittenServerLog(2).leads("22:13:20", 1).readsVoters("22:13:30", 10, 1, 2)
+            .raft("22:13:45", "Did not receive fetch request from the majority of the voters within 15000ms. Current fetched "
+                + "voters are [], and voters are [1, 2]")
+            .raft("22:13:45", "Completed transition to ResignedState(localId=2, epoch=1, voters=[1, 2], electionTimeoutMs=4801, "
+                + "unackedVoters=[1], preferredSuccessors=[]) from Leader(localId=2, epoch=1, epochStartOffset=0, "
+                + "highWatermark=Optional[LogOffsetMetadata(offset=10, metadata=Optional.empty)], voterStates={"
+                + "1=ReplicaState(nodeId=1), 2=ReplicaState(nodeId=2)})")
+            .leads("22:15:01", 2).write(folder.resolve("node2"));
+        String text = Ran.run("incidents", folder.toString()).flat();
+
+        assertTrue(text.contains("resigned because it got no fetch from controller 1"), text);
+        assertTrue(text.contains("The removal of controller 3 at 2023-11-14 22:13:30Z is part of the cause"), text);
     }
 
     private static AnswerThen at(CaptureHistory cluster, String time) throws IOException {
