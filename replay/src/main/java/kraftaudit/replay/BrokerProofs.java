@@ -19,6 +19,7 @@ import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.LogEvents;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.traces.ControllerRegistration;
 
 /**
  * Proofs of the kind BROKER_EVENT: the request of a broker or controller shows what it had seen committed.
@@ -35,7 +36,6 @@ import kraftaudit.replay.copy.Step;
  * </ul>
  */
 final class BrokerProofs {
-    private static final int FIRST_CONTROLLER_REGISTRATION_LEVEL = 15;
     private static final long NEVER = Long.MAX_VALUE;
     /** More proofs of the same records add nothing, and nodes can send thousands of requests. */
     private static final int MOST_OF_ONE_END = 1_000;
@@ -217,7 +217,7 @@ final class BrokerProofs {
     /** The first record that lets controllers register; empty if an earlier one can be in a part that no copy holds. */
     private Optional<Step<Integer>> levelForControllers() {
         return branch.state().features().get(LogState.METADATA_VERSION).steps().stream().takeWhile(Step::known)
-            .filter(level -> level.value().orElse(0) >= FIRST_CONTROLLER_REGISTRATION_LEVEL).findFirst()
+            .filter(level -> level.value().orElse(0) >= ControllerRegistration.FIRST_LEVEL).findFirst()
             .filter(level -> level.cause().kind() == Cause.Kind.RECORD && branch.held().epochAt(level.offset()).isPresent());
     }
 

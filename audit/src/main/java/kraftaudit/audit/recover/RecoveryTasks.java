@@ -13,13 +13,10 @@ import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.repair.FixProgram;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.traces.ControllerRegistration;
 
 /** What the script does in each step of a recovery. The functions are in {@code recovery.sh}. */
 final class RecoveryTasks {
-
-    /** The level of metadata.version (3.7-IV0) from which tools can ask a controller. */
-    private static final int CONTROLLERS_ANSWER = 15;
-
     private final RecoveryPlan plan;
     private final Object[] newLog;
 
@@ -139,7 +136,7 @@ final class RecoveryTasks {
 
     Task addController(List<Integer> nodes) {
         Optional<String> address = Preparation.address(plan.voters().get(0).voter().endpoints())
-            .filter(any -> plan.metadataVersion().orElse(0) >= CONTROLLERS_ANSWER);
+            .filter(any -> plan.metadataVersion().orElse(0) >= ControllerRegistration.FIRST_LEVEL);
         return on(nodes, List.of(address.map(known -> Task.call("add_controller", "--bootstrap-controller=" + known))
             .orElse("add_controller --bootstrap-server=\"${BROKER:?set it to host:port of a running broker}\"")));
     }

@@ -28,12 +28,11 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.ControllerRegistration;
 
 /** V07 and V19 to V21: compares voters with the registrations of controllers and brokers at the end of the main branch. */
 final class RegistrationRules {
     private static final String KRAFT_VERSION = "kraft.version";
-    /** 3.7-IV0, the first level at which controllers register. */
-    private static final int FIRST_WITH_CONTROLLERS = 15;
 
     private RegistrationRules() {
     }
@@ -199,8 +198,8 @@ final class RegistrationRules {
 
     static void votersRegistered(ClusterInput input, Verdict verdict) {
         atEnd(input, verdict, "which voters are registered controllers", end -> {
-            if (end.level().filter(level -> level >= FIRST_WITH_CONTROLLERS).isEmpty()) {
-                verdict.notApplicable("controllers register from metadata.version " + FIRST_WITH_CONTROLLERS + " on");
+            if (end.level().filter(level -> level >= ControllerRegistration.FIRST_LEVEL).isEmpty()) {
+                verdict.notApplicable("controllers register from metadata.version " + ControllerRegistration.FIRST_LEVEL + " on");
                 return;
             }
             boolean hasAnyFailed = end.voterIds().stream()

@@ -19,13 +19,12 @@ import kraftaudit.audit.settings.Releases;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.traces.ControllerRegistration;
 
 /** Begins the command lines for one cluster: the tool, the address that its release takes, and the client's settings. */
 public final class KafkaTools {
     public static final String QUORUM = "kafka-metadata-quorum.sh";
     private static final String PLAINTEXT = "PLAINTEXT";
-    /** From 3.7-IV0 on, controllers register, and tools can talk to them directly. */
-    private static final int DIRECT_LEVEL = 15;
 
     private final Analysis analysis;
 
@@ -103,7 +102,8 @@ public final class KafkaTools {
     }
 
     public boolean reachesControllers() {
-        return Releases.levels(analysis).getOrDefault(LogState.METADATA_VERSION, DIRECT_LEVEL) >= DIRECT_LEVEL;
+        Integer level = Releases.levels(analysis).get(LogState.METADATA_VERSION);
+        return level == null || level >= ControllerRegistration.FIRST_LEVEL;
     }
 
     /** Whether the files show that the controllers' listener has TLS or SASL. */
