@@ -41,4 +41,21 @@ class BlackoutsTest {
     void aSilenceIsNamedUnlessItsNextLeaderKeptRunning(String log, String options, String times) throws Exception {
         assertEquals(times, timesInNotes(WrittenCopies.write(folder, BEGINNING + log, "123"), options));
     }
+
+    /** Broker 11 has a line before the silence, and another one after it. */
+    @ParameterizedTest
+    @CsvSource({"follows, ''", "halts, 22:13:29 22:23:30", "idles, 22:13:29 22:23:30"})
+    void aRunningNodeOnlyCoversASilenceIfItWentOnWithTheNextLeader(String then, String times) throws Exception {
+        WrittenCopies.write(folder, BEGINNING + "wait 600; lead 2; controller 2 process 2; noop 60", "123");
+        WrittenServerLog log = new WrittenServerLog(11).follows("22:13:25", 1, 1);
+        switch (then) {
+            case "follows" -> log.follows("22:23:31", 2, 2);
+            case "halts" -> log.follows("22:23:31", 2, 2).line("22:23:32", "ERROR", "Encountered fatal fault: Unexpected error "
+                + "in raft IO thread", "org.apache.kafka.server.fault.ProcessTerminatingFaultHandler");
+            default -> log.routine("22:24:20");
+        }
+        log.write(folder.resolve("node11"));
+
+        assertEquals(times, timesInNotes(folder, ""));
+    }
 }
