@@ -15,6 +15,7 @@ import kraftaudit.replay.lineage.LaterLog;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Move;
 import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.order.CopyDates;
 
 /**
  * Keeps a plan from starting a node that may still have the log from before a restore or a wipe. A voter with that log can win
@@ -37,8 +38,8 @@ final class StaleNodes {
     }
 
     /**
-     * The actions of an audit, with a hold for the stale nodes that they would start. An audit that reports the break also holds
-     * the stale voters that it has no step for, because the operator is about to start them anyway.
+     * The actions of an audit, with a step that keeps the stale nodes stopped that they would start. If the audit reports the
+     * break, that step also covers the stale voters without another step, because the operator is about to start them anyway.
      */
     static List<Action> heldIn(Analysis period, List<Action> wanted) {
         Optional<Action> hold = of(period.whole()).flatMap(stale -> {
@@ -57,7 +58,7 @@ final class StaleNodes {
 
     /** A broker that was not fenced soon after the break has followed the later log, even if retention has deleted the signs. */
     private boolean hasServedSince(int id) {
-        long fencedBy = log.start().during().last() + BreakIncidents.FENCED_WITHIN_MS;
+        long fencedBy = log.time() + BreakIncidents.FENCED_WITHIN_MS;
         return nodes.brokers().contains(id) && ClusterEnd.of(analysis).nodes().stream().filter(node -> node.id() == id)
             .anyMatch(node -> (node.state() == NodeEnd.State.UP ? analysis.last().timestamp() : node.since()) > fencedBy);
     }
@@ -84,14 +85,20 @@ final class StaleNodes {
         if (stale.isEmpty()) {
             return Optional.empty();
         }
-        Action hold = Action.of(Action.Type.HOLD, stale, "Do not start Kafka. " + danger(stale)
-            + " Copy the log directory, and repeat the audit with it.");
+        Action hold = Action.of(Action.Type.HOLD, stale, "Do not start Kafka. " + danger(stale) + " " + request(stale));
         List<Integer> others = Ids.minus(nodes.quorum().voters(), stale);
         if (others.equals(nodes.quorum().voters()) || !nodes.quorum().worksWithout(stale)) {
             return Optional.of(hold);
         }
         return Optional.of(hold.saying(hold.text() + " If the disk is gone for good, run this command for the next steps.")
             .tool("plan", "--voters " + others.stream().map(String::valueOf).collect(Collectors.joining(","))));
+    }
+
+    private String request(List<Integer> stale) {
+        boolean hasUndatedCopy = analysis.cluster().series().current().stream()
+            .anyMatch(copy -> stale.contains(copy.id().nodeId().orElse(-1)) && CopyDates.of(copy).noted().isEmpty());
+        return hasUndatedCopy ? "Nothing shows that its copy is from after that. Copy the log directory with `kraft-audit "
+            + "collect`, which records the time, and repeat the audit." : "Copy the log directory, and repeat the audit with it.";
     }
 
     private String danger(List<Integer> stale) {

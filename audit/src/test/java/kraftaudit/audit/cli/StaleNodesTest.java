@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import kraftaudit.replay.WrittenCopies;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,5 +42,30 @@ class StaleNodesTest {
         assertEquals(List.of("remove-controller"), views("evidence").json("plan --voters 1,3").findValues("commands").stream()
             .flatMap(commands -> Stream.of(commands.toString().split(" "))).filter(word -> word.endsWith("-controller"))
             .filter(word -> word.startsWith("remove")).toList());
+    }
+
+    /** Controller 2 has only the past that both logs share, so its copy can be of any time. */
+    @ParameterizedTest
+    @CsvSource({"in=old, true", "in=now, true", "in=now notes=free:200, false"})
+    void aCopyWithoutADateDoesNotShowThePresentDisk(String copy, boolean isHeld, @TempDir Path folder) throws Exception {
+        WrittenCopies.write(folder, "lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6 / noop 9 / wait 100; lead 3 by 1 3; noop 40",
+            "13 a in=before; 13 b in=now; 2 " + copy);
+        Views views = new Views(List.of(folder));
+
+        assertEquals(isHeld ? Set.of() : Set.of(2), views.started("plan --stopped=2"));
+        assertEquals(isHeld ? Set.of(2) : Set.of(), views.nodesIn("plan --stopped=2", Set.of("HOLD")));
+    }
+
+    /** Only a text log shows that controller 3 led a lower epoch after a higher one, and its time zone is unknown. */
+    @Test
+    void aRestoreWithoutADateAlsoHoldsTheVoter(@TempDir Path folder) throws Exception {
+        WrittenCopies.write(folder, "lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6; wait 100; lead 3 by 1 3; noop 40", "13");
+        new WrittenServerLog(3).zoneless().leads("22:13:40", 5).commits("22:13:41", 20, 5)
+            .raft("22:15:08", "Reading KRaft snapshot and log as part of the initialization").leads("22:15:10", 2)
+            .write(folder.resolve("node3"));
+        Views views = new Views(List.of(folder));
+
+        assertEquals(Set.of(), views.started("plan --stopped=2"));
+        assertEquals(Set.of(2), views.nodesIn("plan --stopped=2", Set.of("HOLD")));
     }
 }

@@ -2,6 +2,7 @@ package kraftaudit.replay.lineage;
 
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.traces.RaftMessage;
@@ -22,43 +24,52 @@ import kraftaudit.replay.traces.RaftMessage;
  * still have the lost log on its disk.
  *
  * @param start the break with which it began
- * @param seen  the nodes that have run on it, or whose disks were copied since
+ * @param time  by when it was in use
+ * @param seen  the nodes that have run on it, whose disks were copied since, or that are known to have the lost log
  */
-public record LaterLog(Break start, Set<Integer> seen) {
+public record LaterLog(Break start, long time, Set<Integer> seen) {
     public LaterLog {
         seen = Set.copyOf(seen);
     }
 
-    /** Empty if no log has replaced another one, or if the files do not show when. */
+    /** Empty if no log has replaced another one. */
     public static Optional<LaterLog> of(Lineage lineage) {
         return lineage.breaks().stream().filter(LaterLog::replacedLog)
             .max(Comparator.comparingLong(event -> event.during().last())).map(event -> since(event, lineage.present()));
     }
 
     private static boolean replacedLog(Break event) {
-        return event.cause().isSuccession() && event.during().hasEnd() && event.doubt() != Break.Doubt.NOT_STARTED;
+        return event.cause().isSuccession() && event.doubt() != Break.Doubt.NOT_STARTED;
     }
 
     private static LaterLog since(Break start, Generation present) {
-        long time = start.during().last();
-        return new LaterLog(start, Stream.of(copied(present.history(), time), inRecords(present.history(), time),
+        long time = start.during().hasEnd() ? start.during().last() : beginningOfLastEpoch(present.history());
+        return new LaterLog(start, time, Stream.of(copied(present.history(), start, time), inRecords(present.history(), time),
             inTextLogs(present.logs(), time)).flatMap(nodes -> nodes).collect(Collectors.toSet()));
     }
 
-    private static Stream<Integer> copied(CaptureHistory history, long time) {
+    /** A later log begins with an election, so a break without a date was no later than the last one. */
+    private static long beginningOfLastEpoch(CaptureHistory history) {
+        OptionalInt last = history.main().map(main -> main.held().lastEpoch()).orElse(OptionalInt.empty());
+        return history.series().current().stream().flatMap(copy -> copy.epochs().stream())
+            .filter(span -> last.equals(OptionalInt.of(span.epoch()))).mapToLong(EpochSpan::firstTimestamp).min().orElse(0);
+    }
+
+    private static Stream<Integer> copied(CaptureHistory history, Break start, long time) {
         Stream<Integer> withLog = history.series().current().stream().filter(copy -> showsDiskSince(copy, time))
             .flatMap(copy -> copy.id().nodeId().stream().boxed());
         Stream<Integer> withoutLog = history.others().stream()
             .filter(disk -> !isNotedBefore(disk.scan().copyNotes().flatMap(FileReading::value), time))
             .flatMap(disk -> disk.id().nodeId().stream().boxed());
-        return Stream.concat(withLog, withoutLog);
+        return Stream.of(withLog, withoutLog, start.holders().stream()).flatMap(nodes -> nodes);
     }
 
+    /** A plain copy without a later record can be of any time. It can even be the backup. */
     private static boolean showsDiskSince(CopyHistory copy, long time) {
-        return CopyDates.lastWritten(copy).orElse(-1) >= time || !isNotedBefore(CopyDates.of(copy).notes(), time);
+        return CopyDates.lastWritten(copy).orElse(-1) >= time
+            || CopyDates.of(copy).noted().filter(noted -> noted.toEpochMilli() >= time).isPresent();
     }
 
-    /** A plain copy has no date, and counts as one of the present. */
     private static boolean isNotedBefore(Optional<CopyNotes> notes, long time) {
         return notes.filter(noted -> noted.from().toEpochMilli() < time).isPresent();
     }
