@@ -87,9 +87,9 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         return false;
     }
 
-    /** How to examine several captures separately. */
-    String eachHint() {
-        return "`audit --each` audits every folder on its own";
+    /** The command that examines several captures separately. */
+    String commandForEach() {
+        return "audit";
     }
 
     /** Whether to show progress while a capture is read. */
@@ -107,7 +107,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     /** Prints a line about the work if {@code --verbose} was given. */
     void remark(Supplier<String> line) {
         if (output.verbose()) {
-            CommandLineTool.problem(err, line.get());
+            Failures.problem(err, line.get());
             err.flush();
         }
     }
@@ -115,7 +115,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     /** Warns on stderr that parts of the log are in no copy. A table has no room for that. */
     void tellOfMissing(List<String> sentences) {
         if (!output.quiet()) {
-            sentences.forEach(sentence -> CommandLineTool.problem(err, sentence));
+            sentences.forEach(sentence -> Failures.problem(err, sentence));
             err.flush();
         }
     }
@@ -215,7 +215,8 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         boolean oneLargeCluster = loaded.clusters().size() == 1 && loaded.clusters().get(0).copies().stream()
             .map(copy -> copy.id().nodeId()).distinct().count() == loaded.clusters().get(0).copies().size();
         if (capture.directories().size() >= MANY && !oneSeries && !oneLargeCluster) {
-            tellOfMissing(List.of(capture.directories().size() + " log directories are treated as one capture; " + eachHint()));
+            tellOfMissing(List.of(capture.directories().size() + " log directories are treated as one capture; `"
+                + commandForEach() + " --each` examines every folder on its own"));
         }
         return loaded;
     }

@@ -86,7 +86,7 @@ final class CaseOptions {
     List<String> warnings() throws IOException {
         List<String> warnings = new ArrayList<>(leftOver());
         if (path().toString().matches("(?i).*\\.(pdf|html|csv)")) {
-            warnings.add(path() + " is a folder. The report in it is report.html, which a browser can print or save as a PDF");
+            warnings.add(path() + " is a folder. The report in it is " + Slips.REPORT);
         }
         return warnings;
     }

@@ -109,8 +109,8 @@ final class CheckCommand extends CaptureCommand {
     }
 
     @Override
-    String eachHint() {
-        return "`check --each` checks every folder on its own";
+    String commandForEach() {
+        return "check";
     }
 
     @Override

@@ -159,7 +159,7 @@ final class CollectCommand implements Callable<Integer>, Formats.Has {
         try {
             Files.setPosixFilePermissions(STANDARD_OUTPUT, PosixFilePermissions.fromString("rw-------"));
         } catch (IOException notOurs) {
-            CommandLineTool.problem(spec.commandLine().getErr(),
+            Failures.problem(spec.commandLine().getErr(),
                 "the archive holds credentials, and others may be able to read it");
         }
     }

@@ -102,7 +102,7 @@ final class CollectInto {
         int code = ExitCode.NOTHING;
         for (Notice notice : notices) {
             if (printed.putIfAbsent(notice, now) == null) {
-                CommandLineTool.problem(err, notice.text());
+                Failures.problem(err, notice.text());
             }
             code = Math.max(code, switch (notice.kind()) {
                 case EVENT -> ExitCode.NOTHING;

@@ -17,13 +17,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.files.WriterStream;
 import kraftaudit.audit.process.StandardOutput;
-import kraftaudit.audit.report.Escape;
 import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.typed.ArgumentFiles;
-import kraftaudit.audit.typed.UnquotedIds;
-import kraftaudit.audit.typed.UnquotedTimes;
+import kraftaudit.audit.typed.UnquotedValues;
 import kraftaudit.audit.typed.ZoneOption;
 import kraftaudit.audit.words.Zone;
 import picocli.CommandLine;
@@ -60,8 +58,6 @@ public final class CommandLineTool {
         COMMANDS.put("completion", CompletionCommand.class);
         COMMANDS.put("man", ManCommand.class);
     }
-
-    static final String OWN_FAULT = "this is a bug in kraft-audit: ";
 
     private CommandLineTool() {
     }
@@ -133,7 +129,7 @@ public final class CommandLineTool {
         Loader loader) {
         int code;
         try {
-            String[] args = UnquotedIds.joined(UnquotedTimes.joined(withoutHelpCommand(ArgumentFiles.expand(given))));
+            String[] args = UnquotedValues.joined(withoutHelpCommand(ArgumentFiles.expand(given)));
             code = Zone.within(ZoneOption.given(args), () -> execute(args, out, bytes, err, terminal, loader));
         } catch (IOException argumentFile) {
             code = Failures.usage(err, argumentFile.getMessage());
@@ -144,7 +140,7 @@ public final class CommandLineTool {
         out.flush();
         boolean readerIsGone = bytes instanceof StandardOutput stdout && stdout.isFine();
         if (out.checkError() && code != ExitCode.FAULT && !readerIsGone) {
-            problem(err, Failures.OUTPUT_FAILED + (bytes instanceof StandardOutput stdout
+            Failures.problem(err, Failures.OUTPUT_FAILED + (bytes instanceof StandardOutput stdout
                 ? stdout.failure().map(e -> ": " + e.getMessage()).orElse("") : ""));
             code = ExitCode.INPUT;
         }
@@ -311,9 +307,5 @@ public final class CommandLineTool {
         COMMANDS.keySet().forEach(name -> root.addSubcommand(name, command(name)));
         root.getSubcommands().forEach(CommandLineTool::tellFormats);
         return root;
-    }
-
-    static void problem(PrintWriter err, String line) {
-        err.print("kraft-audit: " + Escape.text(line) + "\n");
     }
 }

@@ -121,7 +121,7 @@ final class EachCapture {
         } catch (OutOfMemoryError tooLarge) {
             return CaptureSummary.failed(capture.name(), "too large for Java's heap", ExitCode.INPUT, csvRaw);
         } catch (Exception | StackOverflowError fault) {
-            return CaptureSummary.failed(capture.name(), CommandLineTool.OWN_FAULT + fault, ExitCode.FAULT, csvRaw);
+            return CaptureSummary.failed(capture.name(), Failures.OWN_FAULT + fault, ExitCode.FAULT, csvRaw);
         }
     }
 

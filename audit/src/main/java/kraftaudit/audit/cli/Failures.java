@@ -1,8 +1,5 @@
 package kraftaudit.audit.cli;
 
-import static kraftaudit.audit.cli.CommandLineTool.OWN_FAULT;
-import static kraftaudit.audit.cli.CommandLineTool.problem;
-
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -10,14 +7,20 @@ import kraftaudit.audit.dump.OutputFailed;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.recover.RecoveryRefused;
+import kraftaudit.audit.report.Escape;
 import kraftaudit.reader.NothingFound;
 
-/** Says why a command ended without an answer. Each method returns the exit code. */
+/** Says why a command ended without an answer. The number that a method returns is the exit code. */
 final class Failures {
     static final String OUTPUT_FAILED = "the output could not be written";
+    static final String OWN_FAULT = "this is a bug in kraft-audit: ";
     private static final int DEEPEST_CAUSE = 16;
 
     private Failures() {
+    }
+
+    static void problem(PrintWriter err, String line) {
+        err.print("kraft-audit: " + Escape.text(line) + "\n");
     }
 
     static int usage(PrintWriter err, String line) {

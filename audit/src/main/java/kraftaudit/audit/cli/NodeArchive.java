@@ -46,7 +46,7 @@ final class NodeArchive {
             shell.getInputStream().transferTo(OutputStream.nullOutputStream());
             return shell.waitFor();
         } catch (IOException failure) {
-            CommandLineTool.problem(err, "the archive is incomplete: " + SystemReason.of(failure));
+            Failures.problem(err, "the archive is incomplete: " + SystemReason.of(failure));
             return ExitCode.INPUT;
         } finally {
             shell.destroy();

@@ -28,6 +28,6 @@ abstract class PrintingCommand implements Callable<Integer>, OutputOptions.Has {
 
     /** Writes a line to stderr. */
     void complain(String line) {
-        CommandLineTool.problem(spec.commandLine().getErr(), line);
+        Failures.problem(spec.commandLine().getErr(), line);
     }
 }

@@ -15,6 +15,8 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Hints for words that other tools have taught people to type. Each hint continues a message, and is empty if there is none. */
 final class Slips {
+    static final String REPORT = "report.html, which a browser can print or save as a PDF";
+
     /** What people call a command, and the command that does it here. */
     private static final Map<String, String> COMMANDS = Map.ofEntries(Map.entry("compliance", "check"),
         Map.entry("analyze", "audit"),
@@ -69,7 +71,7 @@ final class Slips {
             return meant("--color never");
         }
         if (List.of("--html", "--pdf").contains(word)) {
-            return "; `kraft-audit audit --output DIR` writes report.html, which a browser can print";
+            return "; `kraft-audit audit --output DIR` writes " + REPORT;
         }
         if (List.of("--bootstrap-server", "--bootstrap-controller").contains(word)) {
             return "; kraft-audit never connects to a cluster, so give it copies of the log directories (see collect --help)";
@@ -88,7 +90,7 @@ final class Slips {
     private static String ofValue(String option, String value, CommandSpec command) {
         boolean asksForDocument = option.equals("--format") && value.matches("(?i)html|pdf");
         if (asksForDocument && List.of("check", "audit").contains(command.name())) {
-            return "; `--output DIR` writes report.html, which a browser can print";
+            return "; `--output DIR` writes " + REPORT;
         }
         return "";
     }

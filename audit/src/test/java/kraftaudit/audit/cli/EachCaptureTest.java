@@ -96,7 +96,7 @@ class EachCaptureTest {
     void asOneCapture() {
         Ran ran = Ran.run("audit", "--format", "csv", captures.toString());
         assertEquals("kraft-audit: " + (SOUND + 3)
-            + " log directories are treated as one capture; `audit --each` audits every folder on its own\n", ran.err());
+            + " log directories are treated as one capture; `audit --each` examines every folder on its own\n", ran.err());
         assertEquals("", Ran.run("audit", "-q", captures.toString()).err());
         assertEquals(1, ran.code());
     }
