@@ -188,8 +188,7 @@ final class Planner {
         }
         boolean last = nodesOf(Type.START_LAST).anyMatch(id -> id == node);
         if (action.type() == Type.START) {
-            boolean isStoppedFirst = route.electors().contains(node) || nodesOf(Type.KEEP_DOWN).anyMatch(id -> id == node);
-            return !last && (nodes.liveness(node) != Liveness.RUNNING || isStoppedFirst);
+            return !last && isDownByThen(node);
         }
         if (action.type() == Type.RESTART) {
             boolean restartsAnyway = action.purpose() == Purpose.Simple.PLAIN && actions.stream()
@@ -197,10 +196,19 @@ final class Planner {
                 .anyMatch(other -> other.nodes().contains(node));
             boolean routeRestarts = action.purpose() == Purpose.Simple.PLAIN && held.isEmpty() && !has(Type.RECOVER_QUORUM)
                 && route.beginsWithRestartOf(node);
-            return !last && !restartsAnyway && !routeRestarts && nodesOf(Type.START).noneMatch(id -> id == node);
+            return !last && !restartsAnyway && !routeRestarts && !isStarted(node);
         }
         // If a node that has to lead first is held back, the last ones would lead in its place.
         return action.type() != Type.START_LAST || nodesOf(Type.START).noneMatch(held::contains);
+    }
+
+    private boolean isStarted(int node) {
+        return nodesOf(Type.START).anyMatch(id -> id == node) && isDownByThen(node);
+    }
+
+    private boolean isDownByThen(int node) {
+        boolean isStoppedFirst = route.electors().contains(node) || nodesOf(Type.KEEP_DOWN).anyMatch(id -> id == node);
+        return nodes.liveness(node) != Liveness.RUNNING || isStoppedFirst;
     }
 
     private boolean isVoterOfPossibleQuorum(int node) {

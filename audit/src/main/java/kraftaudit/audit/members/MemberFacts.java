@@ -253,8 +253,10 @@ final class MemberFacts {
         if (end.filter(node -> votesWhileFenced(node, log)).isPresent()) {
             return Process.RUNNING;
         }
+        boolean complains = analysis.replicas().states().signs(id).filter(signs -> signs.has(NodeSigns.Sign.KEEPS_COMPLAINING))
+            .isPresent();
         if (end.filter(node -> node.broker() == Broker.Phase.FENCED && lines.goesOnAfter(id, node.since())).isPresent()
-            && end.get().state() == NodeEnd.State.DOWN) {
+            && (end.get().state() == NodeEnd.State.DOWN || complains && log != Log.CAUGHT_UP)) {
             return Process.SILENT;
         }
         return switch (end.map(NodeEnd::state).orElse(NodeEnd.State.NOT_SHOWN)) {

@@ -72,7 +72,7 @@ record Complaints(KafkaProcess process, Optional<ServerSettings> settings, long 
         List<LogEvent> ranked = process.reported().stream().filter(event -> isComplaint(event) && isOngoing(event))
             .filter(event -> process.ending().isPresent() || !hasPeerStartedSince(event))
             .sorted(Comparator.comparing(this::explainsFailure).thenComparing(Complaints::isSpecific)
-                .thenComparingLong(LogEvent::count).reversed()).toList();
+                .thenComparing(event -> !isRoutine(event)).thenComparingLong(LogEvent::count).reversed()).toList();
         if (ranked.isEmpty()) {
             return List.of();
         }
@@ -90,6 +90,12 @@ record Complaints(KafkaProcess process, Optional<ServerSettings> settings, long 
         return failure().flatMap(Ending::before).filter(before -> before.kind().equals(event.kind())).isPresent();
     }
 
+    /** Such a warning usually follows from another complaint. */
+    private static boolean isRoutine(LogEvent event) {
+        return event.known().isPresent() && event.role() == Role.DETAIL && !Meaning.Trait.COMPLAINT.isIn(event)
+            && !Meaning.Trait.WAITS.isIn(event);
+    }
+
     private static boolean isSpecific(LogEvent event) {
         return namesTarget(event) || event.exception().isPresent()
             || event.known().isPresent() && !Meaning.of(event).is(Meaning.Trait.VAGUE);
@@ -102,8 +108,7 @@ record Complaints(KafkaProcess process, Optional<ServerSettings> settings, long 
         if (event.known().isEmpty()) {
             return event.exception().isPresent() || event.field(Field.TEXT).isPresent() || event.role() == Role.TROUBLE;
         }
-        return event.role() == Role.TROUBLE || event.role() == Role.BLOCKER || Meaning.Trait.REFUSAL.isIn(event)
-            || Meaning.Trait.WAITS.isIn(event) || event.is("REQUEST_TIMED_OUT");
+        return Meaning.isComplaint(event) || Meaning.Trait.WAITS.isIn(event);
     }
 
     /** What a process logged while it started is over once it has started. */

@@ -46,7 +46,7 @@ public final class NodeWords {
             case ONLINE -> quorumWorks ? online : online + " when the quorum last had a leader";
             case STARTING -> REGISTERED;
             case SHUTTING_DOWN -> "shutting down";
-            case SHUT_DOWN, FENCED -> "running, but fenced as a broker";
+            case SHUT_DOWN, FENCED -> (node.vote() == NodeEnd.Vote.STUCK ? "" : "running, but ") + "fenced as a broker";
             case UNKNOWN -> "registered as a broker";
             case UNREGISTERED -> isOnlyBroker ? "observer" : "";
         };

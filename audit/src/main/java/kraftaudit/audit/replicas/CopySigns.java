@@ -27,9 +27,11 @@ import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.lineage.Standings;
+import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.NodeSigns.Sign;
 import kraftaudit.replay.nodes.NodeStates;
+import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
@@ -103,6 +105,9 @@ final class CopySigns {
         }
         long lastNote = notes.stream().mapToLong(note -> note.from().toEpochMilli()).max().orElse(-1);
         signs.put(Sign.SAME_PROCESS, seen.contains(CopyNotes.Kafka.RUNNING) && servedThroughout(logs, node, lastNote));
+        signs.put(Sign.KEEPS_COMPLAINING, copy.phase() == Broker.Phase.FENCED
+            && registration.flatMap(broker -> broker.origin(Brokers.FENCED)).filter(fenced -> !fenced.checkpoint())
+                .filter(fenced -> complainsSince(fenced.timestamp(), logs, node, cluster)).isPresent());
         signs.values().removeIf(present -> !present);
         return new NodeSigns(copy.id(), copy.phase(), signs.keySet(), node.lastTime(), lastNote, lastStart(logs, copy.id()),
             () -> lostWrites.test(copy));
@@ -179,6 +184,15 @@ final class CopySigns {
             .flatMap(log -> log.current().stream()).filter(process -> process.ending().isEmpty())
             .filter(process -> process.ready().filter(ready -> ready.millis() < node.lastTime()).isPresent())
             .anyMatch(process -> process.last().utc().orElse(-1) > until);
+    }
+
+    private static boolean complainsSince(long fenced, TextLogs logs, NodeCopy node, CaptureHistory cluster) {
+        long end = cluster.copies().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max().orElse(fenced);
+        long until = Math.max(fenced + SHUTDOWN_MS, end - LOGS_EVERY_MS);
+        return logs.ofNode(node.id()).stream().flatMap(log -> log.current().stream())
+            .filter(process -> process.ending().isEmpty() && process.ready().filter(ready -> ready.millis() < fenced).isPresent())
+            .flatMap(process -> process.reported().stream()).filter(event -> Meaning.isComplaint(event) && !event.mayBeForged())
+            .anyMatch(event -> event.count() > 1 && event.last().utc().orElse(-1) > until);
     }
 
     private static long lastStart(TextLogs logs, int node) {

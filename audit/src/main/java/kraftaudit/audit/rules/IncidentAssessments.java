@@ -380,7 +380,8 @@ final class IncidentAssessments {
         List<Integer> fenced = onlyFenced();
         findCauses(actions, nodes(down.stream().filter(Episode::isFailure)
             .filter(failure -> !fenced.contains(failure.node())).toList()), away);
-        add(actions, Type.CHECK, fenced, "Search server.log for failed heartbeats to the controller.");
+        add(actions, Type.CHECK, fenced.stream().filter(node -> !isExplained(node)).toList(),
+            "Search server.log for failed heartbeats to the controller.");
         List<Integer> running = away.stream().filter(Absence::isUnheard).map(Absence::node).toList();
         List<Integer> voters = nodes(incident.of(Episode.Type.VOTER_DOWN));
         List<Integer> needed = Stream.of(nodes(down).stream(), awaited(), voters.stream()).flatMap(ids -> ids).distinct()
@@ -418,6 +419,10 @@ final class IncidentAssessments {
                 .run(new KafkaTools(analysis).viaQuorum(KafkaTools.QUORUM).then("describe --replication")));
         }
         return actions;
+    }
+
+    private boolean isExplained(int node) {
+        return LoggedTrouble.explainedNodes(analysis).contains(node) || Members.of(analysis).explainedOutages().contains(node);
     }
 
     /** The brokers that are out of sync at the end, unless the address of their leader explains that. */

@@ -25,6 +25,7 @@ import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogTrouble.Kind;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.logs.trouble.RecentErrors;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.logs.trouble.Troubles;
@@ -50,6 +51,7 @@ import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Remedy;
 import kraftaudit.replay.nodes.Standstill;
 
@@ -173,7 +175,7 @@ final class LoggedTrouble {
         return switch (trouble.kind()) {
             case DOWN -> Optional.of(outdated ? Urgency.OVER : isRunning(trouble) ? Urgency.AT_RISK : Urgency.DOWN);
             case BLOCKED -> Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.DOWN);
-            case ONGOING -> Optional.of(Urgency.AT_RISK).filter(any -> !outdated && !sameEvent.isSymptom(trouble));
+            case ONGOING -> ofOngoing(trouble).filter(any -> !outdated && !sameEvent.isSymptom(trouble));
             case FAILED_EARLIER -> Optional.of(outdated || trouble.isRestarted() ? Urgency.OVER : Urgency.UNCERTAIN);
             case SURVIVED -> ofSurvived(trouble, outdated);
             case UNRECOGNIZED -> Optional.of(Urgency.UNCERTAIN)
@@ -183,13 +185,31 @@ final class LoggedTrouble {
         };
     }
 
+    /** A complaint that is routine or unknown adds nothing to a fault of the controllers that the files show. */
+    private Optional<Urgency> ofOngoing(LogTrouble trouble) {
+        if (RecentErrors.isKnownProblem(cause(trouble))) {
+            return Optional.of(Urgency.AT_RISK);
+        }
+        return Optional.of(Urgency.UNCERTAIN).filter(any -> Members.of(input.analysis()).concerns().isEmpty());
+    }
+
     private Optional<Urgency> ofSurvived(LogTrouble trouble, boolean outdated) {
         if (trouble.lasts()) {
             return Optional.of(outdated || isChangedSince(trouble) ? Urgency.UNCERTAIN : Urgency.AT_RISK);
         }
         boolean matters = trouble.ended().isPresent()
             || !sameEvent.rootCauses(trouble, Urgency.OVER).isEmpty();
-        return matters ? Optional.of(Urgency.OVER) : Optional.empty();
+        if (matters) {
+            return Optional.of(Urgency.OVER);
+        }
+        return Optional.of(Urgency.UNCERTAIN).filter(any -> !outdated && isUnresolved(trouble));
+    }
+
+    private boolean isUnresolved(LogTrouble trouble) {
+        RecentErrors errors = RecentErrors.of(trouble.node());
+        Remedies remedies = Histories.of(input.analysis()).remedies();
+        return trouble.node().nodeId().isPresent() && !sameEvent.passedWithIncidents(trouble)
+            && trouble.events().stream().anyMatch(event -> errors.isUnresolved(event, trouble.node(), remedies));
     }
 
     private boolean isRunning(LogTrouble trouble) {
@@ -263,6 +283,8 @@ final class LoggedTrouble {
                 : "This text log is older than the metadata log, and its node is no longer in the cluster."));
         } else if (trouble.kind() == Kind.DOWN && isRunning(trouble)) {
             assessment = assessment.noting(List.of("Other files show the node running, so it may have been started again."));
+        } else if (trouble.kind() == Kind.SURVIVED && urgency == Urgency.UNCERTAIN && !trouble.lasts()) {
+            assessment = assessment.noting(List.of("Nothing later in the log shows that this has ended."));
         } else if (sameEvent.isNotInFiles(trouble)) {
             assessment = assessment.noting(List.of("The node's files no longer show this problem, so if you have fixed it, "
                 + "you only have to start the node."));

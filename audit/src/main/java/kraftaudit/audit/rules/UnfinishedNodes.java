@@ -127,7 +127,7 @@ final class UnfinishedNodes {
                     + "not show whether its link is slow or cut.")
                 .needs(Action.of(Action.Type.CHECK, ids, "Check its link to the other controllers in both directions, and the "
                     + "bandwidth and the latency of that link."));
-        } else {
+        } else if (!LoggedTrouble.explainedNodes(analysis).contains(node)) {
             assessment = assessment.because("The files do not show why.").needs(Action.of(Action.Type.CHECK, ids,
                 "Find out why it does not fetch from the leader."));
         }

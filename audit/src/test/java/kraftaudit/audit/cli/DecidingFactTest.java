@@ -29,6 +29,7 @@ class DecidingFactTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
         controller-unregistered | AT RISK Controller 100 has never registered > Restart > has no leader | No problem
+        addresses-swapped | DOWN Node 1 > answers at kafka3:23093 > running, but fenced > What to do > Restart node 1 | Start node
         epoch-file-garbage | leader-epoch-checkpoint > [H10 I03] > What to do > Move > Start node 1 | no longer show
         added-as-localhost | localhost:23093 in the voters record > add-controller > What to do | advertised.listeners, and
         three-files-only | UNCERTAIN The metadata log is not among the copied files > kraft-audit collect | format

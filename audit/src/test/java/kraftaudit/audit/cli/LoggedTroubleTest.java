@@ -244,6 +244,30 @@ class LoggedTroubleTest {
         assertTrue(ran.flat().startsWith("UNCERTAIN Node 1 logged an error that kraft-audit does not recognise"), ran.out());
     }
 
+    /** Each line is logged at the given seconds after 21:30:00. A routine line ends the log at 22:41:07 if that is asked for. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ERROR The capacitor is empty (kafka.Flux)                                          | 0         | true  | UNCERTAIN
+        ERROR Stopping serving replicas in dir /data with uuid x (kafka.server.ReplicaManager) | 0     | true  | UNCERTAIN
+        ERROR Error processing append operation on partition a-0 (kafka.server.ReplicaManager) | 0     | true  | No problem
+        WARN The capacitor is low (kafka.Flux)                                             | 0 10 20 30 | false | UNCERTAIN
+        WARN The capacitor is low (kafka.Flux)                                             | 0 10 20 30 | true  | No problem
+        WARN The capacitor is low (kafka.Flux)                                             | 0 2 4 6   | false | No problem
+        INFO Unable to charge the capacitor (kafka.Flux)                                   | 0 10 20 30 | false | UNCERTAIN
+        INFO The capacitor is charged (kafka.Flux)                                         | 0 10 20 30 | false | No problem
+        WARN Error in response for fetch request (kafka.server.ReplicaFetcherThread)       | 0 10 20 30 | false | UNCERTAIN
+        """)
+    void anAllClearHasToBeEarned(String line, String seconds, boolean goesOn, String headline) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        for (String second : seconds.split(" ")) {
+            lines.append("[2026-12-25 21:30:%02d,000] %s%n".formatted(Integer.parseInt(second), line));
+        }
+        lines.append(goesOn ? "[2026-12-25 22:41:07,000] INFO [ReplicaManager broker=1] Idle (kafka.Flux)\n" : "");
+        Ran ran = auditWith(FULL_DISK.resolve("logs/server.log.xz"),
+            text -> text.substring(0, text.indexOf('\n', text.indexOf("Kafka Server started")) + 1) + lines);
+        assertTrue(ran.flat().startsWith(headline), ran.out());
+    }
+
     /** In two drills, a second process opened the directory of the running one. All three have the same kills. */
     @ParameterizedTest
     @CsvSource({"3.6.2, true", "3.9.1, false", "4.4.0, true"})

@@ -8,6 +8,8 @@ import kraftaudit.replay.catalogue.Catalogue;
 import kraftaudit.replay.catalogue.Listing;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.LogLevel;
+import kraftaudit.replay.cluster.Role;
 
 /**
  * What a message of Kafka means for the search for a cause. The catalogue {@code messages.txt} says that.
@@ -21,7 +23,8 @@ public record Meaning(CauseKind cause, Map<Trait, Integer> traits, List<Remedy> 
 
     /** The head of the catalogue explains them. */
     public enum Trait {
-        SERIOUS, LASTING, DESTRUCTIVE, SINGLE, REFUSAL, ABOUT_PEER, UNRELATED, VAGUE, AMBIGUOUS, USUAL, WAITS, NEW_LEADER;
+        SERIOUS, LASTING, DESTRUCTIVE, SINGLE, REFUSAL, COMPLAINT, PASSING, ABOUT_PEER, UNRELATED, VAGUE, AMBIGUOUS, USUAL,
+        WAITS, NEW_LEADER;
 
         /** Whether the text of an entry has it, or its exception. */
         public boolean isIn(LogEvent event) {
@@ -49,6 +52,17 @@ public record Meaning(CauseKind cause, Map<Trait, Integer> traits, List<Remedy> 
     /** The exception of an entry says more than its text. */
     public static Meaning of(LogEvent event) {
         return of(event.known());
+    }
+
+    /**
+     * Whether an entry says that something has failed, whatever its role is. Of unknown entries below WARN, only those are kept
+     * that begin like a complaint.
+     */
+    public static boolean isComplaint(LogEvent event) {
+        boolean isProblem = event.known().isEmpty() || event.role() == Role.TROUBLE || event.role() == Role.BLOCKER;
+        boolean hasFailed = isProblem || event.level().compareTo(LogLevel.WARN) >= 0 || Trait.REFUSAL.isIn(event)
+            || Trait.COMPLAINT.isIn(event);
+        return hasFailed && !Trait.SINGLE.isIn(event);
     }
 
     public boolean is(Trait trait) {

@@ -27,6 +27,8 @@ public record NodeSigns(int id, Broker.Phase phase, Set<Sign> signs, long lastRe
         SEEN_RUNNING,
         /** Its text log shows one process that served before its metadata log ends, and still logged when it was collected. */
         SAME_PROCESS,
+        /** Its broker is fenced, and the process that served before repeats a complaint until the metadata log ends. */
+        KEEPS_COMPLAINING,
         /** {@code collect} saw no process, or the user says that it was stopped. */
         SAID_STOPPED,
         /** {@code collect} saw that its machine has been up since before its last process registered. */

@@ -186,7 +186,7 @@ public final class NodeStates {
     private Liveness ofCopy(NodeSigns node) {
         boolean marked = node.has(Sign.SOME_DISK_CLOSED);
         boolean said = node.has(Sign.SAID_STOPPED) || node.has(Sign.BLOCKED);
-        if (node.has(Sign.SEEN_RUNNING)) {
+        if (node.has(Sign.SEEN_RUNNING) || node.has(Sign.KEEPS_COMPLAINING) && !said && !marked) {
             return Liveness.RUNNING;
         }
         if (node.has(Sign.OUTLIVED_ITS_BROKER) && !said) {

@@ -45,10 +45,21 @@ final class Blockers {
         if (!blockers.isEmpty()) {
             return blockers;
         }
+        List<LogEvent> misdirected = misdirectedVotes(recent, errors);
+        if (!misdirected.isEmpty()) {
+            return misdirected;
+        }
         int best = recent.stream().mapToInt(Trait.WAITS::rank).min().orElse(0);
         List<LogEvent> reasons = recent.stream().filter(event -> Trait.WAITS.isIn(event) && Trait.WAITS.rank(event) == best)
             .toList();
         return (startHangs || noLeader) && !reasons.isEmpty() ? reasons : withoutLeader(process, recent);
+    }
+
+    /** A node that keeps asking the wrong nodes for their votes does not find the leader either. */
+    private static List<LogEvent> misdirectedVotes(List<LogEvent> recent, RecentErrors errors) {
+        boolean asksInVain = recent.stream().filter(event -> event.is("PRE_VOTE_FAILED") || event.is("ELECTION"))
+            .anyMatch(event -> event.count() >= FAILED_PRE_VOTES && !errors.hasStopped(event));
+        return recent.stream().filter(event -> asksInVain && event.is("WRONG_VOTER_ANSWERS") && errors.persists(event)).toList();
     }
 
     /** The wait for a high watermark ends a moment after a leader is found. */

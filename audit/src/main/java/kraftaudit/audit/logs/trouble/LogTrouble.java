@@ -85,9 +85,9 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         ONGOING(Severity.NOTE),
         /** Processes ended with a fatal error, and a later one has started. */
         FAILED_EARLIER(Severity.NOTE),
-        /** A serious error that did not end the process, or a start on an older copy of the disk. */
+        /** A serious or unresolved error that did not end the process, or a start on an older copy of the disk. */
         SURVIVED(Severity.NOTE),
-        /** Recent errors of the running process that the catalogue does not know. */
+        /** Errors of the running process that the catalogue does not know. */
         UNRECOGNIZED(Severity.NOTE),
         /** Processes ended without a line that says why. */
         VANISHED(Severity.NOTE),

@@ -56,8 +56,10 @@ final class OwnTrouble {
         List<LogTrouble> recent = blockers.isEmpty() ? recent(node, remedies) : List.of();
         TimeIndex<KafkaProcess> processes = new TimeIndex<>();
         node.processes().forEach(process -> processes.add(process, process.first().millis(), process.last().millis()));
+        RecentErrors errors = RecentErrors.of(node);
         List<LogEvent> survived = node.events().stream()
-            .filter(event -> isSerious(event) || event.role().isFatal() && node.processes().isEmpty())
+            .filter(event -> isSerious(event) || event.role().isFatal() && node.processes().isEmpty()
+                || blockers.isEmpty() && errors.isUnresolved(event, node, remedies))
             .filter(event -> recent.stream().noneMatch(trouble -> trouble.events().contains(event)))
             .filter(event -> !blockers.contains(event) && !belongsToFailure(processes, event))
             .sorted(Comparator.comparingInt(Trait.SERIOUS::rank)).toList();

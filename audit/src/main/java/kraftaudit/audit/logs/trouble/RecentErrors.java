@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
@@ -23,35 +24,70 @@ public final class RecentErrors {
     private static final long LONGEST_SILENCE = Duration.ofMinutes(10).toMillis();
     /** Nodes retry each other every few seconds. */
     private static final long LONGEST_SILENCE_OF_PEERS = Duration.ofSeconds(15).toMillis();
-    private static final long UNRECOGNIZED_WITHIN = Duration.ofHours(1).toMillis();
+    /** A restart of another node causes routine complaints for about this long. */
+    private static final long LONGEST_ROUTINE = Duration.ofSeconds(15).toMillis();
+    private static final List<Trait> ENDED_BY_SILENCE = List.of(Trait.SINGLE, Trait.REFUSAL, Trait.PASSING, Trait.ABOUT_PEER);
 
     private final List<LogEvent> events;
+    /** Without the repeats of earlier processes, and with the unknown complaints below WARN. */
+    private final List<LogEvent> own;
     private final long end;
 
-    private RecentErrors(List<LogEvent> events, long end) {
+    private RecentErrors(List<LogEvent> events, List<LogEvent> own, long end) {
         this.events = events;
+        this.own = own;
         this.end = end;
     }
 
     public static RecentErrors of(NodeLog node) {
         Optional<KafkaProcess> process = node.current();
         if (node.continuedIn().isPresent() || process.flatMap(KafkaProcess::ending).isPresent()) {
-            return new RecentErrors(List.of(), 0);
+            return new RecentErrors(List.of(), List.of(), 0);
         }
         long since = process.map(running -> running.ready().orElse(running.first()).millis()).orElse(Long.MIN_VALUE);
         return new RecentErrors(node.events().stream().filter(event -> event.last().millis() >= since).toList(),
-            node.last().millis());
+            process.map(KafkaProcess::reported).orElse(List.of()).stream().filter(event -> event.last().millis() >= since)
+                .toList(), node.last().millis());
     }
 
     /** Known errors that still stand, by kind, the most frequent first. */
     List<List<LogEvent>> ongoing(NodeLog node, Remedies remedies) {
         List<LogEvent> candidates = events.stream().filter(event -> end - event.last().millis() <= LONGEST_SILENCE)
             .filter(event -> !isStaleAboutPeer(event) || remedies.isStillFenced(node, event))
-            .filter(event -> event.known().isPresent() && event.role() == Role.TROUBLE || Meaning.of(event).is(Trait.REFUSAL))
+            .filter(RecentErrors::isKnownProblem)
             .filter(event -> !Meaning.of(event).is(Trait.SINGLE) && remedies.of(node, event).isEmpty()).toList();
         return OwnTrouble.byKind(candidates).stream()
             .filter(same -> goesOn(same) || remedies.isStillFenced(node, same.get(same.size() - 1)))
             .sorted(Comparator.comparingLong(RecentErrors::count).reversed()).toList();
+    }
+
+    /** Whether the catalogue says that its repeats are a problem. */
+    public static boolean isKnownProblem(LogEvent event) {
+        return event.known().isPresent() && event.role() == Role.TROUBLE || Meaning.of(event).is(Trait.REFUSAL);
+    }
+
+    /**
+     * The most frequent of the other complaints that go on to the end. Each is routine or unknown, but has lasted too long.
+     * Timeouts are left to the chronicle, which compares the failed calls of all nodes.
+     */
+    Optional<LogEvent> persistentComplaint(NodeLog node, Remedies remedies) {
+        return own.stream().filter(event -> Meaning.isComplaint(event) && !isKnownProblem(event) && persists(event))
+            .filter(event -> event.role().compareTo(Role.TROUBLE) < 0 && !event.mayBeForged())
+            .filter(event -> !event.is("REQUEST_TIMED_OUT") && !isStaleAboutPeer(event) && remedies.of(node, event).isEmpty())
+            .max(Comparator.comparingLong(LogEvent::count).thenComparing(event -> event.field(Field.TEXT).isPresent()));
+    }
+
+    /** Whether a complaint has been repeated for longer than is routine, and until the log ends. */
+    boolean persists(LogEvent event) {
+        return event.last().millis() - event.first().millis() > LONGEST_ROUTINE && goesOn(List.of(event))
+            && end - event.last().millis() <= LONGEST_SILENCE;
+    }
+
+    /** Whether it is a known error of the running process that nothing later has ended. Kafka logs some errors only once. */
+    public boolean isUnresolved(LogEvent event, NodeLog node, Remedies remedies) {
+        boolean isKnownError = event.known().isPresent() && event.level().compareTo(LogLevel.ERROR) >= 0;
+        return isKnownError && ENDED_BY_SILENCE.stream().noneMatch(Meaning.of(event)::is) && events.contains(event)
+            && !event.role().isFatal() && !hasStopped(event) && remedies.of(node, event).isEmpty();
     }
 
     private boolean isStaleAboutPeer(LogEvent event) {
@@ -83,18 +119,16 @@ public final class RecentErrors {
     /** The most frequent warning that the catalogue does not know, and that has been going on for a while. */
     public Optional<LogEvent> unknownWarning() {
         return events.stream().filter(event -> event.known().isEmpty() && event.level() == LogLevel.WARN)
-            .filter(event -> event.last().millis() - event.first().millis() > LONGEST_SILENCE_OF_PEERS && goesOn(List.of(event)))
-            .max(Comparator.comparingLong(LogEvent::count));
+            .filter(this::persists).max(Comparator.comparingLong(LogEvent::count));
     }
 
     private static long count(List<LogEvent> same) {
         return same.stream().mapToLong(LogEvent::count).sum();
     }
 
-    /** Errors of the last hour that the catalogue does not know, the most frequent first. */
+    /** The errors that the catalogue does not know, the most frequent first. Only a restart is known to end them. */
     List<LogEvent> unrecognized() {
         return events.stream().filter(event -> event.known().isEmpty() && event.level() == LogLevel.ERROR)
-            .filter(event -> end - event.last().millis() <= UNRECOGNIZED_WITHIN)
             .sorted(Comparator.comparingLong(LogEvent::count).reversed()).toList();
     }
 }

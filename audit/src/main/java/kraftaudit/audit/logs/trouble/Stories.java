@@ -138,6 +138,10 @@ public final class Stories {
         if (latest.is("BROKER_FENCED")) {
             return Tale.of(node + " " + event(latest), "that was" + at(latest.last()) + ", and the broker is still fenced");
         }
+        if (latest.known().isEmpty()) {
+            return Tale.of(node + " keeps logging a complaint that kraft-audit does not recognise: "
+                + LogWords.complaint(latest)).then(repeats(events, node));
+        }
         return reporting(node + " keeps reporting a problem", events).then(repeats(events, node));
     }
 

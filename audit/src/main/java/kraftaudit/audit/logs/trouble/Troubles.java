@@ -42,7 +42,7 @@ public record Troubles(List<LogTrouble> all) {
         Remedies alone = new Remedies(logs, OptionalLong.empty());
         List<LogTrouble> all = new ArrayList<>();
         for (NodeLog node : logs.nodes()) {
-            Optional<Analysis> cluster = clusters.stream().filter(one -> one.textLogs().nodes().contains(node)).findFirst();
+            Optional<Analysis> cluster = clusterOf(node, clusters);
             List<Absence> faults = cluster.map(one -> faultsIn(node, one)).orElse(List.of());
             List<LogTrouble> logged = OwnTrouble.of(node, cluster.map(one -> Histories.of(one).remedies()).orElse(alone), faults)
                 .stream().filter(trouble -> cluster.filter(one -> isDisproved(trouble, one)).isEmpty())
@@ -59,10 +59,21 @@ public record Troubles(List<LogTrouble> all) {
                     .forEach(same -> all.add(new LogTrouble(Kind.BLOCKED, node, List.of(), same)));
             }
         }
+        if (all.stream().noneMatch(trouble -> trouble.kind() == Kind.DOWN || trouble.kind() == Kind.BLOCKED)) {
+            for (NodeLog node : logs.nodes()) {
+                Remedies remedies = clusterOf(node, clusters).map(one -> Histories.of(one).remedies()).orElse(alone);
+                RecentErrors.of(node).persistentComplaint(node, remedies)
+                    .ifPresent(complaint -> all.add(new LogTrouble(Kind.ONGOING, node, List.of(), List.of(complaint))));
+            }
+        }
         return all.stream()
             .map(trouble -> trouble.kind() == Kind.VANISHED ? withSharedCause(trouble, logs) : trouble)
             .sorted(Comparator.comparing(LogTrouble::isPast).thenComparing(LogTrouble::kind)
                 .thenComparing(trouble -> trouble.missing().isEmpty())).toList();
+    }
+
+    private static Optional<Analysis> clusterOf(NodeLog node, List<Analysis> clusters) {
+        return clusters.stream().filter(one -> one.textLogs().nodes().contains(node)).findFirst();
     }
 
     /** When some trouble was present, with all of the faults that it tells. */
