@@ -68,7 +68,7 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
     /** The text logs of a cluster's nodes. */
     public TextLogs textLogsOf(CaptureHistory cluster) {
         Analysis own = analysis(cluster);
-        return own.generations().size() > 1 ? own.textLogs() : ClusterLogs.of(textLogs, clusters, cluster);
+        return own.generations().size() > 1 ? own.textLogs() : ClusterLogs.of(textLogs, clusters, cluster, capture.others());
     }
 
     /** @deprecated use a constructor with schemas */

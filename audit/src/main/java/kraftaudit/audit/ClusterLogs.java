@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
+import kraftaudit.audit.history.BorrowedId;
+import kraftaudit.audit.replicas.CapturedNodes;
+import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Ending;
@@ -28,7 +31,8 @@ final class ClusterLogs {
      * The logs that name the cluster's id. Kafka only prints it at a start, so a log without one belongs to the cluster
      * of the folder that it is in, or else to the only cluster.
      */
-    static TextLogs of(TextLogs logs, List<CaptureHistory> all, CaptureHistory cluster) {
+    static TextLogs of(TextLogs logs, List<CaptureHistory> all, CaptureHistory cluster, List<CapturedFile> others) {
+        List<BorrowedId> borrowed = borrowedIds(all, cluster, others);
         NodeFolders folders = NodeFolders.of(all.stream().flatMap(one -> Stream.concat(
             one.copies().stream().map(CopyHistory::scan), one.others().stream().map(CaptureHistory.OtherDirectory::scan)))
             .toList());
@@ -39,13 +43,21 @@ final class ClusterLogs {
             Optional<CaptureHistory> owner = owner(log, all, folders);
             if (owner.isPresent()) {
                 ofOthers.addAll(log.files());
-                owner.filter(one -> one == cluster).ifPresent(any -> nodes.add(log));
+                owner.filter(one -> one == cluster).ifPresent(any ->
+                    nodes.add(borrowed.stream().anyMatch(broker -> broker.wrote(log)) ? ofUnknownNode(log) : log));
             } else if (log.clusterId().isEmpty() && endsWithFailure(log) && cluster == all.get(0)) {
                 nodes.add(ofUnknownNode(log));
             }
         }
         nodes.forEach(log -> log.files().forEach(ofOthers::remove));
         return new TextLogs(nodes, logs.files().stream().filter(file -> !ofOthers.contains(file.name())).toList());
+    }
+
+    /** Such a broker's log must not be taken for the controller's. The settings are only read if a copy has no record. */
+    private static List<BorrowedId> borrowedIds(List<CaptureHistory> all, CaptureHistory cluster, List<CapturedFile> others) {
+        boolean isPossible = cluster.copies().stream().anyMatch(copy -> copy.held().isEmpty()
+            && cluster.series().of(copy.id().nodeId().orElse(-1)).size() > 1);
+        return isPossible ? BorrowedId.among(new CapturedNodes(all, others).all(cluster)) : List.of();
     }
 
     /**

@@ -147,7 +147,8 @@ public final class Pipe {
         SortedCopies sorted = new SortedCopies(scans, reading, settings.options());
         List<CaptureHistory> replayed = CapturedNodes.withWholeNodes(sorted.present(), capture.others());
         List<Lineage> lineages = replayed.stream()
-            .map(cluster -> sorted.lineageOf(cluster, ClusterLogs.of(textLogs, replayed, cluster))).toList();
+            .map(cluster -> sorted.lineageOf(cluster, ClusterLogs.of(textLogs, replayed, cluster, capture.others())))
+            .toList();
         List<Analysis> analyses = Analysis.ofLineages(lineages, capture.others(), settings.schemas(),
             cluster -> FoundProfile.of(settings.profile(), reading.apiKey(), cluster),
             generation -> ClusterLogs.settings(generation.logs(), registrations.keySet()), progress::examined);

@@ -65,4 +65,8 @@ public sealed interface Purpose {
     /** Finding out why the leader of an epoch lost its followers. A lost change and the outage after it share this step. */
     record LostMajority(int epoch) implements Purpose {
     }
+
+    /** Giving the broker in a log directory an id of its own. Its files and its text log both ask for this step. */
+    record OwnId(String directory) implements Purpose {
+    }
 }

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.BorrowedId;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
@@ -32,6 +33,8 @@ public final class UnusedSettings {
     private final List<CapturedFile> seen;
     private final SettingsUse use;
     private final List<String> notOwn;
+    /** The files of brokers that have a controller's id. */
+    private final List<String> diagnosed;
     private final List<FileReading<ServerSettings>> readings;
     /** The settings that were examined, in any cluster. */
     private final List<ServerSettings> inUse;
@@ -65,6 +68,7 @@ public final class UnusedSettings {
     private UnusedSettings(Analysis analysis) {
         use = analysis.settingsUse();
         notOwn = analysis.settingsOfOthers();
+        diagnosed = BorrowedId.in(analysis).stream().map(one -> one.broker().settingsFile().orElseThrow().file().name()).toList();
         seen = use.files().stream().filter(UnusedSettings::maySetSomething).toList();
         readings = IdentityFiles.settingsOfNodes(seen.stream().filter(file -> !file.onlyLooksLikeSettings())
             .filter(file -> file.kind() == FileKind.SERVER_SETTINGS || file.kind() == FileKind.FOREIGN).toList(),
@@ -100,7 +104,12 @@ public final class UnusedSettings {
     /** Of a file with several nodes, some can be used and others not. */
     private boolean isUsed(FileReading<ServerSettings> reading) {
         boolean isAlone = readings.stream().filter(other -> other.file().equals(reading.file())).count() == 1;
-        return use.used().contains(reading.file().name()) && (isAlone || reading.value().map(inUse::contains).orElse(true));
+        return use.used().contains(reading.file().name()) && (isAlone || reading.value().map(this::isInUse).orElse(true));
+    }
+
+    /** Two readings of one Compose file are not equal, because each has its own network. */
+    private boolean isInUse(ServerSettings settings) {
+        return inUse.stream().anyMatch(other -> other.values().equals(settings.values()));
     }
 
     /** A noun phrase for each reason, with the names of the files. */
@@ -153,6 +162,9 @@ public final class UnusedSettings {
     /** Empty if nothing is lost with the file. */
     private Optional<Reason> reason(FileReading<ServerSettings> reading) {
         CapturedFile file = reading.file();
+        if (diagnosed.contains(file.name())) {
+            return Optional.empty();
+        }
         if (notOwn.contains(file.name())) {
             return Optional.of(Reason.NOT_OWN);
         }

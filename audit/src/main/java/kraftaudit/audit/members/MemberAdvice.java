@@ -24,6 +24,7 @@ import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.members.Concern;
@@ -51,6 +52,22 @@ public final class MemberAdvice {
         + "format it yet: `kraft-audit plan --voters` gives the safe steps from the log directories of the other controllers.");
 
     private MemberAdvice() {
+    }
+
+    /** The same action, unless it is the {@link #REFERRAL} and the audit already has the files that it asks for. */
+    public static Action askingOnlyForMissing(Action action, Analysis analysis) {
+        if (!action.text().equals(REFERRAL.text()) || !hasAllControllers(analysis)) {
+            return action;
+        }
+        return action.saying("Change nothing yet. `kraft-audit plan --voters IDS` gives the safe steps to the voters that you "
+            + "want.");
+    }
+
+    /** Whether the audit has the log directory and the settings of every voter. */
+    public static boolean hasAllControllers(Analysis analysis) {
+        List<Integer> voters = Nodes.of(analysis).quorum().voters();
+        return !voters.isEmpty() && analysis.settings().keySet().containsAll(voters)
+            && voters.stream().allMatch(id -> analysis.replicas().node(id).isPresent());
     }
 
     /** For a mistake in settings that do not show whether their cluster has any metadata to lose. */

@@ -79,9 +79,10 @@ final class CopyRules {
         SortedMap<Integer, List<CopyHistory>> byId = new TreeMap<>();
         input.cluster().series().newest().forEach(r -> r.id().nodeId()
             .ifPresent(id -> byId.computeIfAbsent(id, i -> new ArrayList<>()).add(r)));
+        List<Integer> borrowed = BorrowedIds.report(input.analysis(), verdict);
         byId.forEach((id, copies) -> {
             verdict.examined(copies.size());
-            if (copies.size() > 1) {
+            if (copies.size() > 1 && !borrowed.contains(id)) {
                 boolean oneDirectory = copies.stream().map(r -> r.id().directoryId()).distinct().count() == 1
                     && copies.get(0).id().directoryId().isPresent();
                 CopyHistory second = copies.get(1);

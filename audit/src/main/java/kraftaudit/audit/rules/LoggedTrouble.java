@@ -21,6 +21,7 @@ import kraftaudit.audit.advice.FirstSentences;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.history.BorrowedId;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogTrouble.Kind;
@@ -29,6 +30,7 @@ import kraftaudit.audit.logs.trouble.RecentErrors;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.logs.trouble.Troubles;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.MemberSymptoms;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodefacts.NodeFacts;
@@ -122,6 +124,12 @@ final class LoggedTrouble {
 
     private void report(LogTrouble trouble, Verdict verdict) {
         boolean outdated = LogTrouble.isOutdated(input.cluster(), trouble.node());
+        Optional<Assessment> borrowed = BorrowedId.in(input.analysis()).stream().filter(one -> one.wrote(trouble.node()))
+            .findFirst().map(BorrowedIds::assess);
+        if (borrowed.isPresent()) {
+            broken(verdict, trouble.severity(), trouble, List.of(borrowed.get()));
+            return;
+        }
         if (trouble.isCampaign() && (nodes.quorum().hasLongCampaign() || QuorumEnd.of(input.analysis()).isLeaderless())) {
             // The log directories show the same, and E13 knows more about it.
             broken(verdict, Severity.NOTE, trouble, List.of());
@@ -332,10 +340,7 @@ final class LoggedTrouble {
         if (!listing.needsControllers()) {
             return listing.fix();
         }
-        List<Integer> voters = nodes.quorum().voters();
-        boolean hasControllers = !voters.isEmpty() && input.analysis().settings().keySet().containsAll(voters)
-            && voters.stream().allMatch(id -> input.analysis().replicas().node(id).isPresent());
-        if (!hasControllers) {
+        if (!MemberAdvice.hasAllControllers(input.analysis())) {
             return listing.known().advice();
         }
         return listing.fix().isEmpty() ? "Compare this node's settings with those of the controllers before you change any."
