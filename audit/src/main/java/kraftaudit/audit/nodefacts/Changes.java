@@ -66,9 +66,10 @@ record Changes(NodeFiles node, KafkaProcess good) {
             .map(now -> changed("directory.id", registered.get(0), now, node.metaProperties()));
     }
 
-    /** A start that fails early prints no settings. Then the file stands for them. */
+    /** A start that fails early prints no settings. Then the file stands for them, if it was edited since the good start. */
     private Stream<NodeFact> settings() {
-        Optional<NodeFiles.Source> now = node.process().flatMap(NodeFiles::printedBy).or(node::file);
+        Optional<NodeFiles.Source> now = node.process().flatMap(NodeFiles::printedBy)
+            .or(() -> node.file().filter(any -> !node.isFileOlderThan(good)));
         if (now.isEmpty() || good.settings().isEmpty()) {
             return Stream.empty();
         }

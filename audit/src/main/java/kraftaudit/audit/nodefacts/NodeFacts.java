@@ -62,6 +62,14 @@ public final class NodeFacts {
             .anyMatch(node -> !Changes.of(node).isEmpty());
     }
 
+    /** The nodes whose last start failed, and whose last good start printed no settings to compare with. */
+    public static List<Integer> withoutEarlierSettings(Analysis analysis) {
+        return NodeFiles.of(analysis).stream().filter(node -> node.id() >= 0)
+            .filter(node -> node.failure().filter(end -> end.kind() == Ending.Kind.FAILED_START).isPresent())
+            .filter(node -> node.lastGoodStart().filter(good -> good.settings().isEmpty()).isPresent()).map(NodeFiles::id)
+            .toList();
+    }
+
     /** The keys of the settings and ids that have changed on a node since its last good start. */
     public static List<String> changedKeys(Analysis analysis, int id) {
         return NodeFiles.of(analysis).stream().filter(node -> node.id() == id).flatMap(node -> Changes.of(node).stream())

@@ -1,5 +1,6 @@
 package kraftaudit.audit.nodefacts;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ record NodeFiles(Analysis analysis, int id, Optional<NodeCopy> copy, Optional<No
 
     /** A process that fails this soon after its start has not started well. */
     private static final long SETTLED_MS = 60_000;
+    private static final long RESET_TIME_MS = Instant.parse("2000-01-02T00:00:00Z").toEpochMilli();
 
     /** Settings, and the file or the start that they come from. */
     record Source(ServerSettings settings, String place) {
@@ -87,6 +89,17 @@ record NodeFiles(Analysis analysis, int id, Optional<NodeCopy> copy, Optional<No
 
     Optional<Source> file() {
         return copy.flatMap(NodeCopy::settingsFile).flatMap(file -> file.value().map(all -> new Source(all, file.file().name())));
+    }
+
+    /** Whether its settings file was last written before a process started. Some archives reset all times. */
+    boolean isFileOlderThan(KafkaProcess process) {
+        long written = copy.flatMap(NodeCopy::settingsFile).filter(file -> file.value().filter(NodeFiles::isPlain).isPresent())
+            .map(file -> file.file().path().toFile().lastModified()).orElse(0L);
+        return written > RESET_TIME_MS && written < process.first().utc().orElse(0);
+    }
+
+    private static boolean isPlain(ServerSettings settings) {
+        return settings.overriddenIn().isEmpty() && settings.launch().isEmpty();
     }
 
     static Optional<Source> printedBy(KafkaProcess process) {

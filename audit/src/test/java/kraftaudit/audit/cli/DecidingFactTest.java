@@ -30,6 +30,10 @@ class DecidingFactTest {
     @CsvSource(delimiter = '|', textBlock = """
         controller-unregistered | AT RISK Controller 100 has never registered > Restart > has no leader | No problem
         addresses-swapped | DOWN Node 1 > answers at kafka3:23093 > running, but fenced > What to do > Restart node 1 | Start node
+        broker-has-leaders-id | node12/data has the node.id of controller 3 > unused node.id > Controller 3 leading | 3 failed
+        broker-has-leaders-id | DOWN The broker in | Start controller
+        controller-change-not-shown | Not examined > the earlier settings of controller 1 | changed:
+        override-is-no-change | DOWN Broker 2 failed to start > not formatted | changed:
         epoch-file-garbage | leader-epoch-checkpoint > [H10 I03] > What to do > Move > Start node 1 | no longer show
         added-as-localhost | localhost:23093 in the voters record > add-controller > What to do | advertised.listeners, and
         three-files-only | UNCERTAIN The metadata log is not among the copied files > kraft-audit collect | format

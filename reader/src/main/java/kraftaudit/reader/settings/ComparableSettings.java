@@ -72,6 +72,10 @@ public record ComparableSettings(Map<String, SettingValue> values, Set<String> p
         if (text.contains("${") || text.contains("{{")) {
             return SettingValue.UNKNOWN;
         }
+        if (text.isEmpty() && isPassword(key)) {
+            // Kafka prints an empty password as hidden, and a missing one as null.
+            return SettingValue.UNKNOWN;
+        }
         if (defaults(key).anyMatch(text::equals)) {
             return SettingValue.DEFAULT;
         }
@@ -80,6 +84,10 @@ public record ComparableSettings(Map<String, SettingValue> values, Set<String> p
             return SettingValue.DEFAULT;
         }
         return isHarmless && Shape.kept(key, value).equals(value) ? SettingValue.plain(value) : SettingValue.secret(value);
+    }
+
+    private static boolean isPassword(String key) {
+        return Defined.BY_NAME.getOrDefault(key, List.of()).stream().anyMatch(one -> one.type() == Definition.Type.PASSWORD);
     }
 
     private static Stream<String> defaults(String key) {
