@@ -10,6 +10,8 @@ import kraftaudit.audit.history.EmptyClusterId;
 import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.nodes.UnreplicatedTail;
+import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -101,11 +103,13 @@ final class ClusterFacts {
         }
         Nodes nodes = Nodes.of(analysis);
         List<Integer> stopped = nodes.shutDown().stream()
-            .filter(id -> nodes.brokers().contains(id) && !nodes.examined().contains(id)).toList();
+            .filter(id -> nodes.brokers().contains(id) && !nodes.examined().contains(id))
+            .filter(id -> !EndState.hasNoFolders(analysis, id)).toList();
         if (!stopped.isEmpty()) {
             open.add(IncidentWords.sentence(nodes.brief(stopped) + Names.verb(stopped.size(), "was", "were") + " shut down")
                 + " The audit needs the partition folders to tell whether restarting is safe.");
         }
+        UnreplicatedTail.of(analysis).ifPresent(tail -> open.add(unreplicated(tail, nodes)));
         if (end.orphans().isEmpty()) {
             open.add("The files do not list all brokers, so a replica may be on a broker that no longer exists.");
         }
@@ -118,5 +122,12 @@ final class ClusterFacts {
                 + ", so the audit cannot tell whether the dynamic broker settings were applied.");
         }
         return open;
+    }
+
+    private static String unreplicated(UnreplicatedTail tail, Nodes nodes) {
+        int count = tail.changes().size();
+        String what = count == 1 ? "the last change (" : "the last " + count + " changes (first: ";
+        return IncidentWords.sentence(what + ChangeSentences.of(tail.changes().get(0)) + ") had not reached "
+            + nodes.brief(List.copyOf(tail.lacking().keySet())) + ", and may not be committed");
     }
 }

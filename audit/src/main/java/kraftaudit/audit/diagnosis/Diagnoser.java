@@ -30,6 +30,7 @@ import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
@@ -127,7 +128,8 @@ public final class Diagnoser {
         }
         OpenCauses.step(followedUp, Nodes.of(cluster.analysis()))
             .map(step -> OpenCauses.isUnexplained(headline(all)) ? step : step.separately()).ifPresent(actions::add);
-        return actions.stream().flatMap(action -> withoutRetired(action, cluster.analysis()).stream()).toList();
+        return actions.stream().flatMap(action -> withoutRetired(action, cluster.analysis()).stream())
+            .map(action -> MemberAdvice.askingOnlyForMissing(action, cluster.analysis())).toList();
     }
 
     /** Nobody has to look for a cause on a controller that is gone. */
@@ -165,8 +167,9 @@ public final class Diagnoser {
     private void plan(ClusterReport cluster, boolean several, List<Action> actions) {
         String name = Names.clusterId(cluster.clusterId());
         Analysis analysis = cluster.analysis().whole();
+        List<Action> wanted = Stream.concat(LeftoverCluster.hold(analysis).stream(), actions.stream()).toList();
         List<Action> all = cluster.analysis().precedesTrouble() ? List.of(AUDIT_PRESENT)
-            : Repairs.of(analysis, StaleNodes.heldIn(cluster.analysis(), actions)).actions();
+            : Repairs.of(analysis, StaleNodes.heldIn(cluster.analysis(), wanted)).actions();
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
         Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), Members.of(analysis).quorum(), worded,
             cluster.clusterId(), several ? "Cluster " + name + ": " : "", steps.size() + 1,

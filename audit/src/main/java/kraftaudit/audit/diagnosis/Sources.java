@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
@@ -18,9 +19,11 @@ import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.disk.Disks;
+import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
@@ -35,7 +38,6 @@ import kraftaudit.replay.cluster.Coverage.Extent;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.state.Kind;
 
 /** What was examined of each source of evidence. An all-clear can only be built from this. */
 public final class Sources {
@@ -69,8 +71,10 @@ public final class Sources {
     }
 
     private Examined metadataLog() {
-        List<Integer> copied = analysis.cluster().copies().stream().flatMapToInt(copy -> copy.id().nodeId().stream()).distinct()
-            .sorted().boxed().toList();
+        // If the directory with the log has no meta.properties, another directory of the node names it.
+        IntStream named = analysis.nodes().stream().filter(node -> node.id() >= 0 && node.lastTime() > 0).mapToInt(NodeCopy::id);
+        List<Integer> copied = IntStream.concat(named, analysis.cluster().copies().stream()
+            .flatMapToInt(copy -> copy.id().nodeId().stream())).distinct().sorted().boxed().toList();
         List<Integer> voters = nodes.quorum().voters();
         List<Integer> absent = voters.stream().filter(id -> !copied.contains(id)).toList();
         Coverage coverage = analysis.coverage();
@@ -130,6 +134,10 @@ public final class Sources {
     private Examined settings() {
         List<String> limits = new ArrayList<>(UnusedSettings.of(analysis));
         ClusterSettings.of(analysis).doubts().forEach((what, ids) -> limits.add(what + " (" + nodes.brief(ids) + ")"));
+        List<Integer> uncompared = NodeFacts.withoutEarlierSettings(analysis);
+        if (!uncompared.isEmpty()) {
+            limits.add("the earlier settings of " + nodes.brief(uncompared) + " (the last good start did not log them)");
+        }
         List<Integer> wanted = nodesOf(group -> group.lead().urgency().isPressing()
             && (group.blame().kind() == CauseKind.SETTING || !group.blame().kind().isShown()))
             .filter(id -> !analysis.settings().containsKey(id)
@@ -203,13 +211,10 @@ public final class Sources {
             limits.add("folders that were not copied from " + nodes.brief(excerpts));
         }
         List<Integer> here = copies.stream().map(NodeCopy::id).toList();
-        List<Integer> wanted = nodes.brokers().stream().filter(id -> !here.contains(id) && !hasEmptyDisk(id)
+        List<Integer> wanted = nodes.brokers().stream().filter(id -> !here.contains(id) && !hasNoFolders(id)
             || Stream.of(partly, listed, excerpts).anyMatch(incomplete -> incomplete.contains(id))).toList();
-        boolean hasNoTopic = analysis.coverage().isComplete()
-            && analysis.end().filter(end -> end.count(Kind.TOPIC) == 0).isPresent();
-        boolean allCopied = analysis.nodes().stream().map(NodeCopy::id).toList().containsAll(wanted);
-        boolean helps = trouble.isEmpty() ? !hasNoTopic || !allCopied
-            : trouble.stream().anyMatch(this::needsFolders) || !Collections.disjoint(nodes.shutDown(), wanted);
+        boolean helps = trouble.isEmpty() || trouble.stream().anyMatch(this::needsFolders)
+            || !Collections.disjoint(nodes.shutDown(), wanted);
         return ofNodes(Source.PARTITION_FOLDERS, nodes.brokers(), "broker", here, limits,
             helps ? request("complete log directories", wanted, nodes.brokers(), "broker") : "");
     }
@@ -237,7 +242,7 @@ public final class Sources {
         List<Integer> absent = all.stream().filter(id -> !here.contains(id)).toList();
         List<String> missing = new ArrayList<>(limits);
         if (!absent.isEmpty()) {
-            boolean emptied = source == Source.PARTITION_FOLDERS && absent.stream().allMatch(this::hasEmptyDisk);
+            boolean emptied = source == Source.PARTITION_FOLDERS && absent.stream().allMatch(this::hasNoFolders);
             missing.add(source.words() + " of " + nodes.brief(absent)
                 + (emptied ? " (there are none on the disk)" : since(absent)));
         }
@@ -248,8 +253,9 @@ public final class Sources {
             String.join("; ", missing), missing.isEmpty() ? "" : toAdd);
     }
 
-    private boolean hasEmptyDisk(int broker) {
-        return analysis.replicas().node(broker).filter(BrokerCopy::blank).isPresent();
+    /** Whether a broker was copied, and its disk is empty or no partition is assigned to it. */
+    private boolean hasNoFolders(int broker) {
+        return analysis.replicas().node(broker).filter(BrokerCopy::blank).isPresent() || EndState.hasNoFolders(analysis, broker);
     }
 
     /** The sentence for a capture without a diagnosis. It names only what was examined in every cluster. */

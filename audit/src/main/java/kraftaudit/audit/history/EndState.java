@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.reader.node.Disk;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.ConfigResource;
@@ -69,6 +70,19 @@ public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int o
             .sorted().toList();
         return new EndState(Optional.of(orphans).filter(any -> knowsBrokers), outOfSync, unchecked,
             new Throttled(List.copyOf(rates.keySet()), rates.values().stream().reduce(LOWEST_RATE, Math::min)));
+    }
+
+    /** Whether a broker's own files were copied, and no partition is assigned to it. It then has no folders to ask for. */
+    public static boolean hasNoFolders(Analysis analysis, int broker) {
+        boolean isCopied = analysis.nodes().stream()
+            .anyMatch(node -> node.id() == broker && !node.hasFolders() && node.disks().stream().anyMatch(Disk::servedBroker));
+        return isCopied && analysis.end().filter(end -> !end.isPartial() && analysis.last().offset() >= 0)
+            .filter(end -> end.entities(Kind.PARTITION, partition -> mayBeOn(end.certain(partition), broker)).findAny().isEmpty())
+            .isPresent();
+    }
+
+    private static boolean mayBeOn(PartitionState state, int broker) {
+        return state.replicaCount() <= 0 || state.replicas().has(broker);
     }
 
     /** Whether there is nothing to say about a partition: its replicas are unknown, or all in sync on registered brokers. */

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.settings.Launch;
 import kraftaudit.replay.members.Ids;
 
 /** Compares the address of each controller in the voters record, its registration, its own settings and those of the others. */
@@ -26,6 +27,7 @@ final class Addresses {
     static final String NAMES = "controller.listener.names";
     private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([\\w.:%-]*?)]?:([0-9]{1,5})");
     private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127\\.0\\.0\\.1|::1");
+    private static final Pattern CONTAINER_ID = Pattern.compile("[0-9a-f]{12}");
     /** A call that was under way when a node came up can still fail this much later. */
     static final long SETTLES_MS = 3_000;
 
@@ -136,10 +138,16 @@ final class Addresses {
         Stream<Endpoint> used = (listings.isDynamic() ? recorded(id).stream() : listed(id)).filter(old -> !isOutdated(id, old));
         boolean keepsSeat = machines.of(id).filter(machine -> listings.hasOtherDisk(id, machine)).isEmpty();
         Stream<Endpoint> onKnownHost = Stream.concat(registered(id).stream(), recorded(id).stream())
-            .map(known -> new Endpoint(listener, known.host(), configured(id).orElse(known).port()));
+            .map(known -> new Endpoint(listener, lastingName(id, known.host()), configured(id).orElse(known).port()));
         return Stream.of(keepsSeat ? used : Stream.<Endpoint>empty(), configured(id).stream(), bound(id).stream(), onKnownHost)
             .flatMap(some -> some).filter(Addresses::hasHost).filter(address -> !borrowed.equals(Optional.of(address)))
             .filter(address -> !isLoopback(address) || !advertisesLoopback(id)).findFirst();
+    }
+
+    /** Docker names a host after its container, so that name changes with every new container. That of its service stays. */
+    private String lastingName(int id, String host) {
+        return machines.settings(id).flatMap(ServerSettings::launch).filter(launch -> launch.hosts().contains(launch.name()))
+            .filter(any -> CONTAINER_ID.matcher(host).matches()).map(Launch::name).orElse(host);
     }
 
     /**

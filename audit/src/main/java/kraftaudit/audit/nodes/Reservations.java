@@ -17,9 +17,11 @@ final class Reservations {
     private final Analysis analysis;
     /** The number of partitions, by broker. */
     private final Map<Integer, Long> outOfSync;
+    private final Map<Integer, Long> behind;
 
     Reservations(Analysis analysis) {
         this.analysis = analysis;
+        behind = UnreplicatedTail.of(analysis).map(UnreplicatedTail::lacking).orElse(Map.of());
         outOfSync = Episode.only(Episode.Type.OUT_OF_SYNC, analysis.health().episodes()).stream().filter(Episode::lasts)
             .collect(Collectors.groupingBy(Episode::node, Collectors.counting()));
     }
@@ -27,6 +29,9 @@ final class Reservations {
     /** Phrases to follow its state; empty for a healthy node. */
     List<String> of(int node) {
         List<String> phrases = new ArrayList<>();
+        if (behind.containsKey(node)) {
+            phrases.add(English.count(behind.get(node), "record") + " behind when copied");
+        }
         if (outOfSync.containsKey(node)) {
             phrases.add("out of sync in " + English.count(outOfSync.get(node), "partition")
                 + (isThrottled(node) ? ", with a replication throttle" : ""));

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VersionRange;
@@ -138,7 +137,11 @@ final class CopySigns {
     /** Only a broker removes the clean-shutdown file, so it stays when a combined node is restarted as a controller. */
     private static boolean outlivedItsBroker(BrokerCopy copy, Optional<Entity> registration) {
         NodeCopy node = copy.node();
-        if (node.settings().filter(own -> own.isController() && !own.isBroker()).isEmpty()) {
+        boolean isController = node.settings().filter(own -> own.isController() && !own.isBroker()).isPresent();
+        // A new process removes that file, and fetches or leads before its broker registers.
+        boolean hasStartedAgain = copy.phase() == Broker.Phase.SHUT_DOWN && node.hasFolders()
+            && node.disks().stream().noneMatch(Disk::stoppedInOrder);
+        if (!isController && !hasStartedAgain) {
             return false;
         }
         if (registration.isEmpty()) {
@@ -164,10 +167,16 @@ final class CopySigns {
         }
         int level = cluster.main().stream().flatMap(main -> main.state().events().only(Event.RegisterBroker.class))
             .filter(registered -> registered.brokerId() == copy.id())
-            .flatMap(registered -> Stream.ofNullable(registered.features().get(LogState.METADATA_VERSION)))
-            .map(VersionRange::max).reduce((earlier, later) -> later).orElse(Integer.MAX_VALUE);
+            .map(CopySigns::highestLevel).reduce((earlier, later) -> later).orElse(Integer.MAX_VALUE);
         boolean isCredible = level > ALWAYS_WRITES_FILE && disk.isClosed();
-        return level <= WRITES_NO_EPOCH && (isCredible || copy.phase() == Broker.Phase.SHUT_DOWN);
+        // Before Kafka 3.3, a controlled shutdown leaves no other record than the fencing.
+        boolean hasShutDown = copy.phase() == Broker.Phase.SHUT_DOWN || level == 0 && copy.phase().isDown() && disk.isClosed();
+        return level <= WRITES_NO_EPOCH && (isCredible || hasShutDown);
+    }
+
+    /** Before Kafka 3.3, a broker registers no metadata.version. */
+    private static int highestLevel(Event.RegisterBroker registered) {
+        return Optional.ofNullable(registered.features().get(LogState.METADATA_VERSION)).map(VersionRange::max).orElse(0);
     }
 
     private static boolean wasActiveLater(NodeCopy node, HeldOffsets log, Entity broker) {

@@ -42,6 +42,8 @@ import kraftaudit.replay.nodes.Term;
 
 /** E13: the quorum has a leader at the end of the capture. */
 final class LeaderAtEnd {
+    private static final Action ASK_WHETHER_RUNNING = Action.of(Action.Type.CHECK, "If Kafka was running during the copy, skip "
+        + "the other steps, and run this command.").tool("audit", "--running");
     private static final long TOGETHER_MS = 1_000;
 
     private LeaderAtEnd() {
@@ -266,10 +268,14 @@ final class LeaderAtEnd {
             .anyMatch(event -> event.is("NODE_UNREACHABLE") || event.role() == Role.BLOCKER);
     }
 
+    private static boolean isStartForbidden(Analysis analysis) {
+        return NextStart.of(analysis).problems().stream().anyMatch(problem -> problem.effect().forbidsStart());
+    }
+
     /** The root cause that keeps a voter from starting. After a crash, the danger to the messages stays a diagnosis apart. */
     private static List<RootCause> refusal(Analysis analysis) {
         NextStart start = NextStart.of(analysis);
-        if (start.problems().stream().anyMatch(problem -> problem.effect().forbidsStart())) {
+        if (isStartForbidden(analysis)) {
             return List.of();
         }
         return start.problems().stream()
@@ -281,15 +287,17 @@ final class LeaderAtEnd {
 
     private static Assessment down(Analysis analysis, Nodes nodes, boolean sure) {
         QuorumAtEnd quorum = nodes.quorum();
-        String summary = sure ? "The quorum has no leader: " + reason(nodes) + "."
-            : "The quorum may have no leader, because too few voters seem to be running.";
         List<RootCause> refusal = refusal(analysis);
         boolean mayRun = !sure
             && quorum.worksWithout(quorum.down().stream().filter(id -> nodes.liveness(id).isKnownDown()).toList());
+        String unsure = mayRun ? "Kafka may have been running during the copy. If it had crashed, the quorum has no leader."
+            : "The quorum may have no leader, because too few voters seem to be running.";
+        String summary = sure ? "The quorum has no leader: " + reason(nodes) + "." : unsure;
         return Assessment.of(mayRun ? Urgency.UNCERTAIN : Urgency.DOWN, Shared.NODES_DOWN, summary).joining(refusal)
             .about(quorum.down())
             .because(mayRun ? List.of("Only the ends of some logs suggest a crash, and a copy of a running node can look the "
                 + "same. If Kafka was running, repeat the audit with --running.") : List.of())
+            .needs(mayRun && !isStartForbidden(analysis) ? List.of(ASK_WHETHER_RUNNING) : List.of())
             .as(refusal.isEmpty() ? Assessment.Role.PLAIN : Assessment.Role.CONSEQUENCE)
             .because(howTheyWent(analysis, nodes))
             .because(quorum.down().stream().filter(any -> sure).map(Histories.of(analysis)::node)

@@ -81,6 +81,8 @@ public final class ScreenRules {
             rules.startFollowsRepairs(node);
             rules.nothingIsAskedTwice(node);
         }
+        screen.report().clusters().forEach(cluster -> new Requests(screen, cluster).needless()
+            .forEach(request -> rules.forbid(8, true, "it was given: " + request)));
         screen.report().clusters().forEach(rules::followersCount);
         screen.report().clusters().forEach(rules::lostLeaderFails);
         screen.diagnoses().forEach(rules::diagnosisIsFounded);

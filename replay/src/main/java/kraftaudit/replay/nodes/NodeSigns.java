@@ -45,7 +45,7 @@ public record NodeSigns(int id, Broker.Phase phase, Set<Sign> signs, long lastRe
         REGISTERED_LATER,
         /** Its broker shut down, or was fenced or unfenced, well after the end of its own metadata log. */
         ACTIVE_LATER,
-        /** Its settings make it a controller only, and it has followed the metadata log since its broker ended. */
+        /** It has followed the metadata log since its broker ended, as a controller only or in a new process. */
         OUTLIVED_ITS_BROKER,
         /** Its metadata log ends in the last epoch. A new leader of the quorum gives every broker a new session. */
         IN_LAST_EPOCH

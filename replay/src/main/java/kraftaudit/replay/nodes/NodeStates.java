@@ -82,7 +82,7 @@ public final class NodeStates {
         return unseen ? ClusterAtEnd.Process.STOPPED_UNSEEN : liveness(node).process();
     }
 
-    /** Whether a former combined node is now a controller only, and nothing shows that it is down. */
+    /** Whether a node has gone on after the end of its broker, and nothing shows that it is down. */
     public boolean runsWithoutBroker(int node) {
         return !liveness(node).mayBeDown() && signs(node).filter(copy -> copy.has(Sign.OUTLIVED_ITS_BROKER)).isPresent();
     }
