@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.incidents.FaultFilter;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.state.Kind;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -19,10 +20,16 @@ final class IncidentFilter extends WantedOptions {
         description = "only incidents of these kinds, or about these things: ${COMPLETION-CANDIDATES}")
     private List<Enum<?>> given = List.of();
 
+    /** What the column {@code kind} can say. SPLIT is a kind of incident too, and an interlude is listed by its cause. */
+    private static Stream<Enum<?>> events() {
+        return Stream.concat(Stream.of(Incident.Type.values()),
+            Stream.of(Break.Kind.values()).filter(kind -> kind != Break.Kind.SPLIT && kind != Break.Kind.INTERLUDE));
+    }
+
     static final class Values implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Stream.concat(Stream.of(Incident.Type.values()), Stream.of(Kind.values())).map(Object::toString).iterator();
+            return Stream.concat(events(), Stream.of(Kind.values())).map(Object::toString).iterator();
         }
     }
 
@@ -30,8 +37,7 @@ final class IncidentFilter extends WantedOptions {
         @Override
         public Enum<?> convert(String value) {
             String name = value.strip().replace('-', '_');
-            Optional<Enum<?>> type = Stream.<Enum<?>>of(Incident.Type.values())
-                .filter(known -> known.name().equalsIgnoreCase(name)).findFirst();
+            Optional<Enum<?>> type = events().filter(known -> known.name().equalsIgnoreCase(name)).findFirst();
             return type.or(() -> MetadataFilter.KindConverter.find(value)).orElseThrow(() ->
                 new TypeConversionException("expected one of " + String.join(", ", new Values()) + ", got '" + value + "'"));
         }
@@ -39,11 +45,14 @@ final class IncidentFilter extends WantedOptions {
 
     @Override
     Set<Kind> kinds() {
-        return given.stream().filter(Kind.class::isInstance).map(Kind.class::cast).collect(Collectors.toSet());
+        return given(Kind.class);
     }
 
     FaultFilter filter() {
-        return new FaultFilter(wanted(), given.stream().filter(Incident.Type.class::isInstance).map(Incident.Type.class::cast)
-            .collect(Collectors.toSet()));
+        return new FaultFilter(wanted(), given(Incident.Type.class), given(Break.Kind.class));
+    }
+
+    private <T> Set<T> given(Class<T> type) {
+        return given.stream().filter(type::isInstance).map(type::cast).collect(Collectors.toSet());
     }
 }

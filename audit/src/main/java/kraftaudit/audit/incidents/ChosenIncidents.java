@@ -89,15 +89,15 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),
             period.journal().changes().stream().filter(filter::wants).toList(), period.replicas(),
             Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities), truncatedChanges(period),
-            breaks(period, incidents), Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()));
+            breaks(period, incidents, filter), Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()));
     }
 
-    private static Map<Break, List<String>> breaks(Analysis period, List<Incident> incidents) {
+    private static Map<Break, List<String>> breaks(Analysis period, List<Incident> incidents, FaultFilter filter) {
         boolean hasSplit = incidents.stream().anyMatch(incident -> incident.type() == Incident.Type.SPLIT);
         Map<Break, List<String>> breaks = new LinkedHashMap<>();
         for (Break event : Generations.breaksOf(period)) {
             boolean isThatSplit = hasSplit && !event.kind().isSuccession() && !event.during().hasEnd();
-            if (event.during().overlaps(period.times()) && !isThatSplit) {
+            if (event.during().overlaps(period.times()) && !isThatSplit && filter.wants(event)) {
                 breaks.put(event, UndoneChanges.sentences(event, period));
             }
         }

@@ -10,17 +10,25 @@ import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Kind;
 
 /** Chooses faults by node, name and kind. A fault needs only one of the given types of incident or kinds of thing. */
-public record FaultFilter(Wanted things, Set<Incident.Type> types) {
+public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kind> breaks) {
 
-    public static final FaultFilter ALL = new FaultFilter(Wanted.ALL, Set.of());
+    public static final FaultFilter ALL = new FaultFilter(Wanted.ALL, Set.of(), Set.of());
 
     public FaultFilter {
         things = new Wanted(things.kinds(), things.name().filter(name -> !name.equals("*")), things.broker(), things.principal());
         types = Set.copyOf(types);
+        breaks = Set.copyOf(breaks);
+    }
+
+    /** A restore, a wipe or a split concerns every node and every kind of thing, so only other kinds of break leave it out. */
+    boolean wants(Break event) {
+        return breaks.isEmpty() || breaks.contains(event.cause()) || types.contains(Incident.Type.SPLIT)
+            || event.cause() == Break.Kind.RESTORE_OR_WIPE && breaks.stream().anyMatch(Break.Kind::isSuccession);
     }
 
     boolean wants(Change change) {
@@ -60,7 +68,7 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types) {
     }
 
     private boolean wantsKind(Incident.Type type, Set<Kind> kinds) {
-        boolean wantsAll = types.isEmpty() && things.kinds().isEmpty();
+        boolean wantsAll = types.isEmpty() && breaks.isEmpty() && things.kinds().isEmpty();
         return wantsAll || types.contains(type) || !Collections.disjoint(kinds, things.kinds());
     }
 

@@ -68,4 +68,13 @@ class StaleNodesTest {
         assertEquals(Set.of(), views.started("plan --stopped=2"));
         assertEquals(Set.of(2), views.nodesIn("plan --stopped=2", Set.of("HOLD")));
     }
+
+    @ParameterizedTest
+    @CsvSource({"RESTORE, RESTORE", "WIPE, ''"})
+    void theKindOfTheBreakCanBeAskedFor(String kind, String expected) throws Exception {
+        Ran ran = Ran.run("incidents", "--format=csv", "--kind", kind,
+            CollectedBesideDisksTest.history("restore-starts-stale-voter") + "/evidence");
+        assertEquals(0, ran.code(), ran.err());
+        assertEquals(expected, String.join(" ", ran.csv().stream().map(row -> row.get("kind")).toList()));
+    }
 }
