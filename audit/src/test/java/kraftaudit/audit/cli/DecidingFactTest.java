@@ -34,6 +34,7 @@ class DecidingFactTest {
         broker-has-leaders-id | DOWN The broker in | Start controller
         controller-change-not-shown | Not examined > the earlier settings of controller 1 | changed:
         override-is-no-change | DOWN Broker 2 failed to start > not formatted | changed:
+        sidecar-stops-first | 3 full shutdowns | killed
         epoch-file-garbage | leader-epoch-checkpoint > [H10 I03] > What to do > Move > Start node 1 | no longer show
         added-as-localhost | localhost:23093 in the voters record > add-controller > What to do | advertised.listeners, and
         three-files-only | UNCERTAIN The metadata log is not among the copied files > kraft-audit collect | format
@@ -70,6 +71,12 @@ class DecidingFactTest {
             assertTrue(from >= 0, part + " is missing or out of order in: " + said);
         }
         assertFalse(said.contains(never), said);
+    }
+
+    @Test
+    void logsCallsNoShutdownAKill() {
+        String said = Ran.run("logs", capture("sidecar-stops-first").toString()).flat();
+        assertTrue(said.startsWith("No fatal error"), said);
     }
 
     @Test

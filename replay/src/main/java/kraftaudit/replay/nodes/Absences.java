@@ -141,6 +141,9 @@ public final class Absences {
         Absence open = Absence.unexplained(notice, lostTerm);
         Absence absence = told(notice).map(log -> onsets.date(explain(open, log), log)).filter(Absences::isTold).findFirst()
             .orElseGet(() -> untold(open));
+        if (lacksLastLines(absence) && untold(open).cause() == CauseKind.STOPPED) {
+            return untold(open);
+        }
         if (notice.type() == Notice.Type.STALL && notice.pause().isPresent() && absence.reported().isEmpty()) {
             Notice.Pause pause = notice.pause().get();
             return open.as(CauseKind.FROZEN).causedBy(pause.leader()).dated(Onset.at(pause.time().from()));
@@ -148,6 +151,12 @@ public final class Absences {
         // A disk is often replaced because it has failed, and then that is the cause.
         boolean halted = absence.ending().filter(Ending::isFailure).isPresent();
         return notice.newDisks() && !halted ? absence.as(CauseKind.DISK_REPLACED) : absence;
+    }
+
+    /** A text log that just ends is no sign of a kill if other files show a shutdown, because its last lines can be missing. */
+    private static boolean lacksLastLines(Absence absence) {
+        return absence.ending().filter(end -> end.kind() == Ending.Kind.VANISHED).isPresent() && absence.reported().isEmpty()
+            && absence.failedStarts().isEmpty() && absence.cutStarts().isEmpty();
     }
 
     /**

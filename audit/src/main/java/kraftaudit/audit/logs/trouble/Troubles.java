@@ -46,6 +46,7 @@ public record Troubles(List<LogTrouble> all) {
             List<Absence> faults = cluster.map(one -> faultsIn(node, one)).orElse(List.of());
             List<LogTrouble> logged = OwnTrouble.of(node, cluster.map(one -> Histories.of(one).remedies()).orElse(alone), faults)
                 .stream().filter(trouble -> cluster.filter(one -> isDisproved(trouble, one)).isEmpty())
+                .flatMap(trouble -> cluster.map(one -> withoutShutdowns(trouble, one)).orElse(Optional.of(trouble)).stream())
                 .map(trouble -> cluster.map(one -> explained(trouble, one)).orElse(trouble)).toList();
             all.addAll(logged);
             strayedInNewCluster(node, logs).ifPresent(all::add);
@@ -100,6 +101,18 @@ public record Troubles(List<LogTrouble> all) {
         LogEvent last = trouble.events().get(trouble.events().size() - 1);
         return last.is("HEARTBEAT_FAILED") && cluster.absences().wouldHaveFenced(last.last().millis())
             && !Histories.of(cluster).node(trouble.node().nodeId().getAsInt()).isAway();
+    }
+
+    /** Leaves out the processes that only seem to have vanished, because the metadata log shows their shutdown. */
+    private static Optional<LogTrouble> withoutShutdowns(LogTrouble trouble, Analysis cluster) {
+        if (trouble.kind() != Kind.VANISHED || trouble.node().nodeId().isEmpty()) {
+            return Optional.of(trouble);
+        }
+        List<Long> shutdowns = Histories.of(cluster).node(trouble.node().nodeId().getAsInt()).absences().stream()
+            .filter(absence -> absence.cause() == CauseKind.STOPPED && absence.ending().isEmpty()).map(Absence::from).toList();
+        List<Ending> left = trouble.endings().stream().filter(ending -> ending.at().utc().isEmpty() || shutdowns.stream()
+            .noneMatch(time -> ending.at().millis() <= time && time < nextStart(trouble.node(), ending.at()))).toList();
+        return left.isEmpty() ? Optional.empty() : Optional.of(new LogTrouble(Kind.VANISHED, trouble.node(), left, List.of()));
     }
 
     /** Heartbeats that keep failing while no node is away are explained as they would be if the broker had been fenced. */
