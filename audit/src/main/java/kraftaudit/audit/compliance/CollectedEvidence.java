@@ -69,6 +69,13 @@ final class CollectedEvidence {
         return objections;
     }
 
+    /** Whether a segment of this copy was lost or cut after it was collected. A hole in it is then no fault of the node. */
+    boolean hasLostPart(String copy) {
+        return cluster.copy(copy).map(one -> one.id().label() + "/").filter(folder -> inventory.faults().stream()
+            .filter(fault -> fault.kind() == Inventory.Kind.FILE_GONE || fault.kind() == Inventory.Kind.SHORTER)
+            .anyMatch(fault -> fault.name().startsWith(folder) && fault.name().endsWith(".log"))).isPresent();
+    }
+
     private static String sentence(Inventory.Fault fault) {
         return switch (fault.kind()) {
             case COPY_GONE -> "The collected copy " + fault.name() + " is missing.";
@@ -121,6 +128,11 @@ final class CollectedEvidence {
         if (!late.isEmpty()) {
             sentences.add(Names.some(late.stream()) + (late.size() == 1 ? " was" : " were")
                 + " sealed late, and a seal shows no change from before it was made.");
+        }
+        List<String> added = inventory.added(from, until);
+        if (!added.isEmpty()) {
+            sentences.add(Names.some(added.stream()) + Names.verb(added.size(), "is", "are") + " in a sealed month, but not in "
+                + "its seal.");
         }
         List<String> unsealed = inventory.unsealed(from, until);
         if (!unsealed.isEmpty()) {

@@ -59,7 +59,8 @@ public final class ComplianceCheck {
         log = new Extents(cluster);
         majorities = new Majorities(whole);
         changes = new ChangesCompleted(whole, request, log);
-        intact = new FilesIntact(cluster, files, log, new CollectedEvidence(report, cluster, files));
+        CollectedEvidence collected = new CollectedEvidence(report, cluster, files);
+        intact = new FilesIntact(cluster, files, log, collected);
         controls.put(Control.ONE_HISTORY, new OneHistory(whole, majorities, log));
         controls.put(Control.VOTERS_KNOWN, new VotersKnown(whole));
         controls.put(Control.CHANGES_COMPLETED, changes);
@@ -71,7 +72,7 @@ public final class ComplianceCheck {
             own.put(control, controls.get(control).objections());
             // Files that are all empty show a failed copy, and nothing about the cluster.
             List<Ruling> ofRules = MissingEvidence.areAllFilesEmpty(cluster) ? List.of()
-                : RuleControls.objections(control, report, whole.cluster(), new FindingExtents(cluster, files));
+                : RuleControls.objections(control, report, whole.cluster(), new FindingExtents(cluster, files), collected);
             objections.put(control, Stream.concat(own.get(control).stream(), ofRules.stream()).toList());
         }
         doubts = Stream.concat(own.get(Control.VOTERS_KNOWN).stream(), changes.open().stream()).toList();

@@ -52,13 +52,15 @@ final class RuleControls {
     }
 
     /** What the rules have against a control. */
-    static List<Ruling> objections(Control control, AuditReport capture, ClusterReport report, FindingExtents extents) {
+    static List<Ruling> objections(Control control, AuditReport capture, ClusterReport report, FindingExtents extents,
+        CollectedEvidence collected) {
         Predicate<Rule> belongs = rule -> counts(rule) && bearing(rule).orElseThrow().control() == control;
         Stream<Ruling> found = Stream.concat(report.findings().stream(), capture.sharedFindings().stream())
             .filter(finding -> finding.severity() != Severity.NOTE && belongs.test(finding.rule()))
             .filter(finding -> fails(finding) || ifIrregular(finding.rule()) == IfIrregular.INCOMPLETE)
             .filter(finding -> !OpenChanges.isAboutLists(finding, report.cluster()))
             .filter(finding -> !FilesIntact.isAboutEnd(finding, report.cluster()))
+            .filter(finding -> !lacksPart(finding) || !collected.hasLostPart(finding.where().copy()))
             // BreakRulings knows when each break happened.
             .filter(finding -> !BreakFindings.isAboutBreak(finding))
             .map(finding -> ClusterIdSentences.problemOf(finding, report).map(ClusterIdRecorded::judgement)

@@ -66,6 +66,33 @@ class RetiredCollectorTest {
     }
 
     @Test
+    void aFileThatWasAddedToASealedMonthIsNamed() throws Exception {
+        collect(DECEMBER, 1, 2, 3);
+        seal("host3");
+        assertFalse(Ran.run("check", folder.toString()).flat().contains("not in its seal"));
+        Files.writeString(Files.createDirectory(folder.resolve("host3/2026-12/node3/logs")).resolve("server.log"), "");
+        String said = Ran.run("check", folder.toString()).flat();
+        assertTrue(said.contains("host3/2026-12/node3/logs/server.log is in a sealed month, but not in its seal"), said);
+    }
+
+    /** The node itself had all its records, so the hole is no fault of the cluster. */
+    @Test
+    void aSealedSegmentThatIsGoneIsMissingEvidence() throws Exception {
+        for (int node = 1; node <= 2; node++) {
+            try (Collector collector = new Collector(folder.resolve("host" + node),
+                List.of(Samples.folder("snapshots").resolve("node" + node)), Optional.empty(), Optional.of(0L))) {
+                collector.collect(Instant.parse("2026-11-29T20:14:00Z"));
+            }
+        }
+        seal("host1");
+        try (Stream<Path> files = Files.walk(folder.resolve("host1"))) {
+            Files.delete(files.filter(file -> file.endsWith("00000000000000000167.log")).findFirst().orElseThrow());
+        }
+        String said = Ran.run("check", folder.toString()).flat();
+        assertTrue(said.startsWith("INCOMPLETE") && said.contains("00000000000000000167.log is missing"), said);
+    }
+
+    @Test
     void theSealIsLateIfTheCollectorStoppedLongBefore() throws Exception {
         collect(DECEMBER, 2, 3);
         FinalSeal.of(folder.resolve("host2"), DECEMBER.plusSeconds(3600));

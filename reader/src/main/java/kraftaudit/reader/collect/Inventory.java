@@ -28,6 +28,8 @@ public final class Inventory {
     /** The folders that were given with the collector's own files, and so are no selection of months. */
     private final Set<Path> wholeFolders;
     private final Map<String, Fault> faults = new LinkedHashMap<>();
+    /** The files in sealed months that their seals do not list, by name. */
+    private final Map<String, Span> added = new TreeMap<>();
 
     public enum Kind {
         COPY_GONE, FILE_GONE, SHORTER, CHANGED,
@@ -74,6 +76,7 @@ public final class Inventory {
         for (CollectedMonth month : months) {
             compareJournal(month);
             compareSeal(month);
+            findAdded(month);
             compareChain(month);
         }
         for (DirectoryScan copy : copies) {
@@ -90,6 +93,11 @@ public final class Inventory {
     public List<Seal> seals(long from, long until) {
         return months.stream().flatMap(month -> month.seal().stream())
             .filter(seal -> Span.of(seal.month()).overlaps(from, until)).toList();
+    }
+
+    /** The files that were put into the months of a time after those were sealed. */
+    public List<String> added(long from, long until) {
+        return added.keySet().stream().filter(name -> added.get(name).overlaps(from, until)).toList();
     }
 
     /** The old months within a time that one collector had and that are not here, although other collectors' are. */
@@ -163,6 +171,19 @@ public final class Inventory {
             if (hasAtLeast(month, entry.name(), entry.length(), Seal.FILE)
                 && (Files.size(file) > entry.length() || hashes.isPresent() && !hashOf(file).equals(entry.sha256()))) {
                 add(Kind.CHANGED, month, entry.name(), Seal.FILE);
+            }
+        }
+    }
+
+    private void findAdded(CollectedMonth month) throws IOException {
+        if (month.seal().isEmpty()) {
+            return;
+        }
+        Set<String> listed = month.seal().get().files().stream().map(Seal.Entry::name).collect(Collectors.toSet());
+        for (Path file : Months.files(month.folder())) {
+            String name = Months.nameIn(month.folder(), file);
+            if (!listed.contains(name) && !name.equals(Seal.FILE)) {
+                added.put(month.prefix() + name, month.spanOf(name));
             }
         }
     }
