@@ -60,3 +60,16 @@ tests:
         exp_samples:
           - {labels: '{alertname="KRaftEvidenceHasNewGap", node_id="1"}', value: 1}
           - {labels: '{alertname="KRaftNodeWritesNoRecords", node_id="2"}', value: 1}
+
+  - name: a copy was deleted on 1, and Kafka's log is damaged on 2
+    interval: 1m
+    input_series:
+      - {series: 'kraft_audit_collector_up{node_id="1"}', values: 1+0x30}
+      - {series: 'kraft_audit_collector_deleted_copies{node_id="1"}', values: 0+0x10 1+0x20}
+      - {series: 'kraft_audit_collector_damaged_files{node_id="2"}', values: 0+0x10 1+0x20}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="KRaftEvidenceWasDeleted", node_id="1"}', value: 1}
+          - {labels: '{alertname="KRaftLogIsDamaged", node_id="2"}', value: 1}

@@ -24,6 +24,14 @@ groups:
         expr: kraft_audit_collector_gaps > min_over_time(kraft_audit_collector_gaps[1d])
         annotations:
           summary: "The collector of node {{ $labels.node_id }} has missed records."
+      - alert: KRaftEvidenceWasDeleted
+        expr: kraft_audit_collector_deleted_copies > min_over_time(kraft_audit_collector_deleted_copies[1d])
+        annotations:
+          summary: "A collected copy of node {{ $labels.node_id }} was deleted. Restore it from a backup."
+      - alert: KRaftLogIsDamaged
+        expr: kraft_audit_collector_damaged_files > min_over_time(kraft_audit_collector_damaged_files[1d])
+        annotations:
+          summary: "The collector of node {{ $labels.node_id }} has found damage in Kafka's files."
       - alert: KRaftNodeWritesNoRecords
         expr: kraft_audit_collector_last_good_round_timestamp_seconds - kraft_audit_collector_newest_record_timestamp_seconds > 86400
         annotations:

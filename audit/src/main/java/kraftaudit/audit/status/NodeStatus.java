@@ -84,4 +84,12 @@ public record NodeStatus(FolderStatus folder, LastRound.Node node, State state, 
     List<Journal.Gap> gaps() {
         return folder.gaps().stream().filter(gap -> gap.node().equals(node.name())).toList();
     }
+
+    List<Journal.Damage> damage() {
+        return folder.damage().stream().filter(damage -> damage.node().equals(node.name())).toList();
+    }
+
+    List<String> deletedCopies() {
+        return folder.deleted().stream().filter(copy -> copy.contains("/" + node.name() + "/")).toList();
+    }
 }

@@ -17,7 +17,11 @@ public record StatusDocument(int schemaVersion, boolean works, List<Node> nodes)
     public record Node(String folder, Optional<Integer> nodeId, String state, boolean works, Optional<String> lastGoodRound,
         Optional<Long> newestOffset, Optional<String> newestRecordTime, List<Gap> gaps, Optional<Long> freeBytes,
         Optional<Long> reserveBytes, Optional<Boolean> sharedWithKafka, Optional<Sealed> lastSeal, Optional<Problem> problem,
-        Optional<Problem> lastProblem) {
+        Optional<Problem> lastProblem, Optional<List<String>> deletedCopies, Optional<List<Damage>> damage) {
+    }
+
+    /** A file of Kafka that was damaged when it was collected. */
+    public record Damage(String file, long position, Optional<String> noticed) {
     }
 
     /** Both offsets are inclusive. */
@@ -46,7 +50,9 @@ public record StatusDocument(int schemaVersion, boolean works, List<Node> nodes)
             status.disk().map(LastRound.Disk::free), status.disk().map(LastRound.Disk::reserve),
             status.disk().map(LastRound.Disk::isShared),
             status.folder().lastSeal().map(seal -> new Sealed(seal.month().toString(), seal.sha256())),
-            problem.filter(own -> own.until().isEmpty()), problem.filter(own -> own.until().isPresent()));
+            problem.filter(own -> own.until().isEmpty()), problem.filter(own -> own.until().isPresent()),
+            Optional.of(status.deletedCopies()), Optional.of(status.damage().stream()
+                .map(damage -> new Damage(damage.file(), damage.position(), iso(damage.noticed()))).toList()));
     }
 
     private static Optional<String> iso(Instant time) {

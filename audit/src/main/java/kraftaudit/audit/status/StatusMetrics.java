@@ -20,6 +20,10 @@ public final class StatusMetrics {
         new Gauge("newest_record_offset", "The offset of the newest collected record.",
             status -> status.node().newest().map(NewestRecord::offset)),
         new Gauge("gaps", "The gaps that are recorded in the folder.", status -> Optional.of((long) status.gaps().size())),
+        new Gauge("deleted_copies", "The copies that the journals list, and that are gone.",
+            status -> Optional.of((long) status.deletedCopies().size())),
+        new Gauge("damaged_files", "How often one of Kafka's files was damaged when it was collected.",
+            status -> Optional.of((long) status.damage().size())),
         new Gauge("free_bytes", "The free space at the last round.", status -> status.disk().map(LastRound.Disk::free)),
         new Gauge("reserve_bytes", "The free space at which collecting pauses.",
             status -> status.disk().map(LastRound.Disk::reserve)));

@@ -55,6 +55,14 @@ public final class StatusText {
         rows.add(List.of("newest record", node.newest()
             .map(record -> withAge(record.time(), now) + ", offset " + Names.number(record.offset())).orElse("unknown")));
         rows.add(List.of("gaps", gaps(status.gaps())));
+        if (!status.deletedCopies().isEmpty()) {
+            rows.add(List.of("deleted", Names.some(status.deletedCopies().stream()) + ". Restore that from a backup, or "
+                + "`kraft-audit check` is INCOMPLETE for its time."));
+        }
+        if (!status.damage().isEmpty()) {
+            rows.add(List.of("damage", Names.some(status.damage().stream().map(damage -> damage.file() + " at byte "
+                + damage.position() + ", noticed at " + time(damage.noticed()))) + ". Audit Kafka's own log directory."));
+        }
         rows.add(List.of("free space", status.disk().map(disk -> Names.bytes(disk.free()) + ", with a reserve of "
             + Names.bytes(disk.reserve()) + (disk.isShared() ? "; shared with Kafka" : "")).orElse("unknown")));
         status.folder().lastSeal().ifPresent(seal -> rows.add(List.of("last seal", seal.month() + " " + seal.sha256())));

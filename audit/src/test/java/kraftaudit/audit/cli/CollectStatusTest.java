@@ -9,10 +9,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import kraftaudit.audit.Auditing;
 import kraftaudit.reader.collect.Collector;
 import kraftaudit.written.Checkpoints;
@@ -61,6 +64,49 @@ class CollectStatusTest {
         follow(1, now);
         JsonNode gap = assertState("KAFKA_SILENT", 0).at("/gaps/0");
         assertEquals(List.of(10, 19), List.of(gap.get("firstOffset").asInt(), gap.get("lastOffset").asInt()));
+    }
+
+    @Test
+    void aDeletedMonthIsShown() throws Exception {
+        write(1, 30);
+        follow(1, now);
+        assertEquals(0, assertState("OK", 0).get("deletedCopies").size());
+        Utils.delete(Path.of(evidence(), "host1", YearMonth.from(now.atZone(ZoneOffset.UTC)).toString()).toFile());
+        follow(1, now.plusSeconds(2));
+        assertEquals(1, assertState("OK", 0).get("deletedCopies").size());
+        assertTrue(Ran.run("collect", "--status", evidence()).out().contains("deleted"));
+    }
+
+    @Test
+    void damageInKafkasLogIsShown() throws Exception {
+        write(1, 10);
+        follow(1, now);
+        Path segment = data(1).resolve(Auditing.SEGMENT);
+        long length = Files.size(segment);
+        write(1, 30);
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[(int) length + 65] ^= 1;
+        Files.write(segment, bytes);
+        follow(1, now);
+        assertEquals(length, assertState("OK", 0).at("/damage/0/position").asLong());
+        assertTrue(Ran.run("collect", "--status", evidence()).out().contains("damage"));
+    }
+
+    /** Kafka 3.7 adds the directory id at its first start. */
+    @Test
+    void aKeyThatKafkaAddsBeginsNoNewCopy() throws Exception {
+        write(1, 30);
+        Path meta = data(1).resolve("meta.properties");
+        String upgraded = Files.readString(meta);
+        Files.writeString(meta, upgraded.replaceAll("directory.id=.*\n", ""));
+        follow(1, now);
+        Files.writeString(meta, upgraded);
+        follow(1, now.plusSeconds(2));
+        try (Stream<Path> files = Files.walk(Path.of(evidence()))) {
+            List<Path> collected = files.filter(file -> file.endsWith("meta.properties")).toList();
+            assertEquals(1, collected.size());
+            assertEquals(upgraded, Files.readString(collected.get(0)));
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import kraftaudit.reader.collect.Notice.Kind;
 
 /**
@@ -21,10 +22,13 @@ final class CheckpointKeeper {
 
     private final Destination destination;
     private final Consumer<Notice> notices;
+    private final ObjLongConsumer<Path> damage;
 
-    CheckpointKeeper(Destination destination, Consumer<Notice> notices) {
+    /** @param damage gets each damaged checkpoint of Kafka, with the position */
+    CheckpointKeeper(Destination destination, Consumer<Notice> notices, ObjLongConsumer<Path> damage) {
         this.destination = destination;
         this.notices = notices;
+        this.damage = damage;
     }
 
     /** With the oldest checkpoint, the state is known for as much of the log as possible. A log from offset 0 needs none. */
@@ -59,8 +63,7 @@ final class CheckpointKeeper {
     private void keep(CollectedCopy copy, Optional<Path> checkpoint) throws IOException {
         if (checkpoint.isPresent()) {
             try {
-                Chunk.firstDamage(copy.addCheckpoint(checkpoint.get()))
-                    .ifPresent(at -> notices.accept(Notice.damage(checkpoint.get(), at)));
+                Chunk.firstDamage(copy.addCheckpoint(checkpoint.get())).ifPresent(at -> damage.accept(checkpoint.get(), at));
             } catch (AccessDeniedException failure) {
                 notices.accept(Notice.failure(checkpoint.get(), failure));
             } catch (Space.NoRoom full) {

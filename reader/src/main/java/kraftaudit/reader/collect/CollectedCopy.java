@@ -154,6 +154,13 @@ final class CollectedCopy {
         noteLastRecord(chunk, tail);
     }
 
+    /** Takes over the keys that Kafka has added to {@code meta.properties}. */
+    void setIdentity(NodeState next) throws IOException {
+        destination.replace(directory.resolve(NodeState.META_PROPERTIES), next.meta().getBytes(StandardCharsets.ISO_8859_1),
+            Optional.empty());
+        state = new NodeState(next.identity(), next.meta(), state.quorumState(), state.quorumStateTime());
+    }
+
     /** Replaces {@code quorum-state}, after adding the old version to a list. */
     void setState(NodeState next) throws IOException {
         if (state.quorumState().isPresent()) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -42,6 +43,8 @@ final class DirectoryFollower {
     private final JournalWriter journal;
     private final CheckpointKeeper checkpoints;
     private final String progressFile;
+    /** The damage that is not in the journal yet. */
+    private final Map<Path, Long> damage = new TreeMap<>();
     private Optional<CollectedCopy> current = Optional.empty();
     private Instant since = Instant.EPOCH;
     /** The newest record that was collected from this node, for when its copy is gone. */
@@ -64,7 +67,7 @@ final class DirectoryFollower {
         this.source = source;
         this.notices = notices;
         journal = new JournalWriter(destination);
-        checkpoints = new CheckpointKeeper(destination, notices);
+        checkpoints = new CheckpointKeeper(destination, notices, this::noteDamage);
         progressFile = "directory-" + UUID.nameUUIDFromBytes(source.toString().getBytes(StandardCharsets.UTF_8));
     }
 
@@ -80,6 +83,10 @@ final class DirectoryFollower {
                 advance(now);
             } else {
                 begin(0, now);
+            }
+            if (!damage.isEmpty()) {
+                journal.damaged(current.orElseThrow().directory(), damage, now);
+                damage.clear();
             }
             return current.orElseThrow();
         } catch (IOException failure) {
@@ -177,7 +184,7 @@ final class DirectoryFollower {
     }
 
     private static boolean isSameDisk(CollectedCopy copy, NodeState state) {
-        return state.identity().equals(copy.state().identity());
+        return copy.state().isContinuedBy(state);
     }
 
     /** False if this is no truncation: the disk is another, nothing is in common, or the log went back behind a checkpoint. */
@@ -335,11 +342,19 @@ final class DirectoryFollower {
     private void keep(CollectedCopy copy, Read read, Path file) throws IOException {
         copy.append(read.segment(), read.chunk(), read.bytes());
         if (read.chunk().last().isEmpty()) {
-            notices.accept(Notice.damage(file, read.chunk().from()));
+            noteDamage(file, read.chunk().from());
         }
     }
 
+    private void noteDamage(Path file, long position) {
+        damage.putIfAbsent(file, position);
+        notices.accept(Notice.damage(file, position));
+    }
+
     private void keepState(CollectedCopy copy, NodeState state, Instant now) throws IOException {
+        if (!state.identity().equals(copy.state().identity())) {
+            copy.setIdentity(state);
+        }
         if (!state.quorumState().equals(copy.state().quorumState())) {
             if (copy.stateIsOnlyProofOfVoters()) {
                 setAside(copy, Reason.LEADER, now);

@@ -14,8 +14,13 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import kraftaudit.reader.stored.StoredFiles;
 
-/** What a collector's folder says about the collector. Only small files are read, and no segment. */
-public record FolderStatus(Path folder, LastRound round, List<Journal.Gap> gaps, Optional<Seal.Link> lastSeal) {
+/**
+ * What a collector's folder says about the collector. Only small files are read, and no segment.
+ *
+ * @param deleted the copies that a journal lists and that are gone, such as {@code 2026-10/node1/TIME}
+ */
+public record FolderStatus(Path folder, LastRound round, List<Journal.Gap> gaps, List<Journal.Damage> damage,
+    List<String> deleted, Optional<Seal.Link> lastSeal) {
     /** The status of a folder, or of the collectors' folders that lie side by side in it. Never empty. */
     public static List<FolderStatus> in(Path given, Instant now) {
         List<Path> folders = List.of(given);
@@ -47,13 +52,19 @@ public record FolderStatus(Path folder, LastRound round, List<Journal.Gap> gaps,
                     : "no collector has finished a round in this folder; give the folder of collect --into", now);
             }
             List<Journal.Gap> gaps = new ArrayList<>();
+            List<Journal.Damage> damage = new ArrayList<>();
+            List<String> deleted = new ArrayList<>();
             List<Seal.Link> seals = new ArrayList<>(Sealer.lastSaved(folder).stream().toList());
             for (YearMonth month : Months.in(folder)) {
                 Journal journal = Journal.read(folder.resolve(month.toString()));
                 gaps.addAll(journal.gaps());
+                damage.addAll(journal.damage());
+                journal.copies().stream().map(copy -> month + "/" + copy.name())
+                    .filter(name -> Files.notExists(folder.resolve(name))).forEach(deleted::add);
                 seals.addAll(journal.seals());
             }
-            return new FolderStatus(folder, round.get(), gaps, seals.stream().max(Comparator.comparing(Seal.Link::month)));
+            return new FolderStatus(folder, round.get(), gaps, damage, deleted,
+                seals.stream().max(Comparator.comparing(Seal.Link::month)));
         } catch (IOException failure) {
             return failed(folder, Notice.failure(folder, failure).text(), now);
         }
@@ -82,6 +93,7 @@ public record FolderStatus(Path folder, LastRound round, List<Journal.Gap> gaps,
 
     private static FolderStatus failed(Path folder, String why, Instant now) {
         LastRound.Node node = LastRound.Node.unseen("", "").after(Optional.of(new Notice(Notice.Kind.FAILURE, why)), now);
-        return new FolderStatus(folder, new LastRound(now, false, Optional.empty(), List.of(node)), List.of(), Optional.empty());
+        return new FolderStatus(folder, new LastRound(now, false, Optional.empty(), List.of(node)), List.of(), List.of(),
+            List.of(), Optional.empty());
     }
 }

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * TIME copy NAME REASON FIRST LAST   a copy began; it had the records between these two times
  * TIME file NAME LENGTH              this file will never be shorter
  * TIME gap NODE FIRST LAST           the node no longer had these offsets
+ * TIME damage NODE FILE BYTE         Kafka's own file was damaged at this position
  * TIME sealed MONTH HASH             an earlier month was sealed
  * TIME closed                        the collector was retired in this month
  * </pre>
@@ -25,8 +26,8 @@ import java.util.TreeMap;
  * @param isLast    whether no later month is expected
  * @param isDamaged whether a line could not be parsed
  */
-public record Journal(List<Copy> copies, SortedMap<String, Long> lengths, List<Gap> gaps, List<Seal.Link> seals,
-    boolean isLast, boolean isDamaged) {
+public record Journal(List<Copy> copies, SortedMap<String, Long> lengths, List<Gap> gaps, List<Damage> damage,
+    List<Seal.Link> seals, boolean isLast, boolean isDamaged) {
     static final String FILE = "kraft-audit-journal.txt";
 
     /** Why a copy began. */
@@ -61,11 +62,15 @@ public record Journal(List<Copy> copies, SortedMap<String, Long> lengths, List<G
     public record Gap(Instant noticed, String node, long firstOffset, long lastOffset) {
     }
 
+    public record Damage(Instant noticed, String node, String file, long position) {
+    }
+
     /** Empty if the month has no journal. */
     static Journal read(Path month) throws IOException {
         List<Copy> copies = new ArrayList<>();
         SortedMap<String, Long> lengths = new TreeMap<>();
         List<Gap> gaps = new ArrayList<>();
+        List<Damage> damage = new ArrayList<>();
         List<Seal.Link> seals = new ArrayList<>();
         boolean isLast = false;
         String text = text(month);
@@ -78,6 +83,7 @@ public record Journal(List<Copy> copies, SortedMap<String, Long> lengths, List<G
                         time(words[5])));
                     case "file" -> lengths.put(Seal.checked(words[2]), Long.parseLong(words[3]));
                     case "gap" -> gaps.add(new Gap(time(words[0]), words[2], Long.parseLong(words[3]), Long.parseLong(words[4])));
+                    case "damage" -> damage.add(new Damage(time(words[0]), words[2], words[3], Long.parseLong(words[4])));
                     case "sealed" -> seals.add(new Seal.Link(YearMonth.parse(words[2]), words[3]));
                     case "closed" -> isLast = true;
                     // A later release may record more, but its lines also begin with a time.
@@ -87,7 +93,7 @@ public record Journal(List<Copy> copies, SortedMap<String, Long> lengths, List<G
                 isDamaged = true;
             }
         }
-        return new Journal(copies, lengths, gaps, seals, isLast, isDamaged);
+        return new Journal(copies, lengths, gaps, damage, seals, isLast, isDamaged);
     }
 
     private static Instant time(String word) {

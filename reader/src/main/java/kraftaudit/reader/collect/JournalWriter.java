@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,6 +41,12 @@ final class JournalWriter {
 
     void missed(Path nextCopy, long firstOffset, long lastOffset, Instant now) throws IOException {
         add(monthOf(nextCopy), List.of("gap " + nextCopy.getParent().getFileName() + " " + firstOffset + " " + lastOffset), now);
+    }
+
+    /** @param positions where each of Kafka's files is first damaged */
+    void damaged(Path copy, Map<Path, Long> positions, Instant now) throws IOException {
+        add(monthOf(copy), positions.entrySet().stream().map(file -> "damage " + copy.getParent().getFileName() + " "
+            + file.getKey().getFileName() + " " + file.getValue()).toList(), now);
     }
 
     /** Lists a copy that is gone, unless its journal has survived. Returns whether it had to. */

@@ -18,9 +18,10 @@ import kraftaudit.reader.capture.FileNames;
  * The two small files that say whose log this is, and in which epoch the node is.
  *
  * @param identity    the keys of {@code meta.properties}; Kafka can rewrite that file with another comment and order
+ * @param meta        the text of that file
  * @param quorumState that file, with one character for each byte
  */
-record NodeState(Map<Object, Object> identity, Optional<String> quorumState, Optional<FileTime> quorumStateTime) {
+record NodeState(Map<Object, Object> identity, String meta, Optional<String> quorumState, Optional<FileTime> quorumStateTime) {
     static final String META_PROPERTIES = "meta.properties";
     static final String QUORUM_STATE = FileNames.METADATA_FOLDER + "/quorum-state";
     private static final int LONGEST = 1 << 20;
@@ -30,7 +31,13 @@ record NodeState(Map<Object, Object> identity, Optional<String> quorumState, Opt
         // The time is read afterwards, so that it is never earlier than the text.
         Optional<FileTime> time = state.isEmpty() ? Optional.empty()
             : Optional.of(Files.getLastModifiedTime(directory.resolve(QUORUM_STATE)));
-        return new NodeState(keys(text(directory.resolve(META_PROPERTIES)).orElse("")), state, time);
+        String meta = text(directory.resolve(META_PROPERTIES)).orElse("");
+        return new NodeState(keys(meta), meta, state, time);
+    }
+
+    /** Whether a later state is of the same disk. Kafka can add a key, as it does with directory.id in an upgrade to 3.7. */
+    boolean isContinuedBy(NodeState later) {
+        return identity.isEmpty() ? later.identity.isEmpty() : later.identity.entrySet().containsAll(identity.entrySet());
     }
 
     private static Map<Object, Object> keys(String text) throws IOException {
