@@ -1,12 +1,14 @@
 package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,5 +28,12 @@ class ForcedRecoveryTest {
         assertEquals(1, outages.size());
         assertEquals("2027-01-02T18:58:21.036Z", outages.get(0).get("from"));
         assertTrue(Instant.parse(outages.get(0).get("until")).isAfter(Instant.parse("2027-01-02T" + elected + "Z")));
+    }
+
+    /** The other two controllers were killed. */
+    @Test
+    void theSurvivorWasNotCutOff() {
+        String said = Ran.run("audit", CollectedBesideDisksTest.history("forced-recovery-passes/input")).flat();
+        assertFalse(said.contains("cut off"), said);
     }
 }

@@ -10,6 +10,7 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogPieces;
+import kraftaudit.replay.traces.ForcedVoters;
 
 /**
  * The time for which one controller led the quorum. Times are in milliseconds since 1970.
@@ -38,12 +39,17 @@ public record Term(int leader, int epoch, long elected, long last, OptionalLong 
             }
             paced |= piece.scan().recordCounts().containsKey(NO_OP);
         }
+        // No leader wrote forced voters, so its term ended before them.
+        Map<Long, Long> leaderEnds = new HashMap<>();
+        ForcedVoters.in(branch.copies().stream().flatMap(name -> history.copy(name).stream()).toList())
+            .forEach(forced -> leaderEnds.put(forced.endOffset(), forced.leaderEnd()));
         List<Term> terms = new ArrayList<>();
         for (Event.LeaderChange change : branch.state().events().only(Event.LeaderChange.class).toList()) {
             Run last = lastRuns.get(change.at().epoch());
             if (last != null) {
                 Run next = byBaseOffset.get(last.endOffset());
-                terms.add(new Term(change.leaderId(), change.at().epoch(), change.at().timestamp(), last.lastTimestamp(),
+                terms.add(new Term(change.leaderId(), change.at().epoch(), change.at().timestamp(),
+                    leaderEnds.getOrDefault(last.endOffset(), last.lastTimestamp()),
                     next == null ? OptionalLong.empty() : OptionalLong.of(last.lastTimestamp() + next.stepAfter(last)), paced));
             }
         }
