@@ -237,7 +237,7 @@ public final class Planner {
         if (showsStrays(state)) {
             return Optional.of(BrokerStop.STRAY_FOLDERS);
         }
-        if (hasNoVoterDisk && voters.stream().allMatch(NewVoter::moved)) {
+        if (voters.stream().allMatch(NewVoter::moved)) {
             return Optional.of(BrokerStop.NEW_ADDRESSES);
         }
         return hasNoVoterDisk && !brokersServe ? Optional.of(BrokerStop.MAY_HAVE_STRAY_FOLDERS) : Optional.empty();

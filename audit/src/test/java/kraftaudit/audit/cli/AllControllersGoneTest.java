@@ -1,11 +1,13 @@
 package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +28,15 @@ class AllControllersGoneTest {
         assertEquals(stopped, stop.path("nodes").toString());
         assertEquals(isOutage, stop.path("text").asText().contains("takes all partitions offline"));
         assertEquals(!isOutage, step(steps, "START_LAST").path("text").asText().contains("one at a time"));
+    }
+
+    @Test
+    void aSurvivingControllerOnANewAddressNeedsTheSameAnnouncement() throws Exception {
+        Views views = new Views(List.of(Path.of(CollectedBesideDisksTest.history("recovery-stops-running-brokers/copies"))));
+        JsonNode stop = step(views.json("recover --plan --running --voters 7=127.0.0.1:9093").path("plan").valueStream().toList(),
+            "SHUT_DOWN");
+        assertEquals("[1,2,3,7,8,9]", stop.path("nodes").toString());
+        assertTrue(stop.path("text").asText().contains("takes all partitions offline"));
     }
 
     private static JsonNode step(List<JsonNode> steps, String action) {
