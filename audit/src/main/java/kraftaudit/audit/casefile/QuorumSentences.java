@@ -54,11 +54,12 @@ public final class QuorumSentences {
             return bounds + (isAllBeforeCluster() ? ". That is before the cluster's first record."
                 : ". The copies hold no record of it.");
         }
-        if (table.period().equals(AskedPeriod.UNBOUNDED) && coverage.leftOut().isEmpty()) {
+        boolean wasGiven = !table.period().equals(AskedPeriod.UNBOUNDED);
+        if (!wasGiven && coverage.leftOut().isEmpty()) {
             bounds += " (all that the copies hold)";
         }
         if (coverage.isComplete()) {
-            return bounds + ". The copies cover all of it.";
+            return bounds + (wasGiven ? ". The copies cover all of it." : ". No period was given.");
         }
         return bounds + ". The copies cover " + TimeWords.lasted(duration(coverage.examined())) + " ("
             + CoverageSentences.share(coverage) + ").";

@@ -98,9 +98,9 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
             .orElseGet(() -> QuorumWords.source(row, new Watermarks(history.cluster().cluster(), answer.branch())));
         boolean plain = row.result() == QuorumRow.Result.PASS && answer.isProven() && !answer.assumed();
         if (!plain) {
-            return QuorumWords.note(row) + "; the voters are from " + source;
+            return QuorumWords.note(row) + "; source of the voters: " + source;
         }
         boolean setsVoters = line.cause().isPresent() || row.first().orElseThrow() <= answer.span().from();
-        return setsVoters ? source : "the voters are from " + source;
+        return setsVoters ? source : "source of the voters: " + source;
     }
 }

@@ -17,17 +17,21 @@ import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.meaning.Control;
 import kraftaudit.audit.members.Members;
+import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.UndoneChanges;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Interval;
 
 /** Folds the rulings of a period into one reason for each control, and one for the verdict. */
@@ -88,17 +92,32 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
         if (own == null) {
             return first;
         }
-        long others = deciding.stream().map(Judgement::details).distinct().count() - 1;
+        List<String> reasons = deciding.stream().map(Judgement::details).distinct().toList();
         String details = switch (first.result()) {
-            case PASS -> own.passed(rulings.period());
+            case PASS -> own.passed(rulings.period()) + scope(control);
             case NOT_APPLICABLE -> deciding.get(deciding.size() - 1).details();
-            case FAIL, INCOMPLETE -> first.details()
-                + (others == 0 ? "" : " There" + Names.verb(others, "is ", "are ") + Names.count(others, "more reason") + ".");
+            case FAIL, INCOMPLETE -> reasons(reasons);
         };
         List<Source> sources = Source.merged(deciding.stream().flatMap(one -> one.sources().isEmpty() && one.preventsPass()
-            && others > 0 ? Stream.of(Source.of(one.details())) : one.sources().stream()));
+            && reasons.size() > 1 ? Stream.of(Source.of(one.details())) : one.sources().stream()));
         return new Judgement(first.result(), Stream.concat(Stream.of(details), own.statements(rulings.period()).stream())
             .collect(Collectors.joining(" ")), sources, first.next());
+    }
+
+    /** These two controls are about the files, and so can pass for a period that the files do not cover. */
+    private String scope(Control control) {
+        HistoryCoverage coverage = rulings.period().coverage();
+        if (coverage.isComplete() || control != Control.CLUSTER_ID_SAME && control != Control.FILES_INTACT) {
+            return "";
+        }
+        return " This is only about the copies, which cover " + CoverageSentences.share(coverage) + " of the period.";
+    }
+
+    private static String reasons(List<String> all) {
+        if (all.size() <= 2) {
+            return String.join(" ", all);
+        }
+        return all.get(0) + " The evidence lists " + Names.count(all.size() - 1, "more reason") + ".";
     }
 
     private static List<String> limited(List<String> all, int most) {
@@ -107,8 +126,12 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
     }
 
     private static String passed(HistoryCoverage coverage, Optional<String> caveat, int statements) {
-        String covered = coverage.isComplete() ? ", and the copies cover the whole period." : ". The copies cover "
-            + CoverageSentences.share(coverage) + " of the period, and Kafka's rules exclude a change in the rest.";
+        String covered = ". The copies cover " + CoverageSentences.share(coverage) + " of the period, and Kafka's rules "
+            + "exclude a change in the rest.";
+        if (coverage.isComplete()) {
+            covered = coverage.period().equals(AskedPeriod.UNBOUNDED) ? " for the time that the copies hold."
+                : ", and the copies cover the whole period.";
+        }
         return "Every control that applies passed" + covered + caveat.map(" "::concat).orElse("")
             + (statements == 0 ? "" : " This relies on " + Names.count(statements, "statement") + " by the operator.");
     }
@@ -152,12 +175,26 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
             + ". If all machines went back to snapshots then, these copies would not show what was lost.");
     }
 
+    /** What each restore or wipe of the period took back. */
+    private List<String> undone() {
+        Analysis analysis = rulings.period().cluster().analysis();
+        List<String> notes = new ArrayList<>();
+        for (Break event : rulings.period().breaks()) {
+            List<String> loss = event.kind().isSuccession() ? UndoneChanges.sentences(event, analysis) : List.of();
+            if (!loss.isEmpty()) {
+                notes.add("About " + BreakWords.name(event) + ": " + String.join(" ", loss));
+            }
+        }
+        return notes;
+    }
+
     private List<String> notes(HistoryCoverage coverage) {
         List<String> notes = new ArrayList<>();
         CoverageSentences.leftOut(coverage).ifPresent(notes::add);
         notes.addAll(limited(rulings.outside().stream().map(Ruling::judgement).sorted(Comparator.comparing(Judgement::result))
             .map(judgement -> "Outside the period: " + judgement.details()).distinct().toList(), MOST_LISTED));
         blackouts().ifPresent(notes::add);
+        notes.addAll(limited(undone(), MOST_LISTED));
         CaptureHistory cluster = rulings.period().cluster().cluster();
         QuorumSigns.withOtherDisk(rulings.period().cluster().analysis()).forEach(node -> notes.add("The newest copy of "
             + "controller " + node + " has a disk with which it cannot vote. `kraft-audit audit` prints the safe steps."));

@@ -12,7 +12,7 @@ public enum Control {
         "A committed voters record, a checkpoint or an election record names the voters at all times. If a static quorum's "
             + "election record is gone, its leader's own quorum-state or server.log does.",
         "Add the leader's log directory and server.log, or an older copy."),
-    CHANGES_COMPLETED("Every recorded voter change was completed",
+    CHANGES_COMPLETED("No voter change was left unfinished",
         "No change of the voters is still open, and each lost change was repeated or accepted. Once Kafka has truncated a lost "
             + "change, only server.log or an earlier copy shows it.",
         "Finish or repeat the change. If it was given up on purpose, record that with `--accept ID=REASON`."),

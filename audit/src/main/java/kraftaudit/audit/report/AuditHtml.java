@@ -118,7 +118,7 @@ public final class AuditHtml {
         Optional<String> evidence) {
         String ids = String.join(", ", clusters.stream().map(cluster -> PageOneHtml.name(cluster.report())).toList());
         page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft audit of " + ids,
-            caseFile.date().map(date -> "Audit of " + date).orElse(""));
+            "Audit of " + ids + caseFile.date().map(date -> ", " + date).orElse(""));
         PageOneHtml pageOne = new PageOneHtml(page, answers, clusters);
         pageOne.write(caseFile, !files.isEmpty(), evidence, quorumPicture(timelines));
         int contents = page.mark();

@@ -23,11 +23,14 @@ final class ControlsHtml {
     /** For page one. */
     static void brief(HtmlPage page, Compliance compliance, LineBudget room) {
         String above = "";
-        page.open("table", "controls").open("tbody");
+        page.open("table", "controls").open("thead").open("tr");
+        List.of("result", "control and id", "reason").forEach(name -> page.raw("<th scope=\"col\">" + name + "</th>"));
+        page.close("tr").close("thead").open("tbody");
         for (Compliance.Control control : compliance.controls()) {
             String details = control.details().equals(above) ? "For the same reason." : control.details();
             above = control.details();
-            page.open("tr", style(control.result())).inline("td", signed(control.result())).inline("td", control.title());
+            page.open("tr", style(control.result())).inline("td", signed(control.result()));
+            page.open("td").text(control.title() + " ").inline("small", control.id()).close("td");
             page.open("td").clamped("div", room.linesFor(details, 2, 65)).text(details).close("div")
                 .close("td").close("tr");
         }
@@ -44,8 +47,11 @@ final class ControlsHtml {
             for (int i = 0; i < evidence.size(); i++) {
                 page.inline("dt", i == 0 ? "Evidence" : "").element("dd", evidence.get(i));
             }
-            page.inline("dt", judgement.preventsPass() ? "Remedy" : "Remedy if not met").open("dd")
-                .coded(judgement.next().map(NextStep::text).orElse(control.remedy())).close("dd").close("dl").close("div");
+            if (judgement.preventsPass()) {
+                page.inline("dt", "Remedy").open("dd").coded(judgement.next().map(NextStep::text).orElse(control.remedy()))
+                    .close("dd");
+            }
+            page.close("dl").close("div");
         });
     }
 

@@ -6,10 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.quorum.CoverageSentences;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.event.Endpoint;
+import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.nodes.Interval;
 
 /** The nodes of a report, with the time that their copies cover. The copies of one disk share a row while they have no gap. */
@@ -22,10 +27,30 @@ final class CopiesHtml {
             .sorted(Comparator.comparingInt((CopyHistory copy) -> copy.id().nodeId().orElse(Integer.MAX_VALUE))
                 .thenComparingLong(copy -> copy.held().startOffset()))
             .collect(Collectors.groupingBy(copy -> disk(copy.id()), LinkedHashMap::new, Collectors.toList()));
-        List<List<String>> rows = new ArrayList<>(List.of(List.of("node", "directory id", "metadata log", "copies")));
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("node", "host", "directory id", "metadata log", "copies")));
         byDisk.forEach((disk, copies) -> withoutGap(copies)
-            .forEach(joined -> rows.add(List.of(disk.get(0), disk.get(1), covered(joined), names(joined)))));
+            .forEach(joined -> rows.add(List.of(disk.get(0), hosts(joined.get(0).id(), cluster), disk.get(1), covered(joined),
+                names(joined)))));
         page.table("changes", rows, List.of(), List.of());
+    }
+
+    /** The hosts that the log has for a node, in voters records and registrations. */
+    private static String hosts(CopyId copy, CaptureHistory cluster) {
+        int node = copy.nodeId().orElse(-1);
+        List<String> hosts = cluster.main().stream().flatMap(main -> endpoints(main.state(), node)).map(Endpoint::host).distinct()
+            .toList();
+        return hosts.isEmpty() ? "unknown" : Names.some(hosts.stream());
+    }
+
+    private static Stream<Endpoint> endpoints(LogState log, int node) {
+        Stream<Endpoint> asVoter = log.voters().steps().stream().flatMap(step -> step.value().stream())
+            .flatMap(set -> set.voters().stream()).filter(voter -> voter.id() == node)
+            .flatMap(voter -> voter.endpoints().stream());
+        Stream<Endpoint> asController = log.events().only(Event.RegisterController.class)
+            .filter(one -> one.controllerId() == node).flatMap(one -> one.endpoints().stream());
+        Stream<Endpoint> asBroker = log.events().only(Event.RegisterBroker.class).filter(one -> one.brokerId() == node)
+            .flatMap(one -> one.endpoints().stream());
+        return Stream.of(asVoter, asController, asBroker).flatMap(some -> some);
     }
 
     private static List<String> disk(CopyId copy) {

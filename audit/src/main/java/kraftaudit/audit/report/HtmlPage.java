@@ -14,20 +14,28 @@ import org.commonmark.renderer.text.TextContentRenderer;
 final class HtmlPage {
     /** A table with at most this many columns needs no labels on a phone. */
     private static final int NARROW = 3;
+    private static final int LONGEST_FOOTER = 90;
 
     private final StringBuilder html = new StringBuilder(1 << 16);
     private final Map<String, String> sections = new LinkedHashMap<>();
 
-    /** @param date for the foot of each printed page; it must not need escaping */
-    HtmlPage begin(String title, String date) {
+    /** @param footer for each printed page */
+    HtmlPage begin(String title, String footer) {
         html.append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\"/>\n"
             + "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\"/>\n"
             + "<meta name=\"viewport\" content=\"width=device-width\"/>\n<title>").append(escaped(title))
             .append("</title>\n<style>\n")
             .append(Bundled.text(HtmlPage.class, "report.css"))
-            .append("@page { @bottom-left { content: \"").append(date).append("\"; font: 8pt sans-serif; } }\n")
+            .append("@page { @bottom-left { content: \"").append(inStyle(footer))
+            .append("\"; font: 8pt sans-serif; } }\n")
             .append("</style>\n</head>\n<body>\n");
         return this;
+    }
+
+    /** A cluster id can be any text, so only harmless characters get into the style sheet. */
+    private static String inStyle(String text) {
+        String harmless = text.replaceAll("[^A-Za-z0-9 ,._-]", "?");
+        return harmless.length() <= LONGEST_FOOTER ? harmless : harmless.substring(0, LONGEST_FOOTER) + "...";
     }
 
     /** The whole document. */

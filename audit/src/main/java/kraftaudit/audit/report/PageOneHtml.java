@@ -217,9 +217,9 @@ final class PageOneHtml {
         caseFile.date().ifPresent(date -> facts.add(new Entry("Date", date.toString(), 1, false)));
         List<String> captures = caseFile.captures();
         if (!captures.isEmpty()) {
-            facts.add(new Entry("Evidence", captures.size() <= CAPTURES ? String.join(", ", captures)
-                : captures.get(0) + " and " + (captures.size() - 1) + " more, up to " + captures.get(captures.size() - 1), 1,
-                false));
+            String names = captures.size() <= CAPTURES ? String.join(", ", captures)
+                : captures.get(0) + " and " + (captures.size() - 1) + " more, up to " + captures.get(captures.size() - 1);
+            facts.add(new Entry("Copies read from", names, 1, false));
         }
         facts.add(new Entry("Audited with", Product.THIS.name() + " " + Product.THIS.version()
             + (caseFile.options().isEmpty() ? "" : ", " + String.join(" ", caseFile.options()))

@@ -12,6 +12,9 @@ import kraftaudit.audit.quorum.CoverageSentences;
 
 /** The report of {@code check}. Page one is what an auditor signs, and the later pages have the evidence. No text is cut. */
 final class VerdictHtml {
+    private static final String NOT_JUDGED = "Availability is not judged, so an outage in this picture does not affect the "
+        + "verdict.";
+
     private final HtmlPage page = new HtmlPage();
     private final List<ClusterVerdict> verdicts;
     private final CaseFile caseFile;
@@ -25,14 +28,13 @@ final class VerdictHtml {
     String document(Optional<String> picture, String evidence) {
         String ids = English.list(verdicts.stream().map(verdict -> PageOneHtml.name(verdict.history().cluster())).toList());
         page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft compliance report for " + ids,
-            caseFile.date().map(date -> "Report of " + date).orElse(""));
+            "Report on " + ids + caseFile.date().map(date -> ", " + date).orElse(""));
         page.open("header", "flowing").element("h1", "Compliance report on a Kafka controller quorum");
         verdicts.forEach(this::summary);
         picture.ifPresent(svg -> {
             page.open("figure").raw(CoverageBar.svg(verdicts.get(0).history().coverage()).orElse("")).raw(svg);
-            CoverageSentences.notDrawn(verdicts.get(0).history().coverage())
-                .ifPresent(caption -> page.open("figcaption", "small").text(caption).close("figcaption"));
-            page.close("figure");
+            page.open("figcaption", "small").text(NOT_JUDGED + CoverageSentences.notDrawn(verdicts.get(0).history().coverage())
+                .map(" "::concat).orElse("")).close("figcaption").close("figure");
             if (verdicts.get(0).history().parts().size() > 1) {
                 page.open("p", "small").text("The lanes show one metadata log. The history below has all of them.").close("p");
             }
@@ -62,6 +64,7 @@ final class VerdictHtml {
         page.element("h2", Words.cluster(verdict.compliance().clusterId())).open("dl");
         entries("Period", List.of(sentences.period()));
         entries("Not covered", sentences.notCovered().stream().toList());
+        entries("Text logs", verdict.history().blindSpot().stream().toList());
         page.close("dl");
         ControlsHtml.verdict(page, List.of(verdict.compliance()), new LineBudget());
         ControlsHtml.brief(page, verdict.compliance(), new LineBudget());

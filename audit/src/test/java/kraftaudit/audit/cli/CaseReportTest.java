@@ -70,7 +70,7 @@ class CaseReportTest {
         String html = html("lost-voter-change", options);
         String pageOne = pageOne(html);
         for (String part : List.of("Case Case 42", "Examiner Platform team", "Date 2026-12-31",
-            "Verdict: ■ FAIL A voter change was lost", "FAIL Every recorded voter change was completed",
+            "Verdict: ■ FAIL A voter change was lost", "FAIL No voter change was left unfinished",
             "Period 2026-11-29 20:06:40Z to 2026-11-29 20:07:53Z", "The voters were 1, 2, 3 at the end",
             "NOT APPLICABLE The cluster id is recorded", "An auditor needs only this page, controls.csv and quorum-history.csv",
             "47 to 69 1, 2, 3 added controller 3 committed",

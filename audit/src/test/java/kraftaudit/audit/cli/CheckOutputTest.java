@@ -1,6 +1,7 @@
 package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
+import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,5 +93,47 @@ class CheckOutputTest {
     @Test
     void aControlCanBeExplained() {
         assertTrue(Ran.run("explain", "changes-completed").flat().contains("--accept ID=REASON"));
+    }
+
+    private String reportOn(String copies, String... options) throws IOException {
+        Ran.run(Stream.concat(Stream.of("check", copies, "--output", report().toString()), Stream.of(options))
+            .toArray(String[]::new));
+        return read("report.html");
+    }
+
+    @Slow
+    @Test
+    void pageOneOfAPassSaysWhatWasNotJudged() throws Exception {
+        String html = reportOn("../samples/reconfiguration");
+        String pageOne = html.substring(html.indexOf("<header"), html.indexOf("</header>"));
+        for (String words : List.of("No period was given", "Without the controllers&#39; server.log",
+            "Availability is not judged", "<th scope=\"col\">result", "changes-completed")) {
+            assertTrue(pageOne.contains(words), words);
+        }
+        assertFalse(html.contains("whole period") || html.contains("Remedy"), html);
+        assertTrue(html.contains("content: \"Report on " + clusterId("../samples/reconfiguration")), html);
+        assertTrue(html.contains("<td title=\"host\">127.0.0.1"), html);
+    }
+
+    private static String clusterId(String copies) throws Exception {
+        return Ran.run("check", copies, "--format=csv").csv().get(0).get("cluster_id");
+    }
+
+    @Slow
+    @Test
+    void pageOneOfARestoreNamesWhatWasLost() throws Exception {
+        String html = reportOn(CollectedBesideDisksTest.history("restore-starts-stale-voter") + "/evidence");
+        assertTrue(html.substring(0, html.indexOf("</header>")).contains("ACL added to topic t15122075"), html);
+    }
+
+    @Test
+    void aPassForAnUncoveredQuarterStatesItsLimit() throws Exception {
+        List<CSVRecord> controls = Ran.run("check", "../samples/short-retention", "--since=2026-10-01", "--until=2026-12-31",
+            "--format=csv").csv();
+        for (CSVRecord control : controls) {
+            String details = control.get("details");
+            assertEquals(control.get("result").equals("PASS"), details.contains("only about the copies"), details);
+        }
+        assertTrue(controls.get(0).get("details").contains("from 2026-12-25 11:28:29Z to 2026-12-31"));
     }
 }

@@ -94,7 +94,7 @@ class ClusterIdSentencesTest {
     void theHistoryDoesNotCiteTheVotersRecordAsThatOfTheId() throws IOException {
         Ran.run("check", "--output", folder.resolve("report").toString(), Samples.folder("made/later-batch").toString());
         String history = Files.readString(folder.resolve("report/quorum-history.csv"));
-        assertTrue(history.contains("PASS,\"the voters are from the record at node1:offset=2"), history);
+        assertTrue(history.contains("PASS,\"source of the voters: the record at node1:offset=2"), history);
     }
 
     @Test

@@ -105,7 +105,7 @@ class PageOneTest {
     @Test
     void aPossibleLossLeadsAndIsNotOver() throws Exception {
         CausesTest.assertHas(pageOne(Captures.folder("pauses"), "--running"),
-            "Incidents Uncertain: Partition clicks-2 may have lost messages", "The copies cover all of it.");
+            "Incidents Uncertain: Partition clicks-2 may have lost messages", "No period was given.");
     }
 
     private static String added(Uuid id, String principal, boolean allows) {
