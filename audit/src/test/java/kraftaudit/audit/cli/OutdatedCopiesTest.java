@@ -160,15 +160,15 @@ class OutdatedCopiesTest {
     /** A backup of offset 10 is restored at 22:15:10. The log from before that is back at 22:17:00. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        check --until 22:13:38                  | PASS Every
+        check --until 22:13:38                  | PASS Every control
         check --since 22:15:12 --until 22:15:14 | FAIL After a restore
-        check --since 22:17:02                  | PASS Every
+        check --since 22:17:02                  | PASS Every control
         describe --at 22:15:14                  | LeaderId: 2
         voters --at 14                          | occurred twice
         """)
     void aReversedRestoreOnlyAffectsItsOwnTime(String command, String expected, @TempDir Path folder) {
-        WrittenCopies.write(folder, "lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6 / wait 100; lead 2; noop 9 / noop 10; "
-            + "wait 200; lead 3 epoch 9; noop 9", "123 a in=day1; 123 b in=day2");
+        WrittenCopies.write(folder, "static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; mv 21; noop 6 / wait 100; lead 2; noop 9 / "
+            + "noop 10; wait 200; lead 3 epoch 9; noop 9", "123 a in=day1; 123 b in=day2");
         Ran ran = Ran.run(Stream.concat(Stream.of(command.split(" ")), Stream.of(folder.toString())).toArray(String[]::new));
         assertTrue((ran.flat() + ran.err()).contains(expected), ran.out() + ran.err());
     }

@@ -114,7 +114,7 @@ class VerdictCasesTest {
         old-fault-fails-later-period | --until 10                     | Outside the period: The list of voters
         index-newer-than-segment     | ''                             | No record is damaged
         retry-after-period           | --since 00:10:30 --until 00:11:20 | at 2027-01-01 00:11:32Z, outside the period
-        cut-text-logs-pass           | ''                             | whole period. No server.log covers 1 election
+        cut-text-logs-pass           | ''                             | copies hold. No server.log covers 1 election
         voter-changes                | --strict                       | was repeated successfully
         static-shrunk                | --since 2026-12-30T13:17:01Z   | Outside the period: The log of node1
         standalone-in-text-log       | --until 12:07:00               | Outside the period: Controller 1 led a second
