@@ -71,12 +71,12 @@ class ReferenceTest {
         GeneratedPage.check("reference.md", page.toString());
     }
 
-    /** The rows of options that mean the same in at least three commands. */
+    /** The rows of options that mean the same in several commands. */
     private Set<String> shared() {
         Map<String, Long> counts = commands.values().stream()
             .flatMap(command -> OptionGroup.OWN.options(command.getCommandSpec()).stream())
             .collect(Collectors.groupingBy(ReferenceTest::row, TreeMap::new, Collectors.counting()));
-        counts.values().removeIf(count -> count < 3);
+        counts.values().removeIf(count -> count < 2);
         return counts.keySet();
     }
 

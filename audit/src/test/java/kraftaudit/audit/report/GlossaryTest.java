@@ -22,14 +22,22 @@ import org.junit.jupiter.api.Test;
 
 class GlossaryTest {
     private static final List<Elsewhere> ELSEWHERE = List.of(
-        new Elsewhere("[Compliance reports](compliance.md)", List.of("control", "verdict", "accept", "PASS", "case folder")),
+        new Elsewhere("[Compliance reports](compliance.md)", List.of("control", "verdict", "accept", "PASS", "FAIL",
+            "case folder")),
         new Elsewhere("[Voters and the cluster id](proofs.md)", List.of("cluster id check", "cluster id record", "proof",
-            "UNPROVEN", "aborted", "stalled", "as formatted", "KIP-1204", "KIP-1262")),
+            "UNPROVEN", "aborted", "stalled", "as formatted", "KIP-1204", "KIP-1262", "PROVEN", "STATIC", "by the settings",
+            "stated by the operator", "by the text logs", "provisional")),
         new Elsewhere("[Reading a report](diagnoses.md)", List.of("urgency", "plan", "changes", "examined", "incident")),
+        new Elsewhere("[Taking copies](copies.md)", List.of("hidden")),
+        new Elsewhere("[The repair](repair.md)", List.of("OLD", "short replica")),
+        new Elsewhere("[Text logs](text-logs.md)", List.of("text log")),
+        new Elsewhere("[Limits](limits.md)", List.of("undecided")),
         new Elsewhere("[Rules](rules.md)", List.of("rule", "severity", "held", "BROKEN", "VIOLATION", "IRREGULAR", "NOTE")),
         new Elsewhere("Kafka's documentation", List.of("KRaft", "KIP", "node", "controller", "broker", "leader", "batch",
             "segment", "offset", "log directory", "partition", "replica", "topic id", "min ISR", "acknowledged", "heartbeat",
-            "controlled shutdown", "retention", "compaction", "ACL", "principal", "SCRAM")));
+            "controlled shutdown", "retention", "compaction", "ACL", "principal", "SCRAM", "quorum", "voter", "observer",
+            "static quorum", "dynamic quorum", "auto-join", "metadata log", "end offset", "epoch", "cluster id", "directory id",
+            "formatted", "metadata.version", "kraft.version", "ELR", "unclean election", "offline", "fenced", "unfenced")));
     /** Words in capitals, the labels on the left of the first screen, and Kafka's jargon. */
     private static final Pattern TERM = Pattern.compile("ACT NOW|AT RISK|\\b[A-Z][A-Z_]{2,}\\b"
         + "|(?m:(?<=^  )[A-Z][a-z]+(?: [a-z]+)*(?=  ))|min ISR|high watermark|unclean(?: leader)? election"
