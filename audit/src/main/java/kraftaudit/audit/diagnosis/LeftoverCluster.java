@@ -1,7 +1,6 @@
 package kraftaudit.audit.diagnosis;
 
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
