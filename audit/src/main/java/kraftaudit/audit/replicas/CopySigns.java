@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VersionRange;
@@ -27,9 +26,11 @@ import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.lineage.Standings;
+import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.NodeSigns.Sign;
 import kraftaudit.replay.nodes.NodeStates;
+import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
@@ -103,6 +104,9 @@ final class CopySigns {
         }
         long lastNote = notes.stream().mapToLong(note -> note.from().toEpochMilli()).max().orElse(-1);
         signs.put(Sign.SAME_PROCESS, seen.contains(CopyNotes.Kafka.RUNNING) && servedThroughout(logs, node, lastNote));
+        signs.put(Sign.KEEPS_COMPLAINING, copy.phase() == Broker.Phase.FENCED
+            && registration.flatMap(broker -> broker.origin(Brokers.FENCED)).filter(fenced -> !fenced.checkpoint())
+                .filter(fenced -> complainsSince(fenced.timestamp(), logs, node, cluster)).isPresent());
         signs.values().removeIf(present -> !present);
         return new NodeSigns(copy.id(), copy.phase(), signs.keySet(), node.lastTime(), lastNote, lastStart(logs, copy.id()),
             () -> lostWrites.test(copy));
@@ -133,7 +137,11 @@ final class CopySigns {
     /** Only a broker removes the clean-shutdown file, so it stays when a combined node is restarted as a controller. */
     private static boolean outlivedItsBroker(BrokerCopy copy, Optional<Entity> registration) {
         NodeCopy node = copy.node();
-        if (node.settings().filter(own -> own.isController() && !own.isBroker()).isEmpty()) {
+        boolean isController = node.settings().filter(own -> own.isController() && !own.isBroker()).isPresent();
+        // A new process removes that file, and fetches or leads before its broker registers.
+        boolean hasStartedAgain = copy.phase() == Broker.Phase.SHUT_DOWN && node.hasFolders()
+            && node.disks().stream().noneMatch(Disk::stoppedInOrder);
+        if (!isController && !hasStartedAgain) {
             return false;
         }
         if (registration.isEmpty()) {
@@ -159,10 +167,16 @@ final class CopySigns {
         }
         int level = cluster.main().stream().flatMap(main -> main.state().events().only(Event.RegisterBroker.class))
             .filter(registered -> registered.brokerId() == copy.id())
-            .flatMap(registered -> Stream.ofNullable(registered.features().get(LogState.METADATA_VERSION)))
-            .map(VersionRange::max).reduce((earlier, later) -> later).orElse(Integer.MAX_VALUE);
+            .map(CopySigns::highestLevel).reduce((earlier, later) -> later).orElse(Integer.MAX_VALUE);
         boolean isCredible = level > ALWAYS_WRITES_FILE && disk.isClosed();
-        return level <= WRITES_NO_EPOCH && (isCredible || copy.phase() == Broker.Phase.SHUT_DOWN);
+        // Before Kafka 3.3, a controlled shutdown leaves no other record than the fencing.
+        boolean hasShutDown = copy.phase() == Broker.Phase.SHUT_DOWN || level == 0 && copy.phase().isDown() && disk.isClosed();
+        return level <= WRITES_NO_EPOCH && (isCredible || hasShutDown);
+    }
+
+    /** Before Kafka 3.3, a broker registers no metadata.version. */
+    private static int highestLevel(Event.RegisterBroker registered) {
+        return Optional.ofNullable(registered.features().get(LogState.METADATA_VERSION)).map(VersionRange::max).orElse(0);
     }
 
     private static boolean wasActiveLater(NodeCopy node, HeldOffsets log, Entity broker) {
@@ -179,6 +193,15 @@ final class CopySigns {
             .flatMap(log -> log.current().stream()).filter(process -> process.ending().isEmpty())
             .filter(process -> process.ready().filter(ready -> ready.millis() < node.lastTime()).isPresent())
             .anyMatch(process -> process.last().utc().orElse(-1) > until);
+    }
+
+    private static boolean complainsSince(long fenced, TextLogs logs, NodeCopy node, CaptureHistory cluster) {
+        long end = cluster.copies().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max().orElse(fenced);
+        long until = Math.max(fenced + SHUTDOWN_MS, end - LOGS_EVERY_MS);
+        return logs.ofNode(node.id()).stream().flatMap(log -> log.current().stream())
+            .filter(process -> process.ending().isEmpty() && process.ready().filter(ready -> ready.millis() < fenced).isPresent())
+            .flatMap(process -> process.reported().stream()).filter(event -> Meaning.isComplaint(event) && !event.mayBeForged())
+            .anyMatch(event -> event.count() > 1 && event.last().utc().orElse(-1) > until);
     }
 
     private static long lastStart(TextLogs logs, int node) {

@@ -21,13 +21,16 @@ import kraftaudit.audit.advice.FirstSentences;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.history.BorrowedId;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogTrouble.Kind;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.logs.trouble.RecentErrors;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.logs.trouble.Troubles;
+import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.MemberSymptoms;
 import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodefacts.NodeFacts;
@@ -50,6 +53,7 @@ import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Remedy;
 import kraftaudit.replay.nodes.Standstill;
 
@@ -120,6 +124,12 @@ final class LoggedTrouble {
 
     private void report(LogTrouble trouble, Verdict verdict) {
         boolean outdated = LogTrouble.isOutdated(input.cluster(), trouble.node());
+        Optional<Assessment> borrowed = BorrowedId.in(input.analysis()).stream().filter(one -> one.wrote(trouble.node()))
+            .findFirst().map(BorrowedIds::assess);
+        if (borrowed.isPresent()) {
+            broken(verdict, trouble.severity(), trouble, List.of(borrowed.get()));
+            return;
+        }
         if (trouble.isCampaign() && (nodes.quorum().hasLongCampaign() || QuorumEnd.of(input.analysis()).isLeaderless())) {
             // The log directories show the same, and E13 knows more about it.
             broken(verdict, Severity.NOTE, trouble, List.of());
@@ -173,7 +183,7 @@ final class LoggedTrouble {
         return switch (trouble.kind()) {
             case DOWN -> Optional.of(outdated ? Urgency.OVER : isRunning(trouble) ? Urgency.AT_RISK : Urgency.DOWN);
             case BLOCKED -> Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.DOWN);
-            case ONGOING -> Optional.of(Urgency.AT_RISK).filter(any -> !outdated && !sameEvent.isSymptom(trouble));
+            case ONGOING -> ofOngoing(trouble).filter(any -> !outdated && !sameEvent.isSymptom(trouble));
             case FAILED_EARLIER -> Optional.of(outdated || trouble.isRestarted() ? Urgency.OVER : Urgency.UNCERTAIN);
             case SURVIVED -> ofSurvived(trouble, outdated);
             case UNRECOGNIZED -> Optional.of(Urgency.UNCERTAIN)
@@ -183,13 +193,31 @@ final class LoggedTrouble {
         };
     }
 
+    /** A complaint that is routine or unknown adds nothing to a fault of the controllers that the files show. */
+    private Optional<Urgency> ofOngoing(LogTrouble trouble) {
+        if (RecentErrors.isKnownProblem(cause(trouble))) {
+            return Optional.of(Urgency.AT_RISK);
+        }
+        return Optional.of(Urgency.UNCERTAIN).filter(any -> Members.of(input.analysis()).concerns().isEmpty());
+    }
+
     private Optional<Urgency> ofSurvived(LogTrouble trouble, boolean outdated) {
         if (trouble.lasts()) {
             return Optional.of(outdated || isChangedSince(trouble) ? Urgency.UNCERTAIN : Urgency.AT_RISK);
         }
         boolean matters = trouble.ended().isPresent()
             || !sameEvent.rootCauses(trouble, Urgency.OVER).isEmpty();
-        return matters ? Optional.of(Urgency.OVER) : Optional.empty();
+        if (matters) {
+            return Optional.of(Urgency.OVER);
+        }
+        return Optional.of(Urgency.UNCERTAIN).filter(any -> !outdated && isUnresolved(trouble));
+    }
+
+    private boolean isUnresolved(LogTrouble trouble) {
+        RecentErrors errors = RecentErrors.of(trouble.node());
+        Remedies remedies = Histories.of(input.analysis()).remedies();
+        return trouble.node().nodeId().isPresent() && !sameEvent.passedWithIncidents(trouble)
+            && trouble.events().stream().anyMatch(event -> errors.isUnresolved(event, trouble.node(), remedies));
     }
 
     private boolean isRunning(LogTrouble trouble) {
@@ -263,6 +291,8 @@ final class LoggedTrouble {
                 : "This text log is older than the metadata log, and its node is no longer in the cluster."));
         } else if (trouble.kind() == Kind.DOWN && isRunning(trouble)) {
             assessment = assessment.noting(List.of("Other files show the node running, so it may have been started again."));
+        } else if (trouble.kind() == Kind.SURVIVED && urgency == Urgency.UNCERTAIN && !trouble.lasts()) {
+            assessment = assessment.noting(List.of("Nothing later in the log shows that this has ended."));
         } else if (sameEvent.isNotInFiles(trouble)) {
             assessment = assessment.noting(List.of("The node's files no longer show this problem, so if you have fixed it, "
                 + "you only have to start the node."));
@@ -310,10 +340,7 @@ final class LoggedTrouble {
         if (!listing.needsControllers()) {
             return listing.fix();
         }
-        List<Integer> voters = nodes.quorum().voters();
-        boolean hasControllers = !voters.isEmpty() && input.analysis().settings().keySet().containsAll(voters)
-            && voters.stream().allMatch(id -> input.analysis().replicas().node(id).isPresent());
-        if (!hasControllers) {
+        if (!MemberAdvice.hasAllControllers(input.analysis())) {
             return listing.known().advice();
         }
         return listing.fix().isEmpty() ? "Compare this node's settings with those of the controllers before you change any."

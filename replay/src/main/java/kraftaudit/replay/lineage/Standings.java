@@ -152,8 +152,9 @@ public final class Standings {
         long end = history.series().current().stream().flatMapToLong(copy -> CopyDates.lastWritten(copy).stream()).max()
             .orElse(0);
         long recent = recentFrom(without.get().record().map(Cause::timestamp).orElse(0L), end);
-        boolean fetches = !isSeenStopped(history, node) && own.stream().anyMatch(copy -> copy.held().sharedEnd(main.held()) > removal
-            && CopyDates.lastWritten(copy).orElse(0) > end - STILL_FETCHING_MS);
+        boolean fetches = !isSeenStopped(history, node) && own.stream()
+            .anyMatch(copy -> copy.held().sharedEnd(main.held()) > removal
+                && CopyDates.lastWritten(copy).orElse(0) > end - STILL_FETCHING_MS);
         boolean seenRunning = history.options().runningNodes().contains(node) || own.stream()
             .flatMap(copy -> CopyDates.of(copy).notes().stream()).anyMatch(notes -> notes.kafka() == CopyNotes.Kafka.RUNNING
                 && notes.from().toEpochMilli() > recent);

@@ -27,6 +27,8 @@ public record NodeSigns(int id, Broker.Phase phase, Set<Sign> signs, long lastRe
         SEEN_RUNNING,
         /** Its text log shows one process that served before its metadata log ends, and still logged when it was collected. */
         SAME_PROCESS,
+        /** Its broker is fenced, and the process that served before repeats a complaint until the metadata log ends. */
+        KEEPS_COMPLAINING,
         /** {@code collect} saw no process, or the user says that it was stopped. */
         SAID_STOPPED,
         /** {@code collect} saw that its machine has been up since before its last process registered. */
@@ -43,7 +45,7 @@ public record NodeSigns(int id, Broker.Phase phase, Set<Sign> signs, long lastRe
         REGISTERED_LATER,
         /** Its broker shut down, or was fenced or unfenced, well after the end of its own metadata log. */
         ACTIVE_LATER,
-        /** Its settings make it a controller only, and it has followed the metadata log since its broker ended. */
+        /** It has followed the metadata log since its broker ended, as a controller only or in a new process. */
         OUTLIVED_ITS_BROKER,
         /** Its metadata log ends in the last epoch. A new leader of the quorum gives every broker a new session. */
         IN_LAST_EPOCH
