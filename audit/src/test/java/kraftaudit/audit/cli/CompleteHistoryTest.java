@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.answers.Compliance;
-import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.files.TemporaryFolder;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Checkpoints;
