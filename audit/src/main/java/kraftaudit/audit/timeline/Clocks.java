@@ -1,6 +1,7 @@
 package kraftaudit.audit.timeline;
 
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.reader.batch.Region;
@@ -8,15 +9,18 @@ import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.state.Origin;
 
 /** The clock of every branch of a cluster. */
 final class Clocks {
     private final CaptureHistory history;
     private final Map<Branch, Clock> clocks = new IdentityHashMap<>();
+    private final Clock main;
 
-    Clocks(CaptureHistory history) {
+    /** @param decisions more records of the main branch whose times are known */
+    Clocks(CaptureHistory history, List<Origin> decisions) {
         this.history = history;
         for (Branch branch : history.branches()) {
             Clock.Builder clock = new Clock.Builder();
@@ -34,13 +38,22 @@ final class Clocks {
             for (LogState.Sourced sourced : branch.state().events()) {
                 clock.add(sourced.event().at().offset(), sourced.event().at().timestamp());
             }
+            if (branch.isMain()) {
+                decisions.forEach(at -> clock.add(at.offset(), at.timestamp()));
+            }
             clocks.put(branch, clock.build());
         }
+        main = history.main().map(clocks::get).orElse(new Clock.Builder().build());
     }
 
     private static boolean holds(Branch branch, Run run) {
         return branch.held().epochAt(run.baseOffset()).orElse(-1) == run.epoch()
             && branch.held().epochAt(run.endOffset() - 1).orElse(-1) == run.epoch();
+    }
+
+    /** Empty if no copy holds a record. */
+    Clock main() {
+        return main;
     }
 
     Clock of(Branch branch) {

@@ -29,28 +29,30 @@ public final class ClusterLanes implements Change.Listener {
     /** Milliseconds without a record before the pause is shown; a controller writes every half second. */
     private static final double SILENCE = 5000;
 
-    private final Timeline timeline;
+    /** The lanes of the metadata log. */
+    private final List<Lane> ofLog;
     private final String copy;
     private final Analysis analysis;
     private final Clock clock;
     private final List<Item> changes = new ArrayList<>();
 
-    private ClusterLanes(Timeline timeline, Analysis analysis) {
-        this.timeline = timeline;
+    private ClusterLanes(Analysis analysis, List<Lane> ofLog, Clock clock) {
+        this.ofLog = ofLog;
         this.analysis = analysis;
         this.copy = analysis.cluster().main().orElseThrow().copies().stream().findFirst().orElse("");
-        Clock.Builder times = new Clock.Builder();
-        times.add(timeline.clock());
-        analysis.journal().times().forEach(at -> times.add(at.offset(), at.timestamp()));
-        this.clock = times.build();
+        this.clock = clock;
+    }
+
+    static List<Lane> of(Analysis analysis, List<Lane> ofLog, Clock clock) {
+        return new ClusterLanes(analysis, ofLog, clock).lanes();
     }
 
     /** The whole timeline of a cluster. If a file has gone away since it was audited, one lane says so in place of these. */
     public static Timeline of(CaptureInput capture, ClusterReport cluster) {
-        Timeline timeline = Timeline.of(cluster);
         try {
-            return FigureLanes.addTo(with(timeline, capture, cluster.cluster()), cluster);
+            return TimelineBuilder.ofAudit(capture, cluster);
         } catch (IOException gone) {
+            Timeline timeline = Timeline.of(cluster);
             return timeline.with(List.of(lane("not examined", timeline.clock(),
                 List.of(new Item(Kind.UNKNOWN, timeline.offsetFrom(),
                 timeline.offsetTo(), -1, -1, Optional.empty(), "a file could not be read again: " + gone.getMessage(),
@@ -67,8 +69,9 @@ public final class ClusterLanes implements Change.Listener {
         if (history.main().isEmpty()) {
             return timeline;
         }
-        ClusterLanes lanes = new ClusterLanes(timeline, capture.analysis(history).orThrow());
-        return timeline.with(lanes.lanes(), lanes.clock);
+        Analysis analysis = capture.analysis(history).orThrow();
+        Clock clock = new Clocks(history, analysis.journal().times()).main();
+        return timeline.with(of(analysis, timeline.lanes(), clock), clock);
     }
 
     private List<Lane> lanes() {
@@ -100,14 +103,14 @@ public final class ClusterLanes implements Change.Listener {
 
     /** The pauses between the last record of one leader and the first of the next, and the times that no copy holds. */
     private Optional<Lane> silences() {
-        Optional<Lane> epochs = timeline.lanes().stream().filter(lane -> lane.subject().isMain(Subject.Type.EPOCHS)).findFirst();
+        Optional<Lane> epochs = ofLog.stream().filter(lane -> lane.subject().isMain(Subject.Type.EPOCHS)).findFirst();
         List<Item> silences = new ArrayList<>();
         for (int i = 1; epochs.isPresent() && i < epochs.get().items().size(); i++) {
             Item next = epochs.get().items().get(i);
             double first = epochs.get().from(next, Axis.TIME);
             // On any branch: the previous leader may have written records that were lost. Not so in a split, where the
             // other side's records say nothing about the leader of this one.
-            List<Lane> written = analysis.cluster().conflict() ? List.of(epochs.get()) : timeline.lanes();
+            List<Lane> written = analysis.cluster().conflict() ? List.of(epochs.get()) : ofLog;
             long last = written.stream().map(Lane::clock).distinct().mapToLong(clock -> clock.lastBefore(first)).max().orElse(0);
             if (last > 0 && first - Math.max(last, clock.timeAt(next.offsetFrom() - 1)) > SILENCE) {
                 boolean gap = analysis.coverage().holes().stream()

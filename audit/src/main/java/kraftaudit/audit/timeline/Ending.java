@@ -71,7 +71,8 @@ public record Ending(Map<String, List<Last>> byRow) {
                 .toList();
             case QUORUM -> items.subList(Math.max(0, items.size() - 1), items.size()).stream()
                 .filter(item -> lane.subject().isMain(Subject.Type.EPOCHS) && isShort(timeline, lane, item)).toList();
-            case VOTERS -> lane.subject().isMain(Subject.Type.VOTER_SETS) ? lastVoters(timeline, lane) : List.of();
+            case VOTERS -> lane.subject().isMain(Subject.Type.VOTER_SETS) ? lastVoters(timeline, lane)
+                : items.stream().filter(item -> lasts(item, end)).toList();
             case LEVELS -> items.stream().filter(item -> lasts(item, end) && isShort(timeline, lane, item)).toList();
             default -> List.of();
         };

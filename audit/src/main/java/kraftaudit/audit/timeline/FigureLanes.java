@@ -2,15 +2,12 @@ package kraftaudit.audit.timeline;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
@@ -44,46 +41,25 @@ import kraftaudit.replay.lineage.Break;
  * that is printed.
  */
 final class FigureLanes {
-    private final Timeline timeline;
+    private final Clocks clocks;
     private final Analysis analysis;
     private final CaptureHistory cluster;
     private final List<Reconfiguration> changes;
     private final List<Lane> lanes = new ArrayList<>();
 
-    private FigureLanes(Timeline timeline, Analysis analysis) {
-        this.timeline = timeline;
+    private FigureLanes(Analysis analysis, Clocks clocks) {
+        this.clocks = clocks;
         this.analysis = analysis;
         cluster = analysis.cluster();
         changes = Reconfigurations.of(analysis).all();
     }
 
-    /** The bounds of the timeline stay those of the metadata log. */
-    static Timeline addTo(Timeline timeline, ClusterReport report) throws IOException {
-        if (report.cluster().main().isEmpty()) {
-            return timeline;
-        }
-        FigureLanes added = new FigureLanes(timeline, report.analysis());
-        timeline.lanes()
-            .forEach(lane -> added.lanes.add(lane.group() == Group.FINDINGS ? lane.mapped(added::atItsOffset) : lane));
-        QuorumTable table = QuorumTable.of(report);
-        added.lanes.replaceAll(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS) ? CommittedLane.of(table, lane) : lane);
-        added.quorum(table.controllers().sides());
-        added.incidents();
-        added.breaks();
-        added.lanes.add(new AnswerLanes(timeline, table).clusterIdCheck());
-        return timeline.withLanes(added.lanes.stream().sorted(Comparator.comparing(Lane::group)).toList());
-    }
-
-    /** No copy holds a truncated change, so its finding has no place. The list of changes has its offset. */
-    private Item atItsOffset(Item finding) {
-        if (!finding.locator().isEmpty() || finding.status().isEmpty()) {
-            return finding;
-        }
-        return changes.stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
-            .filter(change -> change.timestamp().equals(OptionalLong.of(finding.timestampFrom())))
-            .flatMapToLong(change -> change.offset().stream())
-            .mapToObj(offset -> new Item(finding.kind(), offset, offset + 1, finding.timestampFrom(), finding.timestampTo(),
-                finding.status(), finding.label(), finding.locator()).with(finding.fact())).findFirst().orElse(finding);
+    static List<Lane> of(Analysis analysis, QuorumTable table, Clocks clocks) throws IOException {
+        FigureLanes figures = new FigureLanes(analysis, clocks);
+        figures.quorum(table.controllers().sides());
+        figures.incidents();
+        figures.breaks();
+        return figures.lanes;
     }
 
     private void quorum(List<Controllers.Side> sides) throws IOException {
@@ -96,17 +72,13 @@ final class FigureLanes {
             for (Map.Entry<Integer, List<ControllerState>> controller : side.states().entrySet()) {
                 String row = "controller " + controller.getKey();
                 Subject subject = Subject.ofVoter(controller.getKey(), DirectoryId.ZERO);
-                add(subject, row, row, detail, clock(side), states(controller.getValue(), side.branch(), offsets));
-                add(subject, row, "voter changes of " + row, detail, timeline.clock(), marks(subject.voter(), onMain));
+                add(subject, row, row, detail, clocks.of(side.branch()),
+                    states(controller.getValue(), side.branch(), offsets));
+                add(subject, row, "voter changes of " + row, detail, clocks.main(), marks(subject.voter(), onMain));
             }
         }
-        add(Subject.of(Subject.Type.VOTER), "all voters", "voter changes", "", timeline.clock(),
+        add(Subject.of(Subject.Type.VOTER), "all voters", "voter changes", "", clocks.main(),
             marks(OptionalInt.empty(), onMain));
-    }
-
-    private Clock clock(Controllers.Side side) {
-        Subject epochs = Subject.of(Subject.Type.EPOCHS, side.branch());
-        return timeline.lanes().stream().filter(lane -> lane.subject().equals(epochs)).map(Lane::clock).findFirst().orElseThrow();
     }
 
     private void leaders(Controllers.Side side, Offsets offsets, String detail) {
@@ -126,7 +98,7 @@ final class FigureLanes {
             }
         }
         String name = side.branch().isMain() ? "leader" : "leader, " + detail;
-        add(Subject.of(Subject.Type.SILENCES, side.branch()), name, name, detail, clock(side), bars);
+        add(Subject.of(Subject.Type.SILENCES, side.branch()), name, name, detail, clocks.of(side.branch()), bars);
     }
 
     /** A restored log has no records of the time that was undone, but the quorum may have had a leader then. */
@@ -199,7 +171,7 @@ final class FigureLanes {
             bands.put(new Item(Kind.LEVEL, from, Math.max(from, incident.until().offset()), incident.began(),
                 incident.until().timestamp(), Optional.empty(), figure.title(), Locator.offset("", -1)), figure);
         }
-        add(Subject.of(Subject.Type.CLUSTER), "incidents", "incidents", "", timeline.clock(), bands);
+        add(Subject.of(Subject.Type.CLUSTER), "incidents", "incidents", "", clocks.main(), bands);
     }
 
     /** A restore covers the time whose records it took back. A break outside this log is drawn at its nearer end. */
@@ -225,7 +197,7 @@ final class FigureLanes {
                 clock.firstAfter(until).orElse(main.held().endOffset()), from, until, Optional.empty(), figure.title(),
                 Locator.offset("", -1)), figure);
         }
-        add(Subject.of(Subject.Type.VOTER), "breaks in the log", "breaks", "", timeline.clock(), marks);
+        add(Subject.of(Subject.Type.VOTER), "breaks in the log", "breaks", "", clocks.main(), marks);
     }
 
     private void add(Subject subject, String row, String name, String detail, Clock clock, Map<Item, Figure> figures) {

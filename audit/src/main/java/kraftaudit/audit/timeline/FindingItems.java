@@ -9,6 +9,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
@@ -61,6 +62,18 @@ public final class FindingItems {
         long next = (long) clock.offsetAt(time) + (time < clock.first() ? 0 : 1);
         return new Item(finding.kind(), next, next, time, time, finding.status(), finding.label(), finding.locator())
             .with(finding.fact());
+    }
+
+    /** No copy holds a truncated change, so its finding has no place. The list of changes has its offset. */
+    static Item atLostChange(Item finding, List<Reconfiguration> changes) {
+        if (!finding.locator().isEmpty() || finding.status().isEmpty()) {
+            return finding;
+        }
+        return changes.stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
+            .filter(change -> change.timestamp().equals(OptionalLong.of(finding.timestampFrom())))
+            .flatMapToLong(change -> change.offset().stream())
+            .mapToObj(offset -> new Item(finding.kind(), offset, offset + 1, finding.timestampFrom(), finding.timestampTo(),
+                finding.status(), finding.label(), finding.locator()).with(finding.fact())).findFirst().orElse(finding);
     }
 
     /**

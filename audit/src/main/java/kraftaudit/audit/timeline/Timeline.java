@@ -2,9 +2,7 @@ package kraftaudit.audit.timeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
@@ -49,28 +47,7 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
      * @param findings as items of kind VIOLATION, IRREGULAR or NOTE
      */
     public static Timeline of(CaptureHistory history, List<Item> findings) {
-        Clocks clocks = new Clocks(history);
-        List<Lane> lanes = new ArrayList<>();
-        Clock main = history.main().map(clocks::of).orElse(new Clock.Builder().build());
-        lanes.addAll(findings(history, clocks, main, findings));
-        lanes.addAll(QuorumLanes.of(history, clocks));
-        lanes.addAll(VoterLanes.of(history, clocks));
-        lanes.addAll(CopyLanes.of(history, clocks));
-        lanes.addAll(LevelLanes.of(history, clocks));
-        lanes.addAll(RecordLanes.of(history, clocks));
-        return of(String.join(";", history.clusterIds()), lanes, main, ProvenCurve.of(history.main()));
-    }
-
-    /** A finding is at the time of its own record; a copy on another branch may have the same offset at another time. */
-    private static List<Lane> findings(CaptureHistory history, Clocks clocks, Clock main, List<Item> findings) {
-        Map<Clock, List<Item>> byClock = new LinkedHashMap<>(Map.of(main, new ArrayList<>()));
-        for (Item finding : findings) {
-            Clock its = history.copy(finding.locator().copy()).flatMap(clocks::branchOf)
-                .filter(branch -> finding.offsetFrom() >= branch.forkOffset().orElse(0)).map(clocks::of).orElse(main);
-            byClock.computeIfAbsent(its, clock -> new ArrayList<>()).add(finding);
-        }
-        return byClock.entrySet().stream().filter(e -> !e.getValue().isEmpty()).map(
-            e -> new Lane(Subject.of(Subject.Type.FINDINGS), "findings", "findings", "", "", e.getKey(), e.getValue())).toList();
+        return TimelineBuilder.ofLog(history, findings);
     }
 
     /** A timeline of these lanes. */

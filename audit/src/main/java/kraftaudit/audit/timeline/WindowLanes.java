@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.analysis.Analysis;
@@ -33,46 +34,42 @@ public final class WindowLanes {
     /**
      * Adds lanes to a timeline, and moves the counts of partitions above the brokers.
      *
-     * @param logs  the marks of each node's text log, by the name of its row. Those of a broker go on the broker's row
+     * @param logs  the marks of each node's text log, by the name of its row. Those of a broker or a controller go on its row
      * @param aside the changes of each branch that is not the main one
      */
     public static Timeline with(Timeline timeline, CaptureHistory cluster, Map<String, List<Item>> logs,
                                 Map<Branch, List<Change>> aside) {
         List<Lane> lanes = new ArrayList<>(timeline.lanes());
-        logs.forEach((row, marks) -> addToRow(lanes,
-            new Lane(Subject.of(Subject.Type.TEXT_LOG), row, "text log of " + row, "", "", timeline.clock(), marks)));
+        logs.forEach((row, marks) -> addToRow(lanes, Subject.Type.TEXT_LOG, row, "text log of " + row, timeline.clock(), marks));
         if (!aside.isEmpty()) {
-            Clocks clocks = new Clocks(cluster);
+            Clocks clocks = new Clocks(cluster, List.of());
             aside.forEach((branch, changes) -> lanes.add(changes(cluster, branch, clocks.of(branch), changes)));
         }
         return Timeline.of(timeline.clusterId(), ordered(lanes), timeline.clock(), timeline.curve());
     }
 
     /**
-     * Takes the lanes of metadata.version and of the cluster id from the central table, and adds what is wrong at the end.
+     * Adds what is wrong at the end, and the cluster id check unless the timeline has it.
      *
      * @param emergencies a mark for each node in trouble, by the name of its row
      */
     @SuppressWarnings("exports")
     public static Timeline withAnswers(Timeline timeline, QuorumTable table, Map<String, Item> emergencies) {
-        AnswerLanes answers = new AnswerLanes(timeline, table);
-        List<Lane> lanes = new ArrayList<>();
-        for (Lane lane : timeline.lanes()) {
-            if (lane.subject().isMain(Subject.Type.METADATA_VERSION)) {
-                lanes.add(answers.metadataVersion());
-            } else if (!lane.shows(CheckFigure.class)) {
-                lanes.add(lane.subject().isMain(Subject.Type.CLUSTER_ID) ? answers.clusterIdCheck() : lane);
-            }
+        List<Lane> lanes = new ArrayList<>(timeline.lanes());
+        if (lanes.stream().noneMatch(lane -> lane.shows(CheckFigure.class))) {
+            Stream.of(CheckLane.of(table, timeline.clock())).filter(Lane::hasFigures).forEach(lanes::add);
         }
-        emergencies.forEach((row, mark) -> addToRow(lanes,
-            new Lane(Subject.of(Subject.Type.CLUSTER), row, "emergency of " + row, "", "", timeline.clock(), List.of(mark))));
-        return new Timeline(timeline.clusterId(), ordered(lanes), timeline.offsetFrom(), timeline.offsetTo(), timeline.timeFrom(),
-            timeline.timeTo(), timeline.clock(), timeline.curve());
+        emergencies.forEach((row, mark) ->
+            addToRow(lanes, Subject.Type.CLUSTER, row, "emergency of " + row, timeline.clock(), List.of(mark)));
+        return timeline.withLanes(ordered(lanes));
     }
 
-    private static void addToRow(List<Lane> lanes, Lane lane) {
-        int ofRow = lanes.stream().map(Lane::row).toList().lastIndexOf(lane.row());
-        lanes.add(ofRow < 0 ? lanes.size() : ofRow + 1, lane);
+    /** On the row of a controller, the new lane is about that controller too, and not of the type given. */
+    private static void addToRow(List<Lane> lanes, Subject.Type type, String row, String name, Clock clock, List<Item> items) {
+        int last = lanes.stream().map(Lane::row).toList().lastIndexOf(row);
+        boolean isController = last >= 0 && lanes.get(last).subject().voter().isPresent();
+        Subject subject = isController ? lanes.get(last).subject() : Subject.of(type);
+        lanes.add(last < 0 ? lanes.size() : last + 1, new Lane(subject, row, name, "", "", clock, items));
     }
 
     private static List<Lane> ordered(List<Lane> lanes) {
