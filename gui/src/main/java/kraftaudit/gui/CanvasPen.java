@@ -4,11 +4,10 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.IntStream;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.image.PixelWriter;
 import javafx.scene.image.WritableImage;
@@ -30,8 +29,6 @@ import kraftaudit.audit.timeline.Pen;
 /** Draws on a canvas. Colours, patterns and fonts are created once. */
 final class CanvasPen implements Pen, Ink {
     private static final int PATTERN = 6;
-    private static final double NARROW = 8;
-    private static final Set<Look> TROUBLE = EnumSet.of(Look.LEADERLESS, Look.UNDER_MIN_ISR, Look.FENCED, Look.LOST, Look.DAMAGE);
     /** From the baseline of a text to the edges of a bar around it. */
     private static final double ABOVE = 13;
     private static final double BELOW = 5;
@@ -121,12 +118,7 @@ final class CanvasPen implements Pen, Ink {
     @Override
     public void shape(double x, double y, double width, double height, Look look, Item item, int count) {
         Paint stroke = strokes.get(look);
-        // Narrow trouble has no room for words, and needs the strong colour more.
-        Paint fill = width < NARROW && TROUBLE.contains(look) ? stroke : fillOf(look);
-        if (look == Look.VOTERS) {
-            fill = color(palette.fill(look, item));
-        }
-        gc.setFill(fill);
+        gc.setFill(look == Look.VOTERS ? color(palette.fill(look, item)) : fillOf(look));
         switch (look.form()) {
             case BAR -> bar(x, y, width, height, stroke);
             case DASHED -> {
@@ -325,6 +317,16 @@ final class CanvasPen implements Pen, Ink {
             // The cursor passes behind a mark, as it does behind a text.
             written.add(new Written(x, y + BELOW, "O", Type.LABEL, Align.MIDDLE));
         }
+    }
+
+    @Override
+    public void polygon(String colour, double... points) {
+        gc.setFill(color(colour));
+        gc.fillPolygon(everyOther(points, 0), everyOther(points, 1), points.length / 2);
+    }
+
+    private static double[] everyOther(double[] values, int first) {
+        return IntStream.range(0, values.length / 2).mapToDouble(i -> values[2 * i + first]).toArray();
     }
 
     @Override

@@ -1,7 +1,8 @@
 package kraftaudit.gui;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TitledPane;
@@ -24,7 +25,7 @@ final class Help {
     private static final List<Action> FIRST = List.of(Action.SEARCH, Action.PLAN, Action.VOTERS, Action.NEXT_FINDING,
         Action.NEARER, Action.FARTHER, Action.SELECTION, Action.EVERYTHING, Action.AXIS, Action.WHOLE_CLUSTER);
 
-    private static final int SIGNS_IN_A_ROW = 6;
+    private static final int SIGNS_IN_A_ROW = 2;
 
     private Help() {
     }
@@ -74,23 +75,49 @@ final class Help {
         return grid;
     }
 
-    private static GridPane signs(Palette palette) {
+    /** The legend explains the few other signs of the copies and the records, once those lanes are open. */
+    static GridPane signs(Palette palette) {
         GridPane grid = grid("Signs");
-        int count = 0;
+        List<HBox> signs = new ArrayList<>();
         for (Symbol symbol : Symbol.values()) {
             if (!symbol.words().isEmpty()) {
-                grid.add(Controls.row(8, Icons.sign(symbol, palette), new Label(symbol.words())), count % SIGNS_IN_A_ROW,
-                    1 + count / SIGNS_IN_A_ROW);
-                count++;
+                signs.add(sign(Icons.sign(symbol, palette), symbol.words(), meaning(symbol)));
             }
         }
-        for (Look look : Look.values()) {
-            if (look.form() != Look.Form.HIDDEN && !Set.of(Look.NEXT_EPOCH, Look.CREATED, Look.DELETED).contains(look)) {
-                HBox line = Controls.row(8, Icons.sign(look, palette), new Label(TimelineSvg.words(look)));
-                grid.add(line, count % SIGNS_IN_A_ROW, 1 + count / SIGNS_IN_A_ROW);
-                count++;
-            }
+        signs.add(sign(Icons.sign(Look.UNPROVEN, palette), TimelineSvg.words(Look.UNPROVEN),
+            "no file shows that it was committed"));
+        int rows = signs.size() / SIGNS_IN_A_ROW;
+        for (int i = 0; i < signs.size(); i++) {
+            grid.add(signs.get(i), i / rows, 1 + i % rows);
         }
         return grid;
+    }
+
+    private static HBox sign(Node picture, String name, String meaning) {
+        return Controls.row(8, picture, Controls.label(name, "strong"), Controls.label(meaning, "small"));
+    }
+
+    private static String meaning(Symbol symbol) {
+        return switch (symbol) {
+            case LEADER -> "of the quorum";
+            case VOTER -> "a controller's role, or a broker in service";
+            case OBSERVER -> "a controller that does not vote";
+            case DOWN -> "also a quorum or partitions without a leader";
+            case WENT_DOWN -> "at an unknown time in this period";
+            case DEGRADED -> "not following, fenced, or below min ISR";
+            case RESTARTED -> "and was back by the end of this period";
+            case ROUTINE -> "an orderly stop or start";
+            case UNKNOWN -> "the files do not show it";
+            case FAILED -> "a failed check, a restore, a wipe or a split";
+            case ADDED, REMOVED -> "a committed voter change";
+            case COMMITTED -> "a voter's disk, address or versions";
+            case LOST -> "a change that the next leader did not have";
+            case ABORTED -> "a voter change that wrote no record";
+            case UNDECIDED -> "a voter change with an open outcome";
+            case PROBLEM -> "a finding, a logged error or an unclean leader";
+            case EVENT -> "a note, a metadata change, a start or a stop";
+            case INCIDENT -> "shaded behind all lanes";
+            case PASSED, SPLIT, PLAIN, CROWDED -> "";
+        };
     }
 }

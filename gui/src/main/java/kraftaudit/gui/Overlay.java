@@ -80,9 +80,11 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
         gc.setStroke(Color.web(palette.text()));
         gc.setLineWidth(2);
         if (figure.isEmpty()) {
-            gc.strokeRoundRect(TimelinePane.GUTTER + x, top + 2, width, line.height() - 4, 6, 6);
+            gc.strokeRoundRect(TimelinePane.GUTTER + x, top + 1, width, line.height() - 2, 6, 6);
         } else if (figure.get().symbol().isMark()) {
-            gc.strokeOval(TimelinePane.GUTTER + x - 1, top - 1, Symbol.MARK + 4, Symbol.MARK + 4);
+            boolean isAboveBars = line.height() > Symbol.BAR + Symbol.MARK;
+            double y = isAboveBars ? top + 1 : top + (line.height() - Symbol.MARK) / 2;
+            gc.strokeOval(TimelinePane.GUTTER + x - 1, y - 2, Symbol.MARK + 4, Symbol.MARK + 4);
         } else {
             double height = Math.min(line.height(), Symbol.BAR + 2);
             gc.strokeRoundRect(TimelinePane.GUTTER + x + 1, top + line.height() - height - 1, width - 3, height, 3, 3);

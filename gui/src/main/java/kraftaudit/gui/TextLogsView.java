@@ -5,6 +5,7 @@ import javafx.scene.control.SplitPane;
 import kraftaudit.audit.explore.LogEntry;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.LogsText;
+import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.replay.cluster.TextLogs;
@@ -20,7 +21,7 @@ final class TextLogsView extends SplitPane {
         RowTable<LogEntry> events = Tables.ofLogs(services);
         events.onRow(row -> { }, row -> { }, Tables::isError);
         events.setVisible(true);
-        events.show(() -> new RowTable.Rows<>(LogEntry.all(logs), "in the text logs"));
+        events.show(() -> new RowTable.Rows<>(LogEntry.all(logs, LogWords::node), "in the text logs"));
         getItems().addAll(Sheets.text("logs-summary", page.toString()), events);
     }
 }

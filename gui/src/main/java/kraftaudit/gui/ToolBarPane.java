@@ -185,7 +185,7 @@ final class ToolBarPane extends StackPane {
         filter.getItems().add(item("By topic, partition, broker or principal … (/)", "by-scope", this::search));
         filter.getItems().add(heading("Findings"));
         for (Kind kind : List.of(Kind.VIOLATION, Kind.IRREGULAR, Kind.NOTE)) {
-            filter.getItems().add(check(kind.words(), model.filter().get().severities().contains(kind),
+            filter.getItems().add(check(severity(kind), model.filter().get().severities().contains(kind),
                 on -> model.filter().set(model.filter().get().with(kind, on))));
         }
         filter.getItems().add(heading("Commit status"));
@@ -196,10 +196,11 @@ final class ToolBarPane extends StackPane {
         List<Integer> voters = Row.of(model.whole()).stream().flatMap(row -> row.voter().stream().boxed()).distinct().sorted()
             .toList();
         if (!voters.isEmpty()) {
-            filter.getItems().add(heading("Voters and observers"));
+            filter.getItems().add(heading("Controllers"));
         }
         for (int voter : voters) {
-            filter.getItems().add(check("node " + voter, !model.filter().get().without().contains(voter),
+            filter.getItems().add(check(followed.orElseThrow().exploration().explorer().names().of(voter),
+                !model.filter().get().without().contains(voter),
                 on -> model.filter().set(model.filter().get().with(voter, on))));
         }
         filter.getItems().addAll(new SeparatorMenuItem(), item("Show everything", "no-filter", () -> {
@@ -207,6 +208,14 @@ final class ToolBarPane extends StackPane {
             Action.WHOLE_CLUSTER.run(window);
             filterMenu();
         }));
+    }
+
+    private static String severity(Kind kind) {
+        return switch (kind) {
+            case VIOLATION -> "violation of safety";
+            case IRREGULAR -> "other problem";
+            default -> kind.words();
+        };
     }
 
     private void laneMenu() {

@@ -17,7 +17,6 @@ import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.rules.Rules;
-import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Lane;
@@ -94,7 +93,7 @@ class AnswersTest {
         assertTrue(opened.words("verdict").contains("FAILS at high watermarks 9 to 11"), opened.words("verdict"));
         assertTrue(opened.words("cursor").matches("(?s)High watermark 9,.*FAILS: late.*"), opened.words("cursor"));
         assertEquals(List.of("cluster id check: FAILS: late"), redBars());
-        assertTrue(opened.words("legend").contains("check failed"), opened.words("legend"));
+        assertTrue(opened.words("legend").contains("failure"), opened.words("legend"));
         selects("9 to 11");
     }
 
@@ -125,11 +124,8 @@ class AnswersTest {
         opened.open("emergencies/power-loss.tar.xz");
         assertEquals(List.of("broker 1", "broker 2", "broker 3"), redBars().stream().map(bar -> bar.split(":")[0]).toList());
         assertTrue(spans("voters").contains("high watermarks 194 to 220: {1, 3}"), spans("voters").toString());
-        assertTrue(rowsInView().stream().noneMatch(row -> row.title().equals("voter 1")), "closed, to leave the brokers in view");
-        opened.run(() -> opened.model().choice().set(Layout.Choice.DEFAULT));
-        List<Group> groups = opened.model().layout().get().lines().stream().filter(line -> line.row().isEmpty())
-            .map(Layout.Line::group).toList();
-        assertEquals(List.of(Group.VOTERS, Group.CLUSTER), groups.subList(0, 2), "the single voters open near their sets");
+        assertEquals(List.of(), opened.model().whole().lanes().stream().map(Lane::row)
+            .filter(row -> row.matches("(voter|observer|node) [0-9].*")).toList(), "a node has only the lanes of its roles");
     }
 
     @Test

@@ -43,7 +43,7 @@ class DetailsTest extends LostVoterChange {
     void whatIsCopiedTheCommandLineTakes(FxRobot robot) {
         opened.run(() -> {
             opened.view().timeline().requestFocus();
-            model().show(opened.item("voter 4 Fv7PRm52uQx2lJyIZdTz6A", Kind.LOST));
+            model().show(opened.item("voter changes of controller 4", Kind.RECORD));
         });
         opened.until(() -> !fields().getItems().isEmpty());
         robot.push(KeyCode.C);

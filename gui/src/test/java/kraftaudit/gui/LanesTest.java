@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javafx.geometry.Point2D;
@@ -17,7 +18,9 @@ import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
+import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Layout;
+import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Filter;
@@ -55,6 +58,8 @@ class LanesTest extends LostVoterChange {
     @Slow
     @Test
     void aRowThatStandsForOthersIsOpenedByAClick(FxRobot robot) {
+        robot.clickOn(name("Copies"));
+        opened.settle();
         assertTrue(lines().containsAll(List.of("node1, node4", "node2, node3")), lines().toString());
         assertFalse(lines().contains("node2"));
         robot.clickOn(name("node2, node3"));
@@ -63,10 +68,10 @@ class LanesTest extends LostVoterChange {
         robot.clickOn(name("node2, node3"));
         opened.settle();
         assertFalse(lines().contains("node2"));
-        assertFalse(lines().contains("voter 1"), "the controllers' lanes replace it");
+        assertFalse(lines().contains("voters"), "those of the lost branch");
         robot.clickOn(name("committed voters"));
         opened.settle();
-        assertTrue(lines().contains("voter 1") && lines().contains("voter 4"), lines().toString());
+        assertTrue(lines().contains("voters"), lines().toString());
     }
 
     /** Shows the rows that others stand for. */
@@ -77,30 +82,30 @@ class LanesTest extends LostVoterChange {
     @Test
     void theMouseFoldsMovesAndArranges(FxRobot robot) {
         openAll();
-        robot.clickOn(name("Voters"));
+        robot.clickOn(name("Copies"));
         opened.settle();
-        assertFalse(lines().contains("voter 1"), "a click on a heading folds what stands below it");
-        robot.clickOn(name("Voters"));
+        assertFalse(lines().contains("node1"), "a click on a heading folds what stands below it");
+        robot.clickOn(name("Copies"));
         opened.settle();
-        assertTrue(lines().contains("voter 1"));
-        robot.drag(name("voter 1"), MouseButton.PRIMARY).dropTo(name("voter 3"));
+        assertTrue(lines().contains("node1"));
+        robot.drag(name("node1"), MouseButton.PRIMARY).dropTo(name("node3"));
         opened.settle();
-        assertTrue(lines().indexOf("voter 1") > lines().indexOf("voter 3"), lines().toString());
-        robot.drag(name("voter 1"), MouseButton.PRIMARY).dropTo(name("Voters"));
+        assertTrue(lines().indexOf("node1") > lines().indexOf("node3"), lines().toString());
+        robot.drag(name("node1"), MouseButton.PRIMARY).dropTo(name("Copies"));
         opened.settle();
-        assertTrue(lines().indexOf("voter 1") > lines().indexOf("voter 3"), "a row stays in its group");
-        robot.rightClickOn(name("voter 2"));
+        assertTrue(lines().indexOf("node1") > lines().indexOf("node3"), "a row stays in its group");
+        robot.rightClickOn(name("node2"));
         opened.settle();
         robot.clickOn("Keep the lane at the top (K)");
         opened.settle();
-        assertEquals("voter 2", lines().get(2), "right below the two answers");
-        robot.rightClickOn(name("voter 2"));
+        assertEquals("node2", lines().get(2), "right below the two answers");
+        robot.rightClickOn(name("node2"));
         opened.settle();
         robot.clickOn("Show all lanes in their usual order (L)");
         opened.settle();
-        assertFalse(lines().contains("voter 2"), "closed, as at first");
+        assertFalse(lines().contains("node2"), "closed, as at first");
         openAll();
-        assertTrue(lines().indexOf("voter 1") < lines().indexOf("voter 2"), lines().toString());
+        assertTrue(lines().indexOf("node1") < lines().indexOf("node2"), lines().toString());
     }
 
     @Test
@@ -179,9 +184,9 @@ class LanesTest extends LostVoterChange {
             .noneMatch(i -> i.kind() == Kind.NOTE || i.status().filter(s -> s == Status.LOST).isPresent())));
         assertTrue(entries().contains("added controller 4 as a voter was lost"), "no filter hides a diagnosis");
         assertTrue(entries().contains("offset=43") && entries().contains("offset=46"), entries());
-        opened.run(() -> item(filter, "node 2").setSelected(false));
-        assertFalse(lines().contains("voter 2"));
-        assertTrue(lines().contains("voter 3"));
+        opened.run(() -> item(filter, "controller 2").setSelected(false));
+        assertFalse(lines().contains("controller 2"));
+        assertTrue(lines().contains("controller 3"));
         assertFalse(entries().contains("offset=43"), "a change that is about that voter alone");
         assertTrue(entries().contains("offset=46"));
         Filter chosen = new Filter(Set.of(Kind.VIOLATION, Kind.IRREGULAR), Set.of(Status.PROVEN, Status.UNPROVEN), Set.of(2));
@@ -191,11 +196,11 @@ class LanesTest extends LostVoterChange {
         opened.run(() -> opened.window().reload());
         opened.until(() -> opened.window().view().filter(v -> v.model() != before).isPresent());
         assertEquals(chosen, model().filter().get(), "loading again keeps what was chosen");
-        assertFalse(lines().contains("voter 2"));
-        assertFalse(opened.get(() -> item(filter, "node 2").isSelected()), "and the menu says so");
+        assertFalse(lines().contains("controller 2"));
+        assertFalse(opened.get(() -> item(filter, "controller 2").isSelected()), "and the menu says so");
         opened.run(() -> filter.getItems().stream().filter(i -> "no-filter".equals(i.getId())).findFirst().orElseThrow().fire());
         assertEquals(Filter.ALL, model().filter().get());
-        assertTrue(lines().contains("voter 2"));
+        assertTrue(lines().contains("controller 2"));
         assertTrue(opened.get(() -> item(filter, "note").isSelected()));
     }
 
@@ -231,12 +236,11 @@ class LanesTest extends LostVoterChange {
     @Slow
     @Test
     void equalBarsAreMarkedOnTheLaneThatWasClicked() {
+        // The lanes that the window leaves out have equal bars for the voters of one set.
         opened.open("dynamic-3.9");
-        Item second = opened.get(() -> model().whole().lanes().stream().filter(l -> l.name().startsWith("voter 2 ")).findFirst()
-            .orElseThrow()
-            .items().stream().filter(i -> i.kind() == Kind.COMMITTED).findFirst().orElseThrow());
-        opened.run(() -> model().show(second));
-        assertTrue(opened.get(() -> model().lane(model().selected().get().orElseThrow()).orElseThrow().name()
-            .startsWith("voter 2 ")));
+        ClusterViewModel all = new ClusterViewModel(model().report(), Timeline.of(model().report()));
+        Lane second = all.whole().lanes().stream().filter(lane -> lane.name().startsWith("voter 2 ")).findFirst().orElseThrow();
+        all.show(second.items().stream().filter(item -> item.kind() == Kind.COMMITTED).findFirst().orElseThrow());
+        assertEquals(Optional.of(second), all.lane(all.selected().get().orElseThrow()));
     }
 }

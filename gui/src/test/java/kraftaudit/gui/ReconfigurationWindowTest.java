@@ -76,7 +76,7 @@ class ReconfigurationWindowTest {
     void aReferenceOpensTheParsedEvent() {
         opened.open(SAMPLE).shows("summary", "needed 3 of the 4 new voters");
         search("lost");
-        opened.follow("summary", "Open server.log:636 of node 2");
+        opened.follow("summary", "Open server.log:636 of controller 2");
         opened.shows("summary", "truncated its metadata log to offset 27");
         search("server.log:574");
         opened.shows("summary", "read the voters 1, 2, 3, 4 at offset 29");

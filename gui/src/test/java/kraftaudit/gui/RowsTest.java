@@ -24,6 +24,7 @@ import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Row;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.gui.model.LaneOrder;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.Samples;
@@ -39,6 +40,13 @@ class RowsTest {
         return new ClusterViewModel(report, ClusterLanes.of(input, report));
     }
 
+    private static ClusterViewModel withCopies(Path capture) throws Exception {
+        ClusterViewModel model = model(capture);
+        model.layout().get().lines().stream().filter(line -> line.group() == Group.COPIES && line.folded()).findFirst()
+            .ifPresent(new LaneOrder(model)::fold);
+        return model;
+    }
+
     private static List<String> rows(ClusterViewModel model, Group group) {
         return model.layout().get().lines().stream().filter(line -> line.group() == group).flatMap(line -> line.row().stream())
             .map(Row::title).toList();
@@ -46,8 +54,10 @@ class RowsTest {
 
     @Test
     void copiesWithTheSameHistoryAreOneRow() throws Exception {
-        assertEquals(List.of("node1, node4", "node2, node3"), rows(model(Samples.folder("lost-voter-change")), Group.COPIES));
-        ClusterViewModel night = model(Samples.folder("night-of-trouble"));
+        assertEquals(List.of("node1, node4", "node2, node3"),
+            rows(withCopies(Samples.folder("lost-voter-change")), Group.COPIES));
+        assertEquals(List.of(), rows(model(Samples.folder("night-of-trouble")), Group.COPIES), "healthy copies are folded");
+        ClusterViewModel night = withCopies(Samples.folder("night-of-trouble"));
         assertEquals(List.of("6 copies"), rows(night, Group.COPIES));
         night.choice().set(Layout.Choice.DEFAULT);
         assertEquals(List.of("6 copies", "node1", "node2", "node3", "node11", "node12", "node13"), rows(night, Group.COPIES));
@@ -64,7 +74,7 @@ class RowsTest {
                     WrittenLog.START + 14_000, log.voters(), DataValues.metadataVersion(21)))
                 .file("kraft-audit-collect.txt", notes(100)).write(folder.resolve("2023-11-15/node" + id));
         }
-        Row folded = model(folder).layout().get().lines().stream().filter(line -> line.group() == Group.COPIES)
+        Row folded = withCopies(folder).layout().get().lines().stream().filter(line -> line.group() == Group.COPIES)
             .flatMap(line -> line.row().stream()).findFirst().orElseThrow();
         assertEquals("node1, node2", folded.title());
         for (long time : List.of(WrittenLog.START + 5_000, WrittenLog.START + 90_000)) {

@@ -123,13 +123,13 @@ class SavingTest {
                 case CSV -> {
                     List<String> lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
                     assertTrue(lines.get(0).startsWith("cluster_id,copy,lane,kind,"));
-                    assertTrue(lines.stream().anyMatch(l -> l.contains(",LOST,54,58,")));
+                    assertTrue(lines.stream().anyMatch(l -> l.contains(",VOTER_CHANGE,54,55,")));
                     assertTrue(lines.stream().noneMatch(l -> l.contains(",PROOF,12,13,")), "what is out of view is left out");
                 }
                 case JSON -> assertTrue(new ObjectMapper().readTree(bytes).size() > 10);
             }
         }
-        opened.run(() -> opened.model().show(opened.item("voter 4 Fv7PRm52uQx2lJyIZdTz6A", Kind.LOST)));
+        opened.run(() -> opened.model().show(opened.item("voter changes of controller 4", Kind.RECORD)));
         opened.run(() -> opened.window().export(Export.CSV, folder.resolve("one.csv")));
         assertEquals(2, Files.readAllLines(folder.resolve("one.csv")).size(), "a selection is exported alone");
     }

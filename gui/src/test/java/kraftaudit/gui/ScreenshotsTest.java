@@ -38,7 +38,7 @@ class ScreenshotsTest {
         BufferedImage picture = ImageIO.read(file.toFile());
         assertEquals(List.of(1280, 720), List.of(picture.getWidth(), picture.getHeight()));
         List<Rectangle> leaders = bars(picture, Symbol.LEADER.colour(palette == Palette.DARK));
-        List<Rectangle> missing = bars(picture, Symbol.NOT_FOLLOWING.colour(palette == Palette.DARK));
+        List<Rectangle> missing = bars(picture, Symbol.DEGRADED.colour(palette == Palette.DARK));
         assertEquals(List.of(2, 2), List.of(leaders.size(), missing.size()), leaders + " " + missing);
         for (Rectangle voter : missing) {
             assertTrue(voter.y > leaders.get(0).y && voter.x < leaders.get(0).getMaxX(), voter + " " + leaders);

@@ -3,7 +3,6 @@ package kraftaudit.gui;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
@@ -68,8 +67,8 @@ class WindowTest extends LostVoterChange {
         opened.run(() -> model().choice().set(new Layout.Choice(List.of(), List.of(), Set.of(), Set.of())));
         List<String> rows = opened.get(() -> model().layout().get().lines().stream().flatMap(l -> l.row().stream())
             .map(r -> r.title()).toList());
-        assertTrue(rows.containsAll(List.of("findings", "epochs", "proven high watermark", "voters", "voter 1", "voter 2",
-            "voter 3", "voter 4",
+        assertTrue(rows.containsAll(List.of("findings", "epochs", "proven high watermark", "voters", "controller 1",
+            "controller 2", "controller 3", "controller 4",
             "node1", "node2", "node3", "node4", "kraft.version", "metadata.version", "cluster id check")), rows.toString());
     }
 
@@ -281,7 +280,7 @@ class WindowTest extends LostVoterChange {
         SearchField field = opened.window().tools().searchField();
         opened.until(() -> !field.results().getItems().isEmpty());
         robot.push(KeyCode.ENTER);
-        opened.until(() -> model().selected().get().filter(i -> i.kind() == Kind.LOST).isPresent());
+        opened.until(() -> model().selected().get().flatMap(Item::status).equals(Optional.of(Status.LOST)));
         assertEquals(55, model().cursor().get());
         assertTrue(opened.get(() -> opened.view().timeline().isFocused()), "the timeline has the keys again");
         robot.push(KeyCode.SLASH);
@@ -370,15 +369,15 @@ class WindowTest extends LostVoterChange {
     @Test
     void whatStandsUnderThePointerIsSaid(FxRobot robot) {
         opened.run(() -> model().choice().set(Layout.Choice.DEFAULT));
-        robot.moveTo(screen(55, "voter 4 Fv7PRm52uQx2lJyIZdTz6A"));
+        robot.moveTo(screen(55, "voters, only on node1 and node4"));
         opened.settle();
         String card = opened.words("card");
-        assertTrue(card.startsWith("lost, only on node1 and node4\n") && card.contains("offsets 54 to 57"), card);
+        assertTrue(card.startsWith("Voters {1, 2, 3, 4}") && card.contains("offsets 54 to 57"), card);
         Optional<Picture.Hit> hit = opened.get(() -> {
-            Point2D local = opened.view().timeline().screenToLocal(screen(55, "voter 4 Fv7PRm52uQx2lJyIZdTz6A"));
+            Point2D local = opened.view().timeline().screenToLocal(screen(55, "voters, only on node1 and node4"));
             return opened.view().timeline().hit(local.getX(), local.getY());
         });
-        assertEquals(Kind.LOST, hit.orElseThrow().item().kind());
+        assertEquals(Optional.of(Status.LOST), hit.orElseThrow().item().status());
     }
 
     @Test

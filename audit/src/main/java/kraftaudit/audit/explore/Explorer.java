@@ -39,12 +39,12 @@ import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.WindowLanes;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.state.Change;
@@ -62,7 +62,7 @@ public final class Explorer {
     private final Map<Incident, Set<String>> reached = new IdentityHashMap<>();
     private final Map<String, Outlook> folders = new HashMap<>();
     private final List<LogEntry> logs;
-    private final Set<Integer> brokers;
+    private final NodeNames names;
     private final Timeline timeline;
     private final Directory directory;
     private final QuorumMarks quorumMarks;
@@ -79,7 +79,6 @@ public final class Explorer {
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage, ComplianceRequest request) {
         this.capture = capture;
         this.report = report;
-        brokers = analysis().health().brokers().stream().map(Health.BrokerPhase::broker).collect(Collectors.toSet());
         for (Incident incident : analysis().incidents()) {
             incident.episodes().forEach(episode -> incidents.putIfAbsent(episode, incident));
             reached.put(incident, incident.episodes().stream().flatMap(episode -> episode.partition().stream()).map(Entity::name)
@@ -89,19 +88,23 @@ public final class Explorer {
         if (analysis().replicas().areExamined()) {
             analysis().replicas().outlooks().forEach(outlook -> folders.putIfAbsent(outlook.name(), outlook));
         }
-        Timeline plain = ClusterLanes.of(capture, report);
+        Timeline printed = ClusterLanes.of(capture, report);
+        names = new NodeNames(analysis(), printed);
+        Timeline plain = new Timeline(printed.clusterId(),
+            printed.lanes().stream().filter(lane -> !names.isRepeat(lane)).toList(), printed.offsetFrom(), printed.offsetTo(),
+            printed.timeFrom(), printed.timeTo(), printed.clock(), printed.curve());
         Map<LogLine, Absence> faults = new HashMap<>();
         Histories.of(analysis()).chronicle().faults()
             .forEach(fault -> fault.ending().ifPresent(ending -> faults.put(ending.line(), fault)));
-        logs = LogEntry.all(report.textLogs()).stream().map(entry -> entry.marked(plain, faults)).toList();
-        references = new LogReferences(report.textLogs(), logs);
+        logs = LogEntry.all(report.textLogs(), names::of).stream().map(entry -> entry.marked(plain, faults)).toList();
+        references = new LogReferences(report.textLogs(), logs, names);
         Map<Branch, List<Change>> aside = changesAside();
         table = table(report);
         history = history(whole);
         compliance = check(whole, request);
         emergencies = Emergencies.of(report, diagnoses);
         Map<String, Item> onNodes = new LinkedHashMap<>();
-        emergencies.forEach(mark -> onNodes.put(row(mark.node()), mark.item()));
+        emergencies.forEach(mark -> onNodes.put(names.row(mark.node()), mark.item()));
         Timeline withLogs = WindowLanes.with(plain, report.cluster(), marks(), aside);
         timeline = table.map(known -> WindowLanes.withAnswers(withLogs, known, onNodes)).orElse(withLogs);
         quorumMarks = new QuorumMarks(timeline);
@@ -168,18 +171,21 @@ public final class Explorer {
         return aside;
     }
 
-    private String row(int node) {
-        return (brokers.contains(node) ? "broker " : "node ") + node;
-    }
-
     private Map<String, List<Item>> marks() {
         Map<String, List<Item>> marks = new TreeMap<>();
         for (LogEntry entry : logs) {
             OptionalInt id = entry.node().nodeId();
-            String row = id.isPresent() ? row(id.getAsInt()) : entry.nodeName();
-            entry.mark().ifPresent(mark -> marks.computeIfAbsent(row, any -> new ArrayList<>()).add(mark));
+            String row = id.isPresent() ? names.row(id.getAsInt()) : entry.nodeName();
+            // The bars of a controller already show when it started and stopped.
+            boolean onlyErrors = id.stream().anyMatch(names::isOnlyController);
+            entry.mark().filter(mark -> !onlyErrors || mark.kind() == Kind.LOGGED_ERROR)
+                .ifPresent(mark -> marks.computeIfAbsent(row, any -> new ArrayList<>()).add(mark));
         }
         return marks;
+    }
+
+    public NodeNames names() {
+        return names;
     }
 
     public CaptureInput capture() {

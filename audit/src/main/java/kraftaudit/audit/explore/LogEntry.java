@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.audit.logs.trouble.LogWords;
@@ -20,13 +21,14 @@ import kraftaudit.replay.nodes.CauseKind;
 /**
  * A row of {@code logs} with its node.
  *
- * @param mark on the timeline. Only starts, stops and errors have one, and only if their zone is known
+ * @param nodeName such as {@code controller 1}
+ * @param mark     on the timeline. Only starts, stops and errors have one, and only if their zone is known
  */
-public record LogEntry(NodeLog node, LogRow row, Optional<Item> mark) {
+public record LogEntry(NodeLog node, String nodeName, LogRow row, Optional<Item> mark) {
     /** Every row in the order of time, without marks. */
-    public static List<LogEntry> all(TextLogs logs) {
+    public static List<LogEntry> all(TextLogs logs, Function<NodeLog, String> names) {
         return logs.nodes().stream().flatMap(node -> LogRow.of(node).stream()
-            .map(row -> new LogEntry(node, row, Optional.empty())))
+                .map(row -> new LogEntry(node, names.apply(node), row, Optional.empty())))
             .sorted(Comparator.comparing(entry -> entry.row().first())).toList();
     }
 
@@ -45,7 +47,7 @@ public record LogEntry(NodeLog node, LogRow row, Optional<Item> mark) {
         long time = kill.map(Absence::from).orElse(row.first().millis());
         String label = nodeName() + ": " + (kill.isPresent() ? "down by this time" : row.summary());
         long offset = (long) timeline.clock().offsetAt(time);
-        return new LogEntry(node, row, kind(row)
+        return new LogEntry(node, nodeName, row, kind(row)
             .map(kind -> new Item(kind, offset, offset + 1, time, time, Optional.empty(), label, Locator.offset("", -1))));
     }
 
@@ -54,11 +56,6 @@ public record LogEntry(NodeLog node, LogRow row, Optional<Item> mark) {
             return Optional.of(Kind.LOGGED_ERROR);
         }
         return row.process().map(any -> row.kind().equals(LogRow.START) ? Kind.STARTED : Kind.STOPPED);
-    }
-
-    /** Such as {@code node 1}. */
-    public String nodeName() {
-        return LogWords.node(node);
     }
 
     /** When it was first written. Without a known zone, that is the time as it stands in the file. */

@@ -24,13 +24,15 @@ public final class LogReferences {
     private static final Pattern NUMBER = Pattern.compile(":([0-9]{1,18})\\b");
 
     private final Map<Long, List<LogEntry>> byNumber = new HashMap<>();
+    private final NodeNames names;
 
     /** The evidence for a voter change also cites lines of the Raft client, which are not rows of {@code logs}. */
-    LogReferences(TextLogs logs, List<LogEntry> rows) {
+    LogReferences(TextLogs logs, List<LogEntry> rows, NodeNames names) {
+        this.names = names;
         for (NodeLog node : logs.nodes()) {
             for (NodeLog.RaftLine line : node.raftLines()) {
-                summary(line.message()).ifPresent(summary -> add(new LogEntry(node, new LogRow(line.time(), line.time(), 1,
-                    LogLevel.INFO, "RAFT", summary, line.line(), Optional.empty(), Optional.empty(), true), Optional.empty())));
+                summary(line.message()).ifPresent(summary -> add(node, new LogRow(line.time(), line.time(), 1,
+                    LogLevel.INFO, "RAFT", summary, line.line(), Optional.empty(), Optional.empty(), true)));
             }
         }
         rows.forEach(this::add);
@@ -41,9 +43,13 @@ public final class LogReferences {
     private void addOwn(NodeLog node, LogEvent event) {
         if (byNumber.getOrDefault(event.line().number(), List.of()).stream()
                 .noneMatch(entry -> entry.row().line().equals(event.line()))) {
-            add(new LogEntry(node, new LogRow(event.first(), event.last(), event.count(), event.level(), event.kind(),
-                LogWords.complaint(event), event.line(), Optional.empty(), Optional.of(event), true), Optional.empty()));
+            add(node, new LogRow(event.first(), event.last(), event.count(), event.level(), event.kind(),
+                LogWords.complaint(event), event.line(), Optional.empty(), Optional.of(event), true));
         }
+    }
+
+    private void add(NodeLog node, LogRow row) {
+        add(new LogEntry(node, names.of(node), row, Optional.empty()));
     }
 
     private void add(LogEntry entry) {

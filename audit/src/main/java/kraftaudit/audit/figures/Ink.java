@@ -13,6 +13,9 @@ public interface Ink {
 
     void disc(double x, double y, double radius, String colour);
 
+    /** The area within points, given as x and y in turn. */
+    void polygon(String colour, double... points);
+
     /** A line through points, given as x and y in turn. */
     void stroke(String colour, double... points);
 

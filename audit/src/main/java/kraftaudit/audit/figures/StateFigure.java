@@ -23,7 +23,7 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
             return switch (state.outage().get().type()) {
                 case DOWN, UNREACHABLE -> Symbol.DOWN;
                 case WENT_DOWN -> Symbol.WENT_DOWN;
-                case NOT_FOLLOWING -> Symbol.NOT_FOLLOWING;
+                case NOT_FOLLOWING -> Symbol.DEGRADED;
                 case RESTARTED -> Symbol.RESTARTED;
                 case UNKNOWN -> Symbol.UNKNOWN;
             };

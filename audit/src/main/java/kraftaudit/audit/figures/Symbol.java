@@ -2,24 +2,35 @@ package kraftaudit.audit.figures;
 
 import java.util.List;
 
-/** How a figure is drawn. The symbols of a legend differ in shape, pattern or brightness, and not only in hue. */
+/**
+ * The signs of the lanes that are open at first. Those with an entry in the legend differ in shape, pattern or brightness, and
+ * not only in hue.
+ */
 public enum Symbol {
     LEADER("leader", "#0b5cad #ffffff", "#79b8ff #06182c"),
-    VOTER("voter", "#b9d8f5 #12304d", "#1f4468 #dcebfa"),
-    OBSERVER("observer", "#aab3bd #434b54", "#66717d #bcc5cd"),
+    VOTER("voter or online", "#b9d8f5 #12304d", "#1f4468 #dcebfa"),
+    OBSERVER("observer", "#8b949e #434b54", "#79828c #bcc5cd"),
     DOWN("down", "#f9c9c5 #a4132a", "#5f1f1f #ffaaa2"),
-    WENT_DOWN("went down in this period", "#e88f88 #a4132a", "#a8463f #ffaaa2"),
-    NOT_FOLLOWING("not following", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
+    WENT_DOWN("went down", "#e88f88 #a4132a", "#a8463f #ffaaa2"),
+    /** A controller that does not follow, a fenced broker, or partitions below min ISR. */
+    DEGRADED("degraded", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
     RESTARTED("restarted", "#e6f1fb #12304d", "#35658f #dcebfa"),
-    UNKNOWN("unknown", "#b9c1ca #434b54", "#56616d #bcc5cd"),
-    FAILED("check failed", "#b3202c #ffffff", "#ff8a80 #2b0605"),
+    /** Downtime that somebody wanted. */
+    ROUTINE("routine", "#f1ead6 #6b5b2c", "#2b2820 #b5a67c"),
+    UNKNOWN("unknown", "#8f99a4 #434b54", "#7d8895 #bcc5cd"),
+    /** A failed check, or a break in the log. */
+    FAILED("failure", "#b3202c #ffffff", "#ff8a80 #2b0605"),
     ADDED("added", "#1a7f37 #1a7f37", "#56d364 #56d364"),
     REMOVED("removed", "#1a7f37 #1a7f37", "#56d364 #56d364"),
     /** Any other committed change. */
-    COMMITTED("committed", "#1a7f37 #1a7f37", "#56d364 #56d364"),
+    COMMITTED("changed", "#1a7f37 #1a7f37", "#56d364 #56d364"),
     LOST("lost", "#cf222e #b3202c", "#ff7b72 #ff9a92"),
     ABORTED("aborted", "#9a6700 #855900", "#e3b341 #e3b341"),
     UNDECIDED("undecided", "#6e40c9 #6e40c9", "#c39bff #c39bff"),
+    /** A finding that needs attention, an error in a text log, or an unclean leader. */
+    PROBLEM("problem", "#cf222e #b3202c", "#ff7b72 #ff9a92"),
+    /** A note, a change of the metadata, or the start or end of a process. */
+    EVENT("event", "#57606a #434b54", "#a9bccd #bcc5cd"),
     INCIDENT("incident", "#fef6ee #d9772b", "#1e1915 #f0883e"),
     /** The following symbols always have a caption that explains them, and so no entry in the legend. */
     PASSED("", "#c9e9cf #14461f", "#1c4a2a #d2f4da"),
@@ -31,7 +42,7 @@ public enum Symbol {
     /** The diameter of a mark, in pixels. */
     public static final double MARK = 14;
     /** The height of a bar. */
-    public static final double BAR = 20;
+    public static final double BAR = 18;
 
     private final String words;
     private final List<String> light;
@@ -50,7 +61,7 @@ public enum Symbol {
     }
 
     public boolean isMark() {
-        return this == ADDED || this == REMOVED || this == COMMITTED || this == LOST || this == ABORTED || this == UNDECIDED;
+        return compareTo(ADDED) >= 0 && compareTo(EVENT) <= 0;
     }
 
     /** Whether it stands for an event that is only known to have happened by the end of its bar. */
@@ -60,7 +71,7 @@ public enum Symbol {
 
     /** Whether it has to stay visible at every zoom level. */
     public boolean isAlarm() {
-        return this == DOWN || this == NOT_FOLLOWING || this == FAILED || this == SPLIT || this == LOST;
+        return this == DOWN || this == DEGRADED || this == FAILED || this == SPLIT || this == LOST;
     }
 
     public String colour(Ink ink) {
@@ -75,7 +86,7 @@ public enum Symbol {
         return (ink.isDark() ? dark : light).get(1);
     }
 
-    private static String paper(Ink ink) {
+    public static String paper(Ink ink) {
         return ink.isDark() ? "#0d1117" : "#ffffff";
     }
 
@@ -83,6 +94,11 @@ public enum Symbol {
     public void draw(Ink ink, double x, double y, double width, double height) {
         switch (this) {
             case ADDED, REMOVED, COMMITTED, LOST, ABORTED, UNDECIDED -> mark(ink, x + width / 2, y + height / 2);
+            case PROBLEM -> triangle(ink, x + width / 2, y + height / 2);
+            case EVENT -> {
+                ink.disc(x + width / 2, y + height / 2, 3.5, colour(ink));
+                ink.disc(x + width / 2, y + height / 2, 2, paper(ink));
+            }
             case OBSERVER -> {
                 ink.fill(x, y, width, height, colour(ink));
                 if (width > 2) {
@@ -106,18 +122,31 @@ public enum Symbol {
             }
             default -> ink.fill(x, y, width, height, colour(ink));
         }
+        edges(ink, x, y, width, height);
+    }
+
+    /** These tell the bars apart without their colours. A narrow bar in trouble has the strong colour all over. */
+    private void edges(Ink ink, double x, double y, double width, double height) {
+        boolean isNarrow = width < MARK / 2;
         switch (this) {
             case DOWN -> {
-                double edge = width < MARK / 2 ? height : 3;
+                double edge = isNarrow ? height : 3;
                 ink.fill(x, y + height - edge, width, edge, LOST.colour(ink));
             }
-            case WENT_DOWN -> ink.fill(x, y + height - 1, width, 1, LOST.colour(ink));
-            case NOT_FOLLOWING -> {
-                ink.fill(x, y, width, 1.5, INCIDENT.textColour(ink));
-                ink.fill(x, y + height - 1.5, width, 1.5, INCIDENT.textColour(ink));
+            case WENT_DOWN -> ink.fill(x, y + height - 2, width, 2, LOST.colour(ink));
+            case DEGRADED -> {
+                ink.fill(x, y, width, isNarrow ? height : 2, INCIDENT.textColour(ink));
+                ink.fill(x, y + height - 2, width, 2, INCIDENT.textColour(ink));
+            }
+            case ROUTINE -> {
+                ink.fill(x, y, 2, height, textColour(ink));
+                ink.fill(x + Math.max(0, width - 2), y, 2, height, textColour(ink));
             }
             case INCIDENT -> ink.fill(x, y, width, 3, textColour(ink));
-            case FAILED -> ink.fill(x + 2, y + 2, Math.min(2, width), height - 4, paper(ink));
+            case FAILED -> {
+                ink.fill(x, y + 1, width, 1, paper(ink));
+                ink.fill(x, y + height - 2, width, 1, paper(ink));
+            }
             default -> { }
         }
     }
@@ -128,6 +157,11 @@ public enum Symbol {
             ink.fill(x - 3, baseline - 10, width + 6, 13, paper(ink));
         }
         ink.caption(x, baseline, text, textColour(ink));
+    }
+
+    private void triangle(Ink ink, double x, double y) {
+        ink.polygon(paper(ink), x, y - 7.5, x + 7.5, y + 6, x - 7.5, y + 6);
+        ink.polygon(colour(ink), x, y - 5.5, x + 6, y + 5, x - 6, y + 5);
     }
 
     private void mark(Ink ink, double x, double y) {

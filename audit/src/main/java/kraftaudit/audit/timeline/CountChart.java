@@ -7,7 +7,7 @@ import kraftaudit.audit.words.Names;
  * number that falls on it. Trouble is drawn over routine, and is never too narrow or too low to see.
  */
 final class CountChart {
-    static final double HEIGHT = 42;
+    static final double HEIGHT = 34;
     /** The least width and height of trouble, in pixels. */
     static final int LEAST_TROUBLE = 6;
     private static final int LEAST_ROUTINE = 2;
@@ -70,7 +70,7 @@ final class CountChart {
 
     private void column(Pen pen, int x, int width, Item item, Look look, int least) {
         double height = Math.max(least, height(item));
-        pen.shape(left + x, bottom - height, width, height, look, item, 1);
+        Signs.draw(pen, left + x, bottom - height, width, height, look, item, 1);
     }
 
     private double height(Item item) {

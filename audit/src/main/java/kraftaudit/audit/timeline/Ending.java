@@ -169,7 +169,8 @@ public record Ending(Map<String, List<Last>> byRow) {
                 }
                 continue;
             }
-            pen.shape(axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : width() - GAP, high, look, item, 1);
+            Signs.draw(pen, axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : width() - GAP, high, look,
+                item, 1);
             if (!mark && !folded) {
                 pen.text(axisEnd + GAP + 6, baseline, words(item), look.isDotted() ? Pen.Type.LABEL_ON_DOTS : Pen.Type.LABEL,
                     Pen.Align.LEFT);

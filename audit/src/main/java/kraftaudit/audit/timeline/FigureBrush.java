@@ -13,12 +13,16 @@ import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.figures.Ink;
 import kraftaudit.audit.figures.LeaderFigure;
+import kraftaudit.audit.figures.StateFigure;
 import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.words.Names;
 
-/** Draws a lane of {@link Figure}s. Bars are at the bottom of their row, and marks stand above them on a stem. */
+/**
+ * Draws a lane of {@link Figure}s. Bars are at the bottom of their row.
+ * Marks stand above them on a stem, or on them if the row is low.
+ */
 record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
-    static final double BAR_ROW = 25;
+    static final double BAR_ROW = 22;
     static final double MARK_ROW = 14;
     /** A narrower outage is widened. */
     private static final double NARROW = 5;
@@ -57,18 +61,31 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         inView().forEach(band -> widened(band, LEAST_BAND, top - 3, bottom - top + 3));
     }
 
-    void row(double y, double height) {
-        if (lane.shows(ChangeFigure.class)) {
-            marks(y);
-        } else {
+    void row(Row row, double y, double height) {
+        boolean isTall = height >= BAR_ROW + MARK_ROW;
+        if (!lane.shows(ChangeFigure.class)) {
             double bar = Math.min(Symbol.BAR, height - 4);
-            bars(y + height - bar - 2, bar);
+            bars(y + height - bar - 2, bar, marksOnBars(row, isTall));
+        } else if (isTall) {
+            marks(y + 1, true);
+        } else if (row.shows(StateFigure.class)) {
+            groups().forEach(group -> sign(group, y + (height - Symbol.MARK) / 2, false));
+        } else {
+            marks(y + (height - Symbol.MARK) / 2, false);
         }
+    }
+
+    /** Their places in ascending order. Captions keep clear of them. */
+    private double[] marksOnBars(Row row, boolean isTall) {
+        Axis axis = viewport.axis();
+        return row.lanes().stream().filter(other -> other.shows(ChangeFigure.class) ? !isTall : !other.hasFigures())
+            .flatMapToDouble(other -> other.between(axis, viewport.from(), viewport.to()).stream()
+                .mapToDouble(mark -> x(other.from(mark, axis)))).sorted().toArray();
     }
 
     // ---- bars ----
 
-    private void bars(double top, double height) {
+    private void bars(double top, double height, double[] marks) {
         List<Placed> all = inView();
         List<Placed> slivers = new ArrayList<>();
         int first = 0;
@@ -79,9 +96,9 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
             }
             List<Placed> run = all.subList(first, Math.max(end, first + 1));
             if (run.size() >= CROWD && run.get(run.size() - 1).right - run.get(0).left > NARROW) {
-                crowd(run, top, height);
+                crowd(run, top, height, marks);
             } else {
-                run.forEach(bar -> bar(bar, top, height));
+                run.forEach(bar -> bar(bar, top, height, marks));
                 run.stream().filter(bar -> bar.width() < NARROW && bar.symbol().isAlarm()).forEach(slivers::add);
             }
             first += run.size();
@@ -95,15 +112,15 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         ink.titled(bar.figure::tooltip, () -> bar.symbol().draw(ink, left, top, width, height));
     }
 
-    private void bar(Placed bar, double top, double height) {
+    private void bar(Placed bar, double top, double height, double[] marks) {
         ink.titled(bar.figure::tooltip, () -> {
             bar.symbol().draw(ink, bar.left, top, Math.max(1, bar.width() - 1), height);
-            caption(bar.symbol(), bar.figure.captions(), bar.left, bar.width(), top, height);
+            caption(bar.symbol(), bar.figure.captions(), widestPart(bar.left, bar.right, marks), top, height);
         });
     }
 
     /** One bar with a count. A red line along its lower edge shows where there was an outage. */
-    private void crowd(List<Placed> run, double top, double height) {
+    private void crowd(List<Placed> run, double top, double height, double[] marks) {
         double left = run.get(0).left;
         double width = run.get(run.size() - 1).right - left;
         String words = counted(run);
@@ -111,7 +128,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
             Symbol.CROWDED.draw(ink, left, top, width, height);
             run.stream().filter(bar -> bar.symbol().isAlarm()).mapToLong(bar -> Math.round(bar.left / 2) * 2).distinct()
                 .forEach(x -> ink.fill(x, top + height - 3, 2, 3, Symbol.LOST.colour(ink)));
-            caption(Symbol.CROWDED, List.of(words), left, width, top, height);
+            caption(Symbol.CROWDED, List.of(words), widestPart(left, left + width, marks), top, height);
         });
     }
 
@@ -125,7 +142,24 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         return parts.isEmpty() ? Names.count(run.size(), "change") : String.join(", ", parts);
     }
 
-    private void caption(Symbol symbol, List<String> captions, double left, double width, double top, double height) {
+    private record Room(double left, double width) {
+    }
+
+    /** The widest part of a bar that has no mark on it. */
+    private static Room widestPart(double left, double right, double[] marks) {
+        Room widest = new Room(left, 0);
+        double free = left;
+        for (double mark : marks) {
+            double width = Math.min(right, mark - Symbol.MARK / 2) - free;
+            widest = width > widest.width ? new Room(free, width) : widest;
+            free = Math.max(free, mark + Symbol.MARK / 2);
+        }
+        return right - free > widest.width ? new Room(free, right - free) : widest;
+    }
+
+    private void caption(Symbol symbol, List<String> captions, Room room, double top, double height) {
+        double left = room.left;
+        double width = room.width;
         if (height >= Symbol.BAR) {
             fitting(captions, width - PADDING).ifPresent(text -> {
                 double margin = Math.min(PADDING, (width - width(text)) / 2);
@@ -137,8 +171,8 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
 
     // ---- marks ----
 
-    /** Marks that would cover each other become one, which shows the worst outcome and their number. */
-    private void marks(double y) {
+    /** Marks that would cover each other become one, which shows the worst outcome. */
+    private List<List<Placed>> groups() {
         List<List<Placed>> groups = new ArrayList<>();
         for (Placed mark : inView()) {
             if (groups.isEmpty() || mark.left - groups.get(groups.size() - 1).get(0).left > Symbol.MARK) {
@@ -146,23 +180,36 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
             }
             groups.get(groups.size() - 1).add(mark);
         }
+        return groups;
+    }
+
+    private void marks(double y, boolean onStem) {
+        List<List<Placed>> groups = groups();
         double free = gutter;
         for (int i = 0; i < groups.size(); i++) {
             double next = i + 1 < groups.size() ? groups.get(i + 1).get(0).left - Symbol.MARK / 2 : end() + PADDING;
-            free = mark(groups.get(i), y, free, next);
+            sign(groups.get(i), y, onStem);
+            free = caption(groups.get(i), y, free, next);
         }
     }
 
-    /** Puts the caption on the side that has room, and returns the right edge of what was drawn. */
-    private double mark(List<Placed> group, double y, double free, double next) {
-        Placed worst = Collections.max(group, Comparator.comparingInt(mark -> weight(mark.symbol())));
-        Symbol symbol = worst.symbol();
+    private static Placed worst(List<Placed> group) {
+        return Collections.max(group, Comparator.comparingInt(mark -> weight(mark.symbol())));
+    }
+
+    private void sign(List<Placed> group, double y, boolean onStem) {
+        Placed worst = worst(group);
         ink.titled(() -> group.stream().limit(CROWD).map(mark -> mark.figure.tooltip()).collect(Collectors.joining(". ")), () -> {
-            if (hasExactPlace(worst)) {
-                ink.fill(worst.left - 1, y + Symbol.MARK, 2, PADDING, symbol.colour(ink));
+            if (onStem && hasExactPlace(worst)) {
+                ink.fill(worst.left - 1, y + Symbol.MARK - 1, 2, PADDING, worst.symbol().colour(ink));
             }
-            symbol.draw(ink, worst.left, y + 1, 0, Symbol.MARK);
+            worst.symbol().draw(ink, worst.left, y, 0, Symbol.MARK);
         });
+    }
+
+    /** Puts the caption on the side that has room, and returns the right edge of what was drawn. */
+    private double caption(List<Placed> group, double y, double free, double next) {
+        Placed worst = worst(group);
         double after = worst.left + Symbol.MARK / 2 + 4;
         double before = worst.left - Symbol.MARK / 2 - 4;
         Optional<String> text = fitting(captions(group, worst), Math.max(next - after, before - free));
@@ -172,7 +219,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         // A caption that ends close to the next mark would seem to belong to that one.
         boolean goesLeft = width(text.get()) <= before - free && width(text.get()) + 2 * Symbol.MARK > next - after;
         double left = goesLeft ? before - width(text.get()) : after;
-        ink.caption(left, y + 12, text.get(), symbol.textColour(ink));
+        ink.caption(left, y + 11, text.get(), worst.symbol().textColour(ink));
         return Math.max(after, left + width(text.get()) + PADDING);
     }
 
@@ -185,8 +232,8 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         if (group.size() == 2) {
             captions.add(group.get(0).figure.captions().get(0) + ", then " + group.get(1).figure.captions().get(0));
         }
-        worst.figure.captions().forEach(caption -> captions.add(caption + " (+" + (group.size() - 1) + " more)"));
-        captions.add("+" + (group.size() - 1));
+        worst.figure.captions().forEach(caption -> captions.add(caption + ", and " + (group.size() - 1) + " more"));
+        captions.add(group.size() + " changes");
         return captions;
     }
 

@@ -7,7 +7,7 @@ public enum Group {
     VOTERS("Voters"),
     CLUSTER("Cluster"),
     COPIES("Copies"),
-    LEVELS("Levels"),
+    LEVELS("Features"),
     RECORDS("Records");
 
     private final String title;

@@ -18,7 +18,7 @@ public record Layout(List<Line> lines, double height) {
     private static final double HEADING = 22;
     private static final double FOLDED = 10;
     /** Width of the heading of a closed group, and how many of them fit below the names of the rows. */
-    private static final double CLOSED = 62;
+    private static final double CLOSED = 64;
     private static final int BESIDE = 3;
 
     public Layout {

@@ -27,8 +27,6 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     private static final double MARK = 10;
     private static final double SMALL_MARK = 6;
     private static final double GRAIN = 2;
-    /** The start of a broker is only a tick if it takes fewer pixels. */
-    private static final double BRIEF = 24;
     /** The detail beside a name is left out if there are fewer pixels than this. */
     private static final double LEAST_DETAIL = 36;
     private static final double DETAIL_SIZE = 9.5;
@@ -151,7 +149,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             if (!row.isOfController()) {
                 pen.line(gutter, middle, gutter + viewport.width(), middle, Pen.Rule.BASE);
             }
-            row.lanes().forEach(lane -> lane(pen, words, lane, y, line.height(), line.folded()));
+            row.lanes().forEach(lane -> lane(pen, words, lane, line, y));
         }
         if (row.hasCurve() && !line.folded()) {
             new Curve(timeline, viewport).draw(pen, gutter, y + 3, line.height() - 6);
@@ -186,28 +184,26 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         }
     }
 
-    private void lane(Pen pen, List<Words> words, Lane lane, double y, double height, boolean folded) {
+    private void lane(Pen pen, List<Words> words, Lane lane, Layout.Line line, double y) {
         if (lane.items().isEmpty()) {
             return;
         }
+        Row row = line.row().orElseThrow();
         if (lane.hasFigures() && pen instanceof Ink ink) {
-            new FigureBrush(ink, lane, viewport, gutter).row(y, height);
+            new FigureBrush(ink, lane, viewport, gutter).row(row, y, line.height());
             return;
         }
         boolean marks = lane.items().get(0).kind().isMark() || lane.items().get(lane.items().size() - 1).kind().isMark();
-        new LaneBrush(pen, words, lane, y, height, folded).draw(marks ? MARK : GRAIN);
+        double bars = barRow(row, line);
+        new LaneBrush(pen, words, lane, y + line.height() - bars, bars, line.folded()).draw(marks ? MARK : GRAIN);
     }
 
     /** A label that waits until all bars of its row are drawn. */
     private record Words(double x, double y, double width, String text, Pen.Type type, Pen.Align align) {
-        /** As much of it as a bar of a later lane does not cover. */
+        /** Nothing, if a shape of a later lane covers a part of it. */
         Words beside(double from, double to) {
             double left = align == Pen.Align.RIGHT ? x - width : x;
-            if (left >= to || left + width <= from) {
-                return this;
-            }
-            String rest = align == Pen.Align.RIGHT ? "" : Widths.fitted(text, LABEL_SIZE, from - left - 4);
-            return new Words(x, y, Widths.of(rest, LABEL_SIZE), rest, type, align);
+            return left >= to || left + width <= from ? this : new Words(x, y, 0, "", type, align);
         }
     }
 
@@ -265,8 +261,8 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 }
             });
             flush(gutter + viewport.width() + 1);
-            slivers.forEach(its -> pen.shape(its.x(), its.y(), CountChart.LEAST_TROUBLE, its.height(), its.look(), its.item(),
-                its.count()));
+            slivers.forEach(its -> Signs.draw(pen, its.x(), its.y(), CountChart.LEAST_TROUBLE, its.height(), its.look(),
+                its.item(), its.count()));
             ofEarlierLanes.addAll(words);
         }
 
@@ -280,21 +276,19 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             double high = Math.max(Math.min(3, bar), bar * item.share());
             switch (look.form()) {
                 case BAR, DASHED -> {
-                    if (item.kind() == Kind.STARTING_OR_STOPPING && x2 - x1 < BRIEF) {
-                        // Where the line of the broker begins.
-                        pen.shape(x2 - 2, top, 2, bar, Look.RECORD, item, count);
-                        break;
-                    }
                     ofEarlierLanes.replaceAll(its -> its.beside(x1, x2));
-                    pen.shape(x1, top + bar - high, x2 - x1, high, look, item, count);
+                    Signs.draw(pen, x1, top + bar - high, x2 - x1, high, look, item, count);
                     boolean trouble = look == Look.FENCED || look == Look.LOST || item.kind() == Kind.DAMAGE;
                     if (trouble && x2 - x1 < CountChart.LEAST_TROUBLE) {
                         slivers.add(new Sliver(x1, top, bar, look, item, count));
                     }
                 }
-                case THIN -> pen.shape(x1, y + height / 2 - 1.5, x2 - x1, 3, look, item, count);
-                case ENDS -> pen.shape(x1, top + bar - 4, x2 - x1, 4, look, item, count);
-                case TICK -> pen.shape(x1 - 1, top, 2, bar, look, item, count);
+                case THIN -> {
+                    double thick = look == Look.ONLINE ? bar : 3;
+                    Signs.draw(pen, x1, y + (height - thick) / 2, x2 - x1, thick, look, item, count);
+                }
+                case ENDS -> Signs.draw(pen, x1, top + bar - 4, x2 - x1, 4, look, item, count);
+                case TICK -> Signs.draw(pen, x1 - 1, top, 2, bar, look, item, count);
                 default -> mark(bar);
             }
             if (!folded && (count == 1 || wide)) {
@@ -306,14 +300,17 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
 
         private void mark(double bar) {
             double size = Math.min(look == Look.CHANGED ? SMALL_MARK : MARK, bar);
-            // Checkpoints are on the upper edge of their copy's bar so that they do not hide it.
-            boolean onEdge = look == Look.CHECKPOINT || look == Look.BOOTSTRAP;
-            double top = onEdge ? y + 1 : y + (height - size) / 2;
-            pen.shape(x1 - size / 2, top, size, size, look, item, count);
+            // These are on the upper edge of a bar so that they do not hide its words.
+            boolean onEdge = look == Look.CHECKPOINT || look == Look.BOOTSTRAP || look == Look.STARTED || look == Look.STOPPED;
+            double top = onEdge ? y - 1 : y + (height - size) / 2;
+            if (!onEdge) {
+                ofEarlierLanes.replaceAll(its -> its.beside(x1 - size / 2, x1 + size / 2));
+            }
+            Signs.draw(pen, x1 - size / 2, top, size, size, look, item, count);
         }
 
         private double barHeight() {
-            return lane.group() == Group.COPIES ? height - 14 : height - 8;
+            return lane.group() == Group.COPIES ? height - 8 : height - 4;
         }
 
         private void label(double top, double bar, double nextLeft) {
@@ -331,8 +328,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             }
             Optional<String> brief = Widths.of(text, LABEL_SIZE) <= room ? Optional.of(text) : brief();
             if (brief.isEmpty()) {
-                String fitted = Widths.fitted(text, LABEL_SIZE, room);
-                brief = Optional.of(fitted.length() > 6 ? fitted : "");
+                brief = Optional.of(Widths.wholeWords(text, LABEL_SIZE, room));
             }
             double width = Widths.of(brief.get(), LABEL_SIZE);
             // A short word may use the margins of its bar.

@@ -20,10 +20,9 @@ import kraftaudit.audit.figures.Symbol;
 
 /** The rows on top of every picture, and its legend. The window and the SVG share them. */
 public final class QuorumView {
-    private static final int LEGEND_ENTRIES = 10;
-    /** The looks that have no words beside them, the most important first. */
-    private static final List<Look> EXPLAINED = List.of(Look.LEADERLESS, Look.FENCED, Look.VIOLATION, Look.LOGGED_ERROR,
-        Look.IRREGULAR, Look.STARTING_OR_STOPPING, Look.UNPROVEN, Look.NOTE, Look.STARTED, Look.STOPPED, Look.CHECKPOINT);
+    /** The looks that have no symbol, and no words beside them. */
+    private static final List<Look> EXPLAINED = List.of(Look.UNPROVEN, Look.GAP, Look.DAMAGE, Look.SEGMENT, Look.CHECKPOINT,
+        Look.BOOTSTRAP, Look.RECORD);
     /** More items of one lane show no new look. */
     private static final int ENOUGH = 10_000;
     /** The window asks again after each filter, and most of its lanes stay the same. */
@@ -55,32 +54,33 @@ public final class QuorumView {
     /** The symbols for the legend of a layout. */
     @SuppressWarnings("exports")
     public static List<Symbol> symbols(Timeline timeline, Layout layout) {
-        return Stream.concat(lanes(layout), timeline.lanes().stream().filter(lane -> lane.shows(IncidentFigure.class)))
+        Stream<Symbol> ofFigures = Stream
+            .concat(lanes(layout), timeline.lanes().stream().filter(lane -> lane.shows(IncidentFigure.class)))
             .filter(Lane::hasFigures).flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
-            .map(Figure::symbol).distinct().filter(symbol -> !symbol.words().isEmpty()).sorted().toList();
+            .map(Figure::symbol);
+        Stream<Symbol> ofOthers = used(layout, Planned.of(timeline, timeline.mainEnd())).flatMap(look -> Signs.of(look).stream());
+        return Stream.concat(ofFigures, ofOthers).distinct().filter(symbol -> !symbol.words().isEmpty()).sorted().toList();
     }
 
-    /** The looks that follow the symbols in the legend, as far as it has room, each with its meaning. */
+    /** The looks that follow the symbols in the legend, each with its meaning. */
     public static Map<Look, String> looks(Timeline timeline, Layout layout, Planned planned) {
-        Set<Look> used = lanes(layout).filter(lane -> !lane.hasFigures())
-            .flatMap(lane -> LOOKS.computeIfAbsent(lane, any -> looks(lane, planned)).stream())
-            .map(look -> look == Look.UNDER_MIN_ISR ? Look.FENCED : look).collect(Collectors.toCollection(HashSet::new));
+        Set<Look> used = used(layout, planned).collect(Collectors.toCollection(HashSet::new));
         if (used.contains(Look.PENDING) || timeline.items(Subject.Type.PROVEN).anyMatch(item -> item.kind() == Kind.UNPROVEN)) {
             used.add(Look.UNPROVEN);
         }
         Map<Look, String> looks = new LinkedHashMap<>();
-        EXPLAINED.stream().filter(used::contains).limit(Math.max(0, LEGEND_ENTRIES - symbols(timeline, layout).size()))
-            .forEach(look -> looks.put(look, switch (look) {
-                case LEADERLESS -> "partitions offline";
-                case FENCED -> "fenced or below min ISR";
-                default -> look.words;
-            }));
+        EXPLAINED.stream().filter(used::contains).forEach(look -> looks.put(look, look.words));
         return looks;
+    }
+
+    private static Stream<Look> used(Layout layout, Planned planned) {
+        return lanes(layout).filter(lane -> !lane.hasFigures())
+            .flatMap(lane -> LOOKS.computeIfAbsent(lane, any -> looks(lane, planned)).stream());
     }
 
     private static Set<Look> looks(Lane lane, Planned planned) {
         return lane.items().stream().limit(ENOUGH).filter(item -> !item.fact().fromZeroCheckpoint())
-            .map(item -> planned.look(item, 0)).collect(Collectors.toSet());
+            .map(item -> lane.look(planned, item, 0)).collect(Collectors.toSet());
     }
 
     private static Stream<Lane> lanes(Layout layout) {

@@ -92,6 +92,6 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
         if (lanes.stream().anyMatch(CountChart::draws)) {
             return CountChart.HEIGHT;
         }
-        return hasCurve() ? 32 : voter().isPresent() ? 21 : 26;
+        return hasCurve() ? 32 : FigureBrush.BAR_ROW;
     }
 }

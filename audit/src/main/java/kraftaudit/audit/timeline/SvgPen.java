@@ -56,9 +56,9 @@ final class SvgPen implements Pen, Ink {
         double middle = x + width / 2;
         double centre = y + height / 2;
         switch (look.form()) {
-            case DIAMOND, HOLLOW_DIAMOND -> polygon(paint, middle, y, right, centre, middle, bottom, x, centre);
-            case TRIANGLE -> polygon(paint, middle, y, right, bottom, x, bottom);
-            case ARROW -> polygon(paint, x, y, right, centre, x, bottom);
+            case DIAMOND, HOLLOW_DIAMOND -> outlined(paint, middle, y, right, centre, middle, bottom, x, centre);
+            case TRIANGLE -> outlined(paint, middle, y, right, bottom, x, bottom);
+            case ARROW -> outlined(paint, x, y, right, centre, x, bottom);
             case CIRCLE -> out.append("<circle cx=\"").append(number(middle)).append("\" cy=\"").append(number(centre))
                 .append("\" r=\"")
                 .append(number(width / 2)).append('"').append(paint).append('>');
@@ -68,8 +68,7 @@ final class SvgPen implements Pen, Ink {
                 .append(palette.stroke(look)).append("\">");
             default -> rectangle(x, y, width, height, look, paint);
         }
-        String title = count == 1 ? item.text() : count + " items here; the most important: " + item.text();
-        out.append("<title>").append(escaped(title)).append("</title></").append(element(look)).append(">\n");
+        out.append("<title>").append(escaped(Signs.title(item, count))).append("</title></").append(element(look)).append(">\n");
     }
 
     private static String element(Look look) {
@@ -92,7 +91,7 @@ final class SvgPen implements Pen, Ink {
         out.append('>');
     }
 
-    private void polygon(String paint, double... points) {
+    private void outlined(String paint, double... points) {
         out.append("<polygon points=\"").append(points(points)).append('"').append(paint).append('>');
     }
 
@@ -210,6 +209,11 @@ final class SvgPen implements Pen, Ink {
     public void disc(double x, double y, double radius, String colour) {
         out.append("<circle cx=\"" + number(x) + "\" cy=\"" + number(y) + "\" r=\"" + number(radius) + "\" fill=\"" + colour
             + "\"/>\n");
+    }
+
+    @Override
+    public void polygon(String colour, double... points) {
+        out.append("<polygon points=\"" + points(points) + "\" fill=\"" + colour + "\"/>\n");
     }
 
     @Override

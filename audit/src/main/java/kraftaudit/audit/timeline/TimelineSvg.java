@@ -173,7 +173,7 @@ public final class TimelineSvg {
                 }
             }
         }
-        looks.removeIf(look -> look.form() == Look.Form.HIDDEN);
+        looks.removeIf(look -> look.form() == Look.Form.HIDDEN || Signs.of(look).isPresent());
         return looks;
     }
 
@@ -182,7 +182,8 @@ public final class TimelineSvg {
         Map<String, BiConsumer<Double, Double>> entries = new LinkedHashMap<>();
         QuorumView.symbols(picture.timeline(), picture.layout())
             .forEach(symbol -> entries.put(symbol.words(), (x, y) -> symbol.draw(pen, x, y, 20, 14)));
-        if (entries.isEmpty() || picture.viewport().axis() == Axis.OFFSET) {
+        boolean hasFigures = picture.timeline().lanes().stream().anyMatch(Lane::hasFigures);
+        if (!hasFigures || picture.viewport().axis() == Axis.OFFSET) {
             looks(picture).forEach(look -> entries.put(words(look) + (entries.containsKey(words(look)) ? " records" : ""),
                 (x, y) -> sample(pen, look, x, y)));
         } else {

@@ -19,6 +19,15 @@ final class Widths {
         return width * size;
     }
 
+    /** As many of the first words as fit, with an ellipsis; empty if the first one does not. */
+    static String wholeWords(String text, double size, double width) {
+        int end = text.lastIndexOf(' ');
+        while (end > 0 && of(text.substring(0, end) + " …", size) > width) {
+            end = text.lastIndexOf(' ', end - 1);
+        }
+        return end <= 0 ? "" : text.substring(0, end) + " …";
+    }
+
     /** As much of a text as fits, with an ellipsis if it was cut; empty if not even three characters fit. */
     static String fitted(String text, double size, double width) {
         if (of(text, size) <= width) {

@@ -30,7 +30,7 @@ import kraftaudit.replay.Status;
 
 /**
  * The rows of the window. They are those of the timeline, arranged so that nothing is told twice at first sight: one row stands
- * for all copies with the same history, the set of voters for the single voters, and the leader for the epochs.
+ * for all copies with the same history, the committed voters for those of other branches, and the leader for the epochs.
  * All of them can be opened.
  */
 final class Rows {
@@ -69,6 +69,9 @@ final class Rows {
             List.of(others.lane())),
             others.parts().stream().map(lane -> Group.CLUSTER + "/" + lane.row()).toList())));
         summaries.forEach(summary -> folded.add(summary.row().key()));
+        if (rows.stream().filter(row -> row.group() == Group.COPIES).noneMatch(row -> hasOwnTrouble(report, row))) {
+            folded.add(Group.COPIES.name());
+        }
         summaries.stream().filter(summary -> rows.stream()
             .anyMatch(row -> summary.parts().contains(row.key()) && hasEmergency(row)))
             .forEach(summary -> folded.remove(summary.row().key()));
@@ -88,19 +91,10 @@ final class Rows {
         return row.has(Subject.Type.VOTER_SETS);
     }
 
-    /** The controllers' lanes replace those of single voters, and those of their text logs unless these show an error. */
     private static Optional<Summary> voters(List<Row> rows, List<Row> quorum) {
-        Set<String> logs = quorum.stream().flatMapToInt(row -> row.voter().stream()).mapToObj(id -> "node " + id)
-            .collect(Collectors.toSet());
-        List<String> parts = rows.stream().filter(row -> !quorum.contains(row))
-            .filter(row -> row.group() == Group.VOTERS || logs.contains(row.name()) && hasOnlyStartsAndStops(row))
-            .map(Row::key).toList();
-        return rows.stream().filter(Rows::isOfSets).findFirst().map(sets -> new Summary(sets, parts));
-    }
-
-    private static boolean hasOnlyStartsAndStops(Row row) {
-        return row.lanes().stream().flatMap(lane -> lane.items().stream())
-            .allMatch(item -> item.kind() == Kind.STARTED || item.kind() == Kind.STOPPED);
+        List<String> parts = rows.stream().filter(row -> row.group() == Group.VOTERS && !quorum.contains(row)).map(Row::key)
+            .toList();
+        return rows.stream().filter(row -> isOfSets(row) && !parts.isEmpty()).findFirst().map(sets -> new Summary(sets, parts));
     }
 
     private static Optional<Summary> epochs(List<Row> rows, List<Row> quorum) {
@@ -200,6 +194,18 @@ final class Rows {
             .map(Rows::together).toList();
     }
 
+    private static boolean hasOwnTrouble(ClusterReport report, Row row) {
+        return row.lanes().stream().filter(lane -> lane.subject().is(Subject.Type.LOG))
+            .anyMatch(log -> hasOwnTrouble(report, row, log));
+    }
+
+    private static boolean hasOwnTrouble(ClusterReport report, Row row, Lane log) {
+        return row.lanes().stream().flatMap(lane -> lane.items().stream())
+            .anyMatch(item -> item.kind() == Kind.DAMAGE || item.kind() == Kind.GAP)
+            || report.findings().stream().anyMatch(finding -> finding.where().copy().equals(log.copy())
+            && finding.severity() != Severity.NOTE && OWN.contains(finding.rule().family()));
+    }
+
     /** One row for several copies, with what they hold together. */
     private static Summary together(List<Lane> logs) {
         String names = logs.stream().map(Lane::row).distinct().collect(Collectors.joining(", "));
@@ -215,10 +221,7 @@ final class Rows {
      * Equal for copies on the same branch that reach as far into what is proven. A copy with trouble of its own is like no other.
      */
     private static String history(ClusterReport report, Row row, Lane log) {
-        boolean alone = row.lanes().stream().flatMap(lane -> lane.items().stream())
-            .anyMatch(item -> item.kind() == Kind.DAMAGE || item.kind() == Kind.GAP)
-            || report.findings().stream().anyMatch(finding -> finding.where().copy().equals(log.copy())
-            && finding.severity() != Severity.NOTE && OWN.contains(finding.rule().family()));
+        boolean alone = hasOwnTrouble(report, row, log);
         List<Branch> branches = report.cluster().branches();
         int on = 0;
         while (on < branches.size() && !branches.get(on).copies().contains(log.copy())) {

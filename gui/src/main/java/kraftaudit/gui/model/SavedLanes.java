@@ -15,6 +15,7 @@ import kraftaudit.audit.timeline.Timeline;
 final class SavedLanes {
     private static final Pattern BRANCH = Pattern.compile(", branch of (.+)");
     private static final Pattern DIRECTORY = Pattern.compile("^(VOTERS/(?:voter|observer) [0-9]+) [\\w-]{22}$");
+    private static final Pattern NODE = Pattern.compile("^(?:VOTERS/voter|VOTERS/observer|CLUSTER/node) ([0-9]+)( .*)?$");
 
     private SavedLanes() {
     }
@@ -31,7 +32,8 @@ final class SavedLanes {
     }
 
     private static Stream<String> titles(String key) {
-        return Stream.of(key, DIRECTORY.matcher(key).replaceFirst("$1"), BRANCH.matcher(key)
-            .replaceFirst(branch -> Matcher.quoteReplacement(", only on " + English.and(List.of(branch.group(1).split(" "))))));
+        return Stream.of(key, DIRECTORY.matcher(key).replaceFirst("$1"), NODE.matcher(key).replaceFirst("VOTERS/controller $1"),
+            BRANCH.matcher(key).replaceFirst(branch ->
+                Matcher.quoteReplacement(", only on " + English.and(List.of(branch.group(1).split(" "))))));
     }
 }

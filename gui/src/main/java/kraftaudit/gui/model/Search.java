@@ -204,8 +204,13 @@ public final class Search {
         };
     }
 
+    private static String directoryId(Lane lane, Item item) {
+        return lane.figure(item).orElse(null) instanceof ChangeFigure mark
+            ? mark.change().directoryId().map(Object::toString).orElse("") : "";
+    }
+
     /**
-     * Whether every word occurs in the label, the kind, the lane's name (with its directory id), the copy's name, the status or
+     * Whether every word occurs in the label, the kind, the lane's name, the directory id, the copy's name, the status or
      * the type of record.
      */
     private static boolean matches(Lane lane, Item item, String[] words) {
@@ -213,7 +218,7 @@ public final class Search {
             // Names of types are written in both ways: REGISTER_BROKER_RECORD is RegisterBrokerRecord.
             String type = word.replace("_", "");
             boolean found = contains(item.label(), word) || contains(item.label(), type) || contains(item.kind().words(), word)
-                || contains(lane.name(), word)
+                || contains(lane.name(), word) || contains(directoryId(lane, item), word)
                 || contains(lane.copy(), word) || contains(recordTypes(lane, item), type)
                 || item.status().map(s -> contains(s.name(), word)).orElse(false);
             if (!found) {

@@ -1,0 +1,50 @@
+package kraftaudit.audit.explore;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.timeline.Lane;
+import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.health.Health;
+
+/** The one name that the window has for each machine. */
+public final class NodeNames {
+    private final Set<Integer> brokers;
+    private final Set<Integer> controllers;
+
+    /** The controllers are those that have a lane. */
+    NodeNames(Analysis analysis, Timeline timeline) {
+        brokers = analysis.health().brokers().stream().map(Health.BrokerPhase::broker).collect(Collectors.toSet());
+        controllers = timeline.lanes().stream().filter(Lane::hasFigures).flatMapToInt(lane -> lane.subject().voter().stream())
+            .boxed().collect(Collectors.toSet());
+    }
+
+    /** Such as {@code controller 1} or {@code broker 11}. A node with both roles, or with no known role, is {@code node 1}. */
+    public String of(int node) {
+        return brokers.contains(node) && controllers.contains(node) ? "node " + node : row(node);
+    }
+
+    public String of(NodeLog log) {
+        return log.nodeId().isPresent() ? of(log.nodeId().getAsInt()) : LogWords.node(log);
+    }
+
+    /** The row for the marks of its process. A combined node has a row for each role, and they go on that of the broker. */
+    String row(int node) {
+        if (brokers.contains(node)) {
+            return "broker " + node;
+        }
+        return (controllers.contains(node) ? "controller " : "node ") + node;
+    }
+
+    boolean isOnlyController(int node) {
+        return controllers.contains(node) && !brokers.contains(node);
+    }
+
+    /** Whether a lane only says again what the lane of a controller or a broker says. */
+    boolean isRepeat(Lane lane) {
+        return !lane.hasFigures() && lane.subject().voter().stream()
+            .anyMatch(node -> controllers.contains(node) || brokers.contains(node));
+    }
+}
