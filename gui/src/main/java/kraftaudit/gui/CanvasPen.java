@@ -219,35 +219,10 @@ final class CanvasPen implements Pen, Ink {
             Math.max(1, Math.floor(y2) - Math.floor(y1)));
     }
 
-    /**
-     * The curve consists of horizontal and vertical steps. The area between it and the log end is filled pixel by pixel;
-     * {@code area} returns along the log end from right to left.
-     */
     @Override
     public void curve(double[] curve, double[] area) {
-        gc.setFill(fillOf(Look.UNPROVEN));
-        double end = curve[curve.length - 2];
-        int on = 0;
-        int back = area.length - 2;
-        for (double x = Math.rint(curve[0]); x < end; x++) {
-            while (on + 2 < curve.length && curve[on + 2] <= x) {
-                on += 2;
-            }
-            while (back - 2 > curve.length && area[back - 2] <= x) {
-                back -= 2;
-            }
-            double part = area[back - 2] == area[back] ? 0 : (x - area[back]) / (area[back - 2] - area[back]);
-            double logEnd = Math.rint(area[back + 1] + part * (area[back - 1] - area[back + 1]));
-            if (curve[on + 1] > logEnd) {
-                gc.fillRect(x, logEnd, 1, Math.rint(curve[on + 1]) - logEnd);
-            }
-        }
-        gc.setFill(lines.get(Rule.CURVE));
-        for (int i = 0; i + 3 < curve.length; i += 2) {
-            box(Math.min(curve[i], curve[i + 2]) - 1, Math.min(curve[i + 1], curve[i + 3]) - 1,
-                Math.max(curve[i], curve[i + 2]) + 1,
-                Math.max(curve[i + 1], curve[i + 3]) + 1);
-        }
+        polygon(palette.fill(Look.PROVEN), area);
+        stroke(palette.line(Rule.CURVE), curve);
     }
 
     @Override
@@ -339,6 +314,15 @@ final class CanvasPen implements Pen, Ink {
     }
 
     @Override
+    public void dashes(String colour, double... points) {
+        gc.setStroke(color(colour));
+        gc.setLineWidth(1.6);
+        gc.setLineDashes(3, 4);
+        gc.strokePolyline(everyOther(points, 0), everyOther(points, 1), points.length / 2);
+        gc.setLineDashes();
+    }
+
+    @Override
     public void caption(double x, double baseline, String text, String colour) {
         gc.setFont(FONTS.get(Type.LABEL));
         gc.setTextAlign(TextAlignment.LEFT);
@@ -350,6 +334,18 @@ final class CanvasPen implements Pen, Ink {
     /** Begins a frame. */
     void begin() {
         written.clear();
+    }
+
+    /** Removes the labels of the ruler that a badge between two places would cover in part. */
+    void eraseTicks(double from, double to) {
+        gc.setFill(background);
+        List<Written> covered = written.stream()
+            .filter(text -> text.type() == Type.TICK && text.covers(Math.max(from, Math.min(to, text.x())))).toList();
+        for (Written tick : covered) {
+            double half = width(tick.text(), Type.TICK) / 2 + 1;
+            box(tick.x() - half, tick.y() - 10, tick.x() + half, tick.y() + 2);
+        }
+        written.removeAll(covered);
     }
 
     /** Draws a vertical line that passes behind the texts in its way and the bars that they are on. */

@@ -110,9 +110,9 @@ class RowsTest {
 
     @Test
     void eachQuorumHasOneLaneForItsLeader() throws Exception {
-        assertEquals(List.of("leader"), rows(model(Samples.folder("lost-voter-change")), Group.QUORUM));
+        assertEquals(List.of("leader", "metadata log"), rows(model(Samples.folder("lost-voter-change")), Group.QUORUM));
         // Here two quorums committed different records, so neither branch was lost.
-        assertEquals(List.of("leader", "leader"), rows(model(Samples.folder("split-quorum")), Group.QUORUM));
+        assertEquals(List.of("leader", "leader", "metadata log"), rows(model(Samples.folder("split-quorum")), Group.QUORUM));
     }
 
     @Test

@@ -61,6 +61,7 @@ class ScreenshotsTest {
                 areas.add(continues ? areas.remove(areas.size() - 1).union(line) : line);
             }
         }
-        return areas;
+        // The line of the chart has the colour of the leader too.
+        return areas.stream().filter(area -> area.height > 4).toList();
     }
 }

@@ -19,6 +19,8 @@ public interface Ink {
     /** A line through points, given as x and y in turn. */
     void stroke(String colour, double... points);
 
+    void dashes(String colour, double... points);
+
     void caption(double x, double baseline, String text, String colour);
 
     /** Draws something that has a tooltip, for the formats that store one. */

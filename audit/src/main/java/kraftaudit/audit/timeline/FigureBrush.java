@@ -264,7 +264,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         return captions.stream().filter(text -> width(text) <= room).findFirst();
     }
 
-    private static double width(String text) {
+    static double width(String text) {
         return Widths.of(text, Picture.LABEL_SIZE) * 1.04;
     }
 

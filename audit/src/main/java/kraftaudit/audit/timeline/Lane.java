@@ -31,6 +31,7 @@ public final class Lane {
     private final Clock clock;
     private final List<Item> items;
     private final Map<Item, Figure> figures;
+    private final Optional<LogChart> chart;
     private final Order byOffset;
     private final Order byTime;
 
@@ -42,17 +43,23 @@ public final class Lane {
      * @param clock  for items without a timestamp
      */
     Lane(Subject subject, String row, String name, String detail, String copy, Clock clock, List<Item> items) {
-        this(subject, row, name, detail, copy, clock, items, Map.of());
+        this(subject, row, name, detail, copy, clock, items, Map.of(), Optional.empty());
     }
 
     /** A lane whose items all have a figure of the same type. */
     Lane(Subject subject, String row, String name, String detail, Clock clock, Map<Item, Figure> figures) {
-        this(subject, row, name, detail, "", clock, List.copyOf(figures.keySet()), figures);
+        this(subject, row, name, detail, "", clock, List.copyOf(figures.keySet()), figures, Optional.empty());
+    }
+
+    /** A lane that pictures show as a chart, and tables as its items. */
+    Lane(Subject subject, String name, String detail, Clock clock, List<Item> items, LogChart chart) {
+        this(subject, name, name, detail, "", clock, items, Map.of(), Optional.of(chart));
     }
 
     private Lane(Subject subject, String row, String name, String detail, String copy, Clock clock, List<Item> items,
-                 Map<Item, Figure> figures) {
+                 Map<Item, Figure> figures, Optional<LogChart> chart) {
         this.figures = figures;
+        this.chart = chart;
         this.subject = subject;
         this.row = row;
         this.name = name;
@@ -69,7 +76,7 @@ public final class Lane {
     }
 
     Lane with(Clock other) {
-        return new Lane(subject, row, name, detail, copy, other, items, figures);
+        return new Lane(subject, row, name, detail, copy, other, items, figures, chart);
     }
 
     Lane mapped(UnaryOperator<Item> change) {
@@ -78,7 +85,7 @@ public final class Lane {
 
     Lane filtered(Predicate<Item> wanted) {
         List<Item> kept = items.stream().filter(wanted).toList();
-        return kept.size() == items.size() ? this : new Lane(subject, row, name, detail, copy, clock, kept, figures);
+        return kept.size() == items.size() ? this : new Lane(subject, row, name, detail, copy, clock, kept, figures, chart);
     }
 
     /** Whether it is a lane of the leader, a controller, the voter changes, the cluster id check or the incidents. */
@@ -99,6 +106,10 @@ public final class Lane {
 
     boolean shows(Class<? extends Figure> type) {
         return hasFigures() && type.isInstance(figures.values().iterator().next());
+    }
+
+    Optional<LogChart> chart() {
+        return chart;
     }
 
     /** The heading above it. */

@@ -24,6 +24,8 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     /** Height of the ruler above the rows, in pixels. */
     public static final double RULER = 26;
     static final double LABEL_SIZE = 11;
+    /** The window writes ticks in a monospaced font, which is this much wider. */
+    private static final double TICK_FONT = 1.1;
     private static final double MARK = 10;
     private static final double SMALL_MARK = 6;
     private static final double GRAIN = 2;
@@ -43,14 +45,19 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         String day = (Ticks.day(viewport, zone) + " " + (zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId())).trim();
         pen.text(gutter - 10, bottom - 8, viewport.axis() == Axis.OFFSET ? "high watermark" : day, Pen.Type.DETAIL,
             Pen.Align.RIGHT);
-        for (Ticks.Tick tick : ticks()) {
-            double x = gutter + viewport.x(tick.place());
-            double half = Widths.of(tick.text(), LABEL_SIZE) / 2;
-            boolean leftEdge = viewport.x(tick.place()) < half;
-            boolean rightEdge = viewport.x(tick.place()) > viewport.width() - half;
-            pen.line(x, bottom - 5, x, bottom, Pen.Rule.BORDER);
-            pen.text(x, bottom - 8, tick.text(), Pen.Type.TICK,
-                leftEdge ? Pen.Align.LEFT : rightEdge ? Pen.Align.RIGHT : Pen.Align.MIDDLE);
+        List<Ticks.Tick> ticks = ticks();
+        for (int i = 0; i < ticks.size(); i++) {
+            double x = viewport.x(ticks.get(i).place());
+            double half = Widths.of(ticks.get(i).text(), LABEL_SIZE) * TICK_FONT / 2;
+            // A label at an edge moves inwards, unless it would then touch its neighbour.
+            double middle = Math.max(half, Math.min(viewport.width() - half, x));
+            int inner = middle > x ? i + 1 : i - 1;
+            boolean touches = middle != x && inner >= 0 && inner < ticks.size()
+                && Math.abs(viewport.x(ticks.get(inner).place()) - middle) < 2 * half + 4;
+            pen.line(gutter + x, bottom - 5, gutter + x, bottom, Pen.Rule.BORDER);
+            if (!touches) {
+                pen.text(gutter + middle, bottom - 8, ticks.get(i).text(), Pen.Type.TICK, Pen.Align.MIDDLE);
+            }
         }
         pen.line(gutter, bottom, gutter + viewport.width(), bottom, Pen.Rule.BORDER);
         ending.heading(pen, gutter + viewport.width(), bottom);
@@ -90,7 +97,9 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             if (y + line.height() < from || y > to) {
                 continue;
             }
-            if (line.row().isPresent()) {
+            if (line.row().filter(Row::hasCurve).isPresent() && !line.folded()) {
+                chart(pen, line, line.row().get(), y);
+            } else if (line.row().isPresent()) {
                 row(pen, line, line.row().get(), y);
             } else {
                 heading(pen, line, y);
@@ -124,6 +133,19 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             Pen.Align.LEFT);
     }
 
+    private void chart(Pen pen, Layout.Line line, Row row, double y) {
+        pen.open(row.title(), y, line.height());
+        pen.text(14, y + 14, (line.pinned() ? "• " : "") + row.title(), Pen.Type.NAME, Pen.Align.LEFT);
+        ChartBrush brush = new ChartBrush(row.chart().orElseThrow(), viewport, gutter, y, line.height());
+        brush.key(pen);
+        pen.clip(gutter, y, viewport.width(), line.height());
+        doubt(pen, y, line.height());
+        brush.lines(pen);
+        brush.captions(pen);
+        pen.unclip();
+        pen.close();
+    }
+
     private void row(Pen pen, Layout.Line line, Row row, double y) {
         pen.open(row.name(), y, line.height());
         if (!line.folded()) {
@@ -151,9 +173,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             }
             row.lanes().forEach(lane -> lane(pen, words, lane, line, y));
         }
-        if (row.hasCurve() && !line.folded()) {
-            new Curve(timeline, viewport).draw(pen, gutter, y + 3, line.height() - 6);
-        } else if (row.isOfMain()) {
+        if (row.isOfMain()) {
             doubt(pen, y, line.height());
         }
         words.forEach(its -> pen.text(its.x(), its.y(), its.text(), its.type(), its.align()));
@@ -390,7 +410,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
      */
     public Optional<Hit> hit(double x, double y) {
         Optional<Row> row = layout.at(x, y).flatMap(Layout.Line::row);
-        if (row.isEmpty() || x < gutter) {
+        if (row.isEmpty() || x < gutter || row.get().hasCurve()) {
             return Optional.empty();
         }
         Optional<Hit> best = ending.at(row.get(), x - gutter - viewport.width())

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.answers.Leader;
@@ -26,15 +27,16 @@ final class QuorumLanes {
     private QuorumLanes() {
     }
 
-    static List<Lane> of(CaptureHistory history, Clocks clocks) {
+    /** @param chart only asked if there is a main branch */
+    static List<Lane> of(CaptureHistory history, Clocks clocks, Supplier<LogChart> chart) {
         List<Lane> lanes = new ArrayList<>();
         for (Branch branch : history.branches()) {
             lanes.add(epochs(history, branch, clocks));
         }
         history.main().ifPresent(main -> {
             String detail = "at least " + main.provenEnd() + " of " + main.held().endOffset();
-            lanes.add(new Lane(Subject.of(Subject.Type.PROVEN), PROVEN, PROVEN, detail, "", clocks.of(main),
-                extents(main, clocks)));
+            lanes.add(new Lane(Subject.of(Subject.Type.PROVEN), PROVEN, detail, clocks.of(main), extents(main, clocks),
+                chart.get()));
             lanes.add(new Lane(Subject.of(Subject.Type.PROOFS), PROVEN, "proofs", detail, "", clocks.of(main), proofs(main)));
         });
         return lanes;

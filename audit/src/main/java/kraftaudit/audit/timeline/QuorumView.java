@@ -31,7 +31,7 @@ public final class QuorumView {
     private QuorumView() {
     }
 
-    /** The committed voters, the cluster id check, the leader and the controllers. The other sides of a split follow. */
+    /** The committed voters, the cluster id check, the leader and the controllers of each side, and the chart. */
     public static List<Row> top(List<Row> rows) {
         List<Row> leaders = rows.stream().filter(row -> row.shows(LeaderFigure.class)).toList();
         List<Row> top = new ArrayList<>(votersOf(Optional.empty(), rows));
@@ -44,6 +44,7 @@ public final class QuorumView {
             rows.stream().filter(row -> row.isOfController() && row.detail().equals(leader.detail())).forEach(top::add);
         }
         rows.stream().filter(Row::isOfController).forEach(top::add);
+        rows.stream().filter(Row::hasCurve).forEach(top::add);
         return top.stream().distinct().toList();
     }
 
@@ -84,6 +85,7 @@ public final class QuorumView {
     }
 
     private static Stream<Lane> lanes(Layout layout) {
-        return layout.lines().stream().flatMap(line -> line.row().stream()).flatMap(row -> row.lanes().stream());
+        return layout.lines().stream().flatMap(line -> line.row().stream()).filter(row -> !row.hasCurve())
+            .flatMap(row -> row.lanes().stream());
     }
 }

@@ -40,6 +40,9 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
         if (lanes.stream().anyMatch(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS))) {
             return "committed voters";
         }
+        if (hasCurve()) {
+            return "metadata log";
+        }
         int end = name.length() - detail.length();
         boolean said = !detail.isEmpty() && end > 1 && name.endsWith(detail);
         return said ? name.substring(0, end).replaceFirst("[, ]+$", "") : name;
@@ -67,7 +70,11 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
 
     /** Whether the curve of the proven high watermark is drawn on this row. */
     public boolean hasCurve() {
-        return has(Subject.Type.PROOFS);
+        return chart().isPresent();
+    }
+
+    Optional<LogChart> chart() {
+        return lanes.stream().flatMap(lane -> lane.chart().stream()).findFirst();
     }
 
     /** Whether it is about the main branch. Copies and findings say themselves what is proven. */
@@ -92,6 +99,6 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
         if (lanes.stream().anyMatch(CountChart::draws)) {
             return CountChart.HEIGHT;
         }
-        return hasCurve() ? 32 : FigureBrush.BAR_ROW;
+        return hasCurve() ? ChartBrush.HEIGHT : FigureBrush.BAR_ROW;
     }
 }

@@ -120,11 +120,8 @@ final class SvgPen implements Pen, Ink {
 
     @Override
     public void curve(double[] curve, double[] area) {
-        out.append("<polygon points=\"").append(points(area)).append("\" fill=\"url(#").append(id(Look.UNPROVEN))
-            .append(")\" fill-opacity=\"0.9\"/>\n")
-            .append("<polyline points=\"").append(points(curve)).append("\" fill=\"none\" stroke=\"")
-            .append(palette.line(Rule.CURVE))
-            .append("\" stroke-width=\"2\"/>\n");
+        polygon(palette.fill(Look.PROVEN), area);
+        stroke(palette.line(Rule.CURVE), curve);
     }
 
     @Override
@@ -220,6 +217,12 @@ final class SvgPen implements Pen, Ink {
     public void stroke(String colour, double... points) {
         out.append("<polyline points=\"" + points(points) + "\" fill=\"none\" stroke=\"" + colour
             + "\" stroke-width=\"1.7\" stroke-linecap=\"round\"/>\n");
+    }
+
+    @Override
+    public void dashes(String colour, double... points) {
+        out.append("<polyline points=\"" + points(points) + "\" fill=\"none\" stroke=\"" + colour
+            + "\" stroke-width=\"1.7\" stroke-dasharray=\"4,3\"/>\n");
     }
 
     @Override

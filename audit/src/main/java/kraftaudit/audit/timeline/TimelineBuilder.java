@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.analysis.Analysis;
@@ -27,7 +28,8 @@ final class TimelineBuilder {
     /** What the replay of the metadata log shows by itself. No file is read. */
     static Timeline ofLog(CaptureHistory history, List<Item> findings) {
         TimelineBuilder builder = new TimelineBuilder(history, new Clocks(history, List.of()));
-        return builder.timeline(joined(builder.findings(findings), builder.logLanes()));
+        List<Lane> ofLog = builder.logLanes(() -> LogChart.of(history, builder.clocks));
+        return builder.timeline(joined(builder.findings(findings), ofLog));
     }
 
     /**
@@ -47,7 +49,7 @@ final class TimelineBuilder {
     private Timeline audited(ClusterReport report, Analysis analysis) throws IOException {
         QuorumTable table = QuorumTable.of(report);
         List<Item> findings = FindingItems.of(report).stream().map(this::placedByTime).toList();
-        List<Lane> ofLog = logLanes();
+        List<Lane> ofLog = logLanes(() -> LogChart.of(report.analysis(), clocks));
         List<Lane> ofCluster = ClusterLanes.of(analysis, ofLog, clocks.main());
         // The axis is that of the metadata log. Figures can reach beyond it, because they also rest on text logs.
         Timeline axis = timeline(joined(findings(findings), ofLog, ofCluster));
@@ -65,8 +67,8 @@ final class TimelineBuilder {
         return lane.subject().isMain(Subject.Type.VOTER_SETS);
     }
 
-    private List<Lane> logLanes() {
-        return joined(QuorumLanes.of(history, clocks), VoterLanes.of(history, clocks), CopyLanes.of(history, clocks),
+    private List<Lane> logLanes(Supplier<LogChart> chart) {
+        return joined(QuorumLanes.of(history, clocks, chart), VoterLanes.of(history, clocks), CopyLanes.of(history, clocks),
             LevelLanes.of(history, clocks), RecordLanes.of(history, clocks));
     }
 

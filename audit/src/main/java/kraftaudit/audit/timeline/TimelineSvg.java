@@ -167,7 +167,7 @@ public final class TimelineSvg {
     private static Set<Look> looks(Picture picture) {
         Set<Look> looks = EnumSet.noneOf(Look.class);
         for (Layout.Line line : picture.layout().lines()) {
-            for (Lane lane : line.row().map(Row::lanes).orElse(List.of())) {
+            for (Lane lane : line.row().filter(row -> !row.hasCurve()).map(Row::lanes).orElse(List.of())) {
                 for (Item item : lane.hasFigures() ? List.<Item>of() : lane.items()) {
                     looks.add(picture.planned().look(item, 0));
                 }

@@ -52,13 +52,10 @@ final class Rows {
     private final List<String> top;
     /** Those of them that never scroll and cannot be hidden. */
     private final List<String> answers;
-    /** Key of the row with the curve of proofs, which is for those who know it. */
-    private final String curve;
     private final Set<String> folded = new HashSet<>(Layout.Choice.DEFAULT.folded());
 
     Rows(ClusterReport report, Timeline whole) {
         List<Row> rows = Row.of(whole);
-        curve = rows.stream().filter(Row::hasCurve).map(Row::key).findFirst().orElse("");
         summaries = new ArrayList<>(copies(report, rows));
         List<Row> quorum = QuorumView.top(rows);
         top = quorum.stream().map(Row::key).toList();
@@ -99,7 +96,8 @@ final class Rows {
 
     private static Optional<Summary> epochs(List<Row> rows, List<Row> quorum) {
         List<String> epochs = rows.stream().filter(row -> row.has(Subject.Type.EPOCHS)).map(Row::key).toList();
-        return quorum.stream().filter(row -> row.group() == Group.QUORUM).findFirst().map(leader -> new Summary(leader, epochs));
+        return quorum.stream().filter(row -> row.group() == Group.QUORUM && !row.hasCurve()).findFirst()
+            .map(leader -> new Summary(leader, epochs));
     }
 
     /** The usual arrangement: closed is what another row says too. */
@@ -114,7 +112,7 @@ final class Rows {
         if (top.contains(key)) {
             return choice;
         }
-        closed.remove((key.equals(curve) ? Group.LEVELS : lane.group()).name());
+        closed.remove(lane.group().name());
         summaries.stream().filter(summary -> summary.parts().contains(key))
             .filter(summary -> summary.row().lanes().stream().noneMatch(shown -> shown.name().equals(lane.name())
             && shown.copy().equals(lane.copy()))).forEach(summary -> closed.remove(summary.row().key()));
@@ -146,7 +144,7 @@ final class Rows {
                 rows.add(row.group() == Group.COPIES ? filtered(its.get().row(), timeline) : its.get().row());
             }
             if (its.isEmpty() || !choice.folded().contains(its.get().row().key()) || choice.pinned().contains(row.key())) {
-                rows.add(row.key().equals(curve) ? new Row(Group.LEVELS, row.name(), row.detail(), row.lanes()) : row);
+                rows.add(row);
             }
         }
         rows.sort(Comparator.comparing(Row::group));

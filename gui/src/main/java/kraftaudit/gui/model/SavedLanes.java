@@ -32,7 +32,8 @@ final class SavedLanes {
     }
 
     private static Stream<String> titles(String key) {
-        return Stream.of(key, DIRECTORY.matcher(key).replaceFirst("$1"), NODE.matcher(key).replaceFirst("VOTERS/controller $1"),
+        return Stream.of(key, key.replace("LEVELS/proven", "QUORUM/proven"), DIRECTORY.matcher(key).replaceFirst("$1"),
+            NODE.matcher(key).replaceFirst("VOTERS/controller $1"),
             BRANCH.matcher(key).replaceFirst(branch ->
                 Matcher.quoteReplacement(", only on " + English.and(List.of(branch.group(1).split(" "))))));
     }

@@ -1,0 +1,244 @@
+package kraftaudit.audit.timeline;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.controllers.LostRecords;
+import kraftaudit.audit.controllers.LostTail;
+import kraftaudit.audit.controllers.Shortfall;
+import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.batch.Sorted;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Proof;
+import kraftaudit.replay.ProofKind;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.lineage.Generation;
+
+/**
+ * What the chart of the metadata log shows: how far the log went, and what is known of its high watermark. Kafka does not store
+ * the high watermark, so the files only give bounds. Times are in milliseconds since 1970.
+ *
+ * @param reached      the lower bounds of the high watermark, in the order in which they rose
+ * @param committedEnd the records below it are proven committed by now, although no file says since when
+ * @param sides        records that are not in the present log
+ */
+record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stalled> stalls, List<Side> sides, List<Drop> drops) {
+    /** Only a record that a leader wrote says by when the high watermark had got somewhere. A checkpoint does not. */
+    private static final Set<ProofKind> DATED = EnumSet.of(ProofKind.EPOCH_DATA, ProofKind.LATER_CHANGE, ProofKind.BROKER_EVENT);
+
+    /** A place on both axes. */
+    record Place(double time, double offset) {
+        double on(Axis axis) {
+            return axis == Axis.TIME ? time : offset;
+        }
+    }
+
+    /** A part of one log. Its end stays the same from its last record until {@code until}. */
+    record Stretch(Clock clock, LongPredicate holds, Place from, Place until) {
+        /** The log end at a place; NaN if the files do not show it. */
+        double endAt(Axis axis, double place) {
+            if (place < from.on(axis) || place > until.on(axis)) {
+                return Double.NaN;
+            }
+            double end = axis == Axis.OFFSET ? place : Math.min(Math.floor(clock.offsetAt(place)) + 1, until.offset());
+            return holds.test((long) Math.max(0, Math.ceil(end) - 1)) ? end : Double.NaN;
+        }
+    }
+
+    /** From a place on, the high watermark was at least this. */
+    record Reached(Place from, long highWatermark) {
+    }
+
+    /** Between two places, the high watermark was at most this. */
+    record Stalled(Place from, Place until, long highWatermark) {
+        boolean covers(Axis axis, double place) {
+            return from.on(axis) <= place && place <= until.on(axis);
+        }
+    }
+
+    /** @param captions the first one that fits is drawn */
+    record Side(Stretch log, List<String> captions) {
+    }
+
+    /**
+     * A restore or a wipe took the log back. The present log says nothing about the time since its last kept record.
+     *
+     * @param keptTime when that record was written; the time of the drop if none is known
+     * @param from     an offset that the earlier log is known to have reached
+     */
+    record Drop(Place at, double keptTime, long from) {
+        boolean undid(Axis axis, double place) {
+            return axis == Axis.TIME && keptTime < place && place < at.time();
+        }
+    }
+
+    /** The main branch must exist. */
+    static LogChart of(CaptureHistory history, Clocks clocks) {
+        Branch main = history.main().orElseThrow();
+        Clock clock = clocks.main();
+        Stretch log = stretch(main, clock, main.held().startOffset(), clock.last());
+        List<Stall> stalls = Stalls.of(history);
+        long committedEnd = stalls.stream().filter(Stall::isOngoing).mapToLong(Stall::highWatermark)
+            .reduce(main.provenEnd(), Math::min);
+        List<Side> sides = history.branches().stream().filter(branch -> !branch.isMain() && !branch.held().isEmpty())
+            .map(branch -> side(history, branch, clocks)).toList();
+        return new LogChart(log, reached(history, clock), committedEnd,
+            stalls.stream().map(stall -> stalled(stall, log)).toList(), sides, List.of());
+    }
+
+    /** The same, with the records that only text logs or earlier generations still show. */
+    static LogChart of(Analysis analysis, Clocks clocks) {
+        LogChart copied = of(analysis.cluster(), clocks);
+        List<Side> sides = new ArrayList<>(copied.sides);
+        sides.addAll(truncated(analysis));
+        List<Drop> drops = new ArrayList<>();
+        for (Break event : Generations.breaksOf(analysis)) {
+            if (event.kind().isSuccession() && Clock.isUsable(event.time())) {
+                Optional<Side> undone = undone(event, analysis);
+                undone.ifPresent(sides::add);
+                drops.add(drop(event, undone));
+            }
+        }
+        return new LogChart(copied.log, copied.reached, copied.committedEnd, copied.stalls, sides, drops);
+    }
+
+    /** The end of the present log at a place; NaN if the files do not show it. */
+    double logEnd(Axis axis, double place) {
+        for (Drop drop : drops) {
+            if (drop.undid(axis, place)) {
+                return Double.NaN;
+            }
+        }
+        return log.endAt(axis, place);
+    }
+
+    /** The high watermark was at least this at a place; 0 if nothing shows more. */
+    long atLeast(Axis axis, double place) {
+        int after = Sorted.first(reached.size(), i -> reached.get(i).from().on(axis) > place);
+        return after == 0 ? 0 : reached.get(after - 1).highWatermark();
+    }
+
+    // ---- the present log ----
+
+    private static Stretch stretch(Branch branch, Clock clock, long from, double until) {
+        HeldOffsets held = branch.held();
+        return new Stretch(clock, offset -> held.epochAt(offset).isPresent(),
+            new Place(clock.timeAt(Math.max(from - 1, held.startOffset())), from), new Place(until, held.endOffset()));
+    }
+
+    /** A record that was lost later still proves what had been committed before the fork. */
+    private static List<Reached> reached(CaptureHistory history, Clock clock) {
+        List<Reached> all = new ArrayList<>();
+        for (Branch branch : history.branches()) {
+            long fork = branch.forkOffset().orElse(Long.MAX_VALUE);
+            for (Proof proof : branch.proofs()) {
+                boolean counts = branch.isMain() || !history.conflict() && proof.isFirm() && proof.endOffset() <= fork;
+                if (counts && DATED.contains(proof.kind()) && Clock.isUsable(proof.timestamp())) {
+                    long shownAt = Math.min(proof.shownAt(), fork - 1);
+                    all.add(new Reached(new Place(Math.max(proof.timestamp(), clock.timeAt(shownAt)), shownAt + 1),
+                        proof.endOffset()));
+                }
+            }
+        }
+        all.sort(Comparator.comparingDouble((Reached one) -> one.from().offset()).thenComparingDouble(one -> one.from().time()));
+        List<Reached> rising = new ArrayList<>();
+        for (Reached next : all) {
+            Optional<Reached> last = rising.isEmpty() ? Optional.empty() : Optional.of(rising.get(rising.size() - 1));
+            if (next.highWatermark() > last.map(Reached::highWatermark).orElse(0L)) {
+                double time = Math.max(next.from().time(), last.map(one -> one.from().time()).orElse(0.0));
+                rising.add(new Reached(new Place(time, next.from().offset()), next.highWatermark()));
+            }
+        }
+        return rising;
+    }
+
+    private static Stalled stalled(Stall stall, Stretch log) {
+        Place until = stall.nextElection().map(at -> new Place(log.clock().timeAt(at.offset()) - 1, at.offset()))
+            .orElse(log.until());
+        long offset = stall.record().offset();
+        return new Stalled(new Place(log.clock().timeAt(offset), offset), until, stall.highWatermark());
+    }
+
+    // ---- other logs ----
+
+    /** A lost tail lasts until the next leader writes another record at its first offset. */
+    private static Side side(CaptureHistory history, Branch branch, Clocks clocks) {
+        HeldOffsets held = branch.held();
+        long fork = Math.max(branch.forkOffset().orElse(0), held.startOffset());
+        Clock clock = clocks.of(branch);
+        String nodes = nodes(branch.holders().stream().flatMap(name -> history.copy(name).stream())
+            .filter(copy -> copy.held().endOffset() > fork).flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList());
+        OptionalInt epoch = held.epochAt(fork);
+        if (epoch.isEmpty() || history.conflict() || history.status(fork, epoch.getAsInt()) != Status.LOST) {
+            return new Side(stretch(branch, clock, fork, clock.last()), List.of("another log" + nodes, "another log"));
+        }
+        String lost = Names.count(held.endOffset() - fork, "record") + " lost";
+        return new Side(stretch(branch, clock, fork, Math.max(clock.last(), clocks.main().timeAt(fork))),
+            List.of(lost + nodes, lost, "lost"));
+    }
+
+    /** The tails that every copy has truncated. The text logs show that they reached at least a lost voter change. */
+    private static List<Side> truncated(Analysis analysis) {
+        Map<LostTail, Side> sides = new LinkedHashMap<>();
+        for (Shortfall shortfall : LostRecords.of(analysis).shortfalls()) {
+            OptionalLong time = shortfall.change().timestamp();
+            if (shortfall.tail().isEmpty() || time.isEmpty() || isCopied(shortfall.tail().get(), analysis.cluster())) {
+                continue;
+            }
+            LostTail tail = shortfall.tail().get();
+            long end = shortfall.change().offset().orElseThrow() + 1;
+            Clock.Builder clock = new Clock.Builder();
+            clock.add(tail.offset() - 1, tail.lastKept());
+            clock.add(end - 1, time.getAsLong());
+            String lost = "at least " + Names.count(end - tail.offset(), "record") + " lost";
+            sides.put(tail, new Side(new Stretch(clock.build(), offset -> true, new Place(tail.lastKept(), tail.offset()),
+                new Place(Math.max(tail.elected(), time.getAsLong()), end)),
+                List.of(lost + nodes(shortfall.holders()), lost, "lost")));
+        }
+        return List.copyOf(sides.values());
+    }
+
+    private static boolean isCopied(LostTail tail, CaptureHistory history) {
+        return history.branches().stream()
+            .anyMatch(branch -> branch.held().epochAt(tail.offset()).equals(OptionalInt.of(tail.epoch())));
+    }
+
+    private static String nodes(List<Integer> ids) {
+        List<Integer> sorted = ids.stream().distinct().sorted().toList();
+        return sorted.isEmpty() ? "" : ", on " + English.and(sorted);
+    }
+
+    /** The end of the log that a break took back, if a copy has it. */
+    private static Optional<Side> undone(Break event, Analysis analysis) {
+        long fork = event.fork().map(Break.Fork::offset).orElse(0L);
+        return analysis.lineage().earlier().stream().filter(earlier -> earlier.endedBy().equals(Optional.of(event)))
+            .map(Generation::history).filter(history -> history.main().filter(main -> main.held().endOffset() > fork).isPresent())
+            .findFirst().map(history -> {
+                Clock clock = new Clocks(history, List.of()).main();
+                return new Side(stretch(history.main().orElseThrow(), clock, fork, clock.last()), List.of());
+            });
+    }
+
+    private static Drop drop(Break event, Optional<Side> undone) {
+        long fork = event.fork().map(Break.Fork::offset).orElse(0L);
+        long keptTime = event.fork().map(Break.Fork::keptTime).filter(Clock::isUsable).orElse(event.time());
+        long copiedEnd = undone.map(side -> (long) side.log().until().offset()).orElse(0L);
+        return new Drop(new Place(event.time(), fork), keptTime, event.reached() > fork ? event.reached() : copiedEnd);
+    }
+}
