@@ -189,7 +189,9 @@ final class CaptureView extends BorderPane implements Links {
     private void openTableOf(Story story) {
         if (drawer.section().follows() && story.diagnosis().isPresent()) {
             Diagnosis diagnosis = story.diagnosis().get();
-            if (!diagnosis.partitions().isEmpty()) {
+            if (exploration.explorer().quorumMarks().breakOf(story).isPresent()) {
+                drawer.open(Drawer.Section.VOTERS);
+            } else if (!diagnosis.partitions().isEmpty()) {
                 drawer.open(Drawer.Section.PARTITIONS);
             } else if (diagnosis.findings().stream().limit(1).anyMatch(CaptureView::isAboutVoters)
                 || exploration.explorer().quorumMarks().changeOf(diagnosis).isPresent() || isOnlyAboutControllers(story)) {
@@ -273,6 +275,8 @@ final class CaptureView extends BorderPane implements Links {
         }
         triage.diagnoses().stream().filter(exploration.explorer().diagnoses()::contains).findFirst()
             .ifPresent(first -> exploration.tell(Story.of(first)));
+        // Zooming in on an incident would hide what happened to the quorum before and after it.
+        exploration.landmarks().showWholeAxis();
         if (model.cursor().get() == ClusterViewModel.NONE) {
             model.report().cluster().main().filter(main -> main.provenEnd() > 0)
                 .ifPresent(main -> model.cursor().set(model.clamped(main.provenEnd())));

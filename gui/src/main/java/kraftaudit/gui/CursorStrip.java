@@ -33,6 +33,7 @@ final class CursorStrip extends HBox {
         getStyleClass().add("cursor-strip");
         setMinHeight(USE_PREF_SIZE);
         facts.setAlignment(Pos.CENTER_LEFT);
+        facts.setMinWidth(0);
         setHgrow(facts, Priority.ALWAYS);
         getChildren().add(facts);
         getChildren().addAll(buttons);
@@ -103,7 +104,8 @@ final class CursorStrip extends HBox {
     }
 
     private void fact(String question, String answer, boolean fails) {
-        facts.getChildren()
-            .add(Controls.row(6, FactGrid.text(question, "small"), FactGrid.text(answer, fails ? "alarm" : "answer")));
+        HBox fact = Controls.row(6, FactGrid.text(question, "small"), FactGrid.text(answer, fails ? "alarm" : "answer"));
+        fact.maxWidthProperty().bind(facts.widthProperty());
+        facts.getChildren().add(fact);
     }
 }

@@ -7,7 +7,7 @@ import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -15,6 +15,11 @@ import javafx.scene.layout.VBox;
 
 /** The drawer below the timeline: the tables, and the pages about the moment under the cursor. */
 final class Drawer extends VBox {
+    /** A page whose controls stand beside the tabs, which leaves it one more row. */
+    interface Barred {
+        Region bar();
+    }
+
     /** A page of the drawer. */
     enum Section {
         VOTERS("Voters"), PARTITIONS("Partitions"), CHANGES("Changes"), LOGS("Log events"), COPIES("Copies"), ACCESS("Access"),
@@ -43,7 +48,8 @@ final class Drawer extends VBox {
         this.pages = pages;
         setId("drawer");
         getStyleClass().add("drawer");
-        FlowPane head = new FlowPane(2, 0);
+        setMinWidth(0);
+        HBox head = new HBox(2);
         head.getStyleClass().add("drawer-head");
         head.setMinHeight(USE_PREF_SIZE);
         for (Section each : pages.keySet()) {
@@ -57,13 +63,22 @@ final class Drawer extends VBox {
             ToggleButton tab = new ToggleButton(each.title);
             tab.setId(id);
             tab.getStyleClass().add("section-tab");
+            tab.setMinWidth(USE_PREF_SIZE);
             tab.setOnAction(e -> open(each));
             tabs.put(each, tab);
             head.getChildren().add(tab);
         }
         more.setId("sections");
         more.getStyleClass().add("section-tab");
+        more.setMinWidth(USE_PREF_SIZE);
         head.getChildren().add(more);
+        pages.values().stream().filter(Barred.class::isInstance).forEach(page -> {
+            Region bar = ((Barred) page).bar();
+            bar.visibleProperty().bind(page.visibleProperty());
+            bar.managedProperty().bind(page.visibleProperty());
+            HBox.setHgrow(bar, Priority.ALWAYS);
+            head.getChildren().add(bar);
+        });
         StackPane content = new StackPane();
         content.getChildren().addAll(pages.values());
         content.setMinSize(0, 0);

@@ -164,7 +164,7 @@ final class Landmarks {
 
     private Optional<Item> barOf(Diagnosis diagnosis) {
         if (!diagnosis.rules().contains(SPLIT)) {
-            // Scrolling down to the mark on a broker would hide the leader's lane.
+            // A quorum without a leader says more than the mark on one of its nodes.
             return explorer.marksOnNodes(diagnosis).stream().findFirst()
                 .map(mark -> explorer.quorumMarks().lostQuorumOf(diagnosis).orElse(mark));
         }
@@ -201,7 +201,12 @@ final class Landmarks {
         Optional<Item> bar = diagnosis.filter(its -> linesOf(its).isEmpty() || its.urgency() == Urgency.ACT_NOW)
             .flatMap(this::barOf);
         Optional<Item> attempt = diagnosis.flatMap(explorer.quorumMarks()::changeOf);
-        if (attempt.isPresent()) {
+        Optional<Item> undone = explorer.quorumMarks().breakOf(story);
+        if (undone.isPresent()) {
+            // The log has no answers for the time that was undone, so the cursor goes to where it begins again.
+            model.goToTime(undone.get().timestampTo(), undone);
+            showWholeAxis();
+        } else if (attempt.isPresent()) {
             model.show(attempt.get());
             showWholeAxis();
         } else if (change.isPresent()) {
@@ -209,6 +214,7 @@ final class Landmarks {
             showWholeAxis();
         } else if (bar.isPresent()) {
             model.show(bar.get());
+            model.showWithSelection(explorer.marksOnNodes(diagnosis.orElseThrow()));
             showWholeAxis();
         } else if (story.incident().isPresent() && diagnosis.equals(story.diagnosis())) {
             show(story.incident().get());
@@ -222,7 +228,7 @@ final class Landmarks {
         }
     }
 
-    private void showWholeAxis() {
+    void showWholeAxis() {
         Viewport now = model.viewport().get();
         model.viewport().set(Viewport.all(model.whole(), now.axis(), now.width()));
     }

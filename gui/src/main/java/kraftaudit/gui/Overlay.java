@@ -93,7 +93,7 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
     }
 
     /**
-     * A vertical line at a high watermark, with a badge above the ruler.
+     * A vertical line at a high watermark, with a badge on the ruler.
      *
      * @param place x coordinate in the view
      * @param text  text of the badge
@@ -111,15 +111,16 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
         gc.setStroke(color);
         gc.setLineWidth(1.5);
         gc.setLineDashes(dashed ? new double[] {5, 4} : new double[0]);
-        pen.upright(x, 19, height);
-        gc.setLineDashes();
         badge(x, text, color);
+        pen.upright(x, 21, height);
+        gc.setLineDashes();
     }
 
     private void badge(double x, String text, Color color) {
         double half = 6 + text.length() * 3.3;
         double middle = Math.max(TimelinePane.GUTTER + half - 8,
-            Math.min(TimelinePane.GUTTER + model.viewport().get().width() + TimelinePane.MARGIN - half, x));
+            Math.min(TimelinePane.GUTTER + model.viewport().get().width() + 5 - half, x));
+        pen.eraseTicks(middle - half, middle + half);
         gc.setFill(color);
         gc.fillRoundRect(middle - half, 5, 2 * half, 16, 6, 6);
         gc.setFill(Color.web(palette.background()));
@@ -134,7 +135,7 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
         for (Session.Note note : model.notes()) {
             double x = TimelinePane.GUTTER + model.x(note.offset());
             if (x >= TimelinePane.GUTTER && x <= TimelinePane.GUTTER + model.viewport().get().width()) {
-                gc.fillPolygon(new double[] {x, x + 9, x, x}, new double[] {22, 26, 30, TimelinePane.RULER}, 4);
+                gc.fillPolygon(new double[] {x, x + 9, x, x}, new double[] {TOP - 6, TOP - 2, TOP + 2, TOP + 6}, 4);
             }
         }
     }

@@ -25,7 +25,7 @@ import kraftaudit.gui.model.ClusterViewModel;
  * can be dragged.
  */
 final class OverviewStrip extends Region {
-    private static final double HEIGHT = 30;
+    private static final double HEIGHT = 24;
     private static final double EDGE = 6;
 
     private enum Grip { NONE, MOVE, LEFT, RIGHT }
@@ -144,26 +144,26 @@ final class OverviewStrip extends Region {
         gc.fillRect(0, 0, canvas.getWidth(), canvas.getHeight());
         Viewport all = all();
         gc.setFill(Color.web(palette.fill(Look.LOG), 0.5));
-        gc.fillRoundRect(left(), 5, all.width(), 20, 6, 6);
+        gc.fillRoundRect(left(), 5, all.width(), 16, 6, 6);
         for (Mark mark : marks(all)) {
             gc.setFill(Color.web(mark.look() == Look.OBSERVER ? palette.detail() : palette.stroke(mark.look())));
-            gc.fillRect(mark.x() - (mark.isGrave() ? 2 : 1), mark.isGrave() ? 5 : 11, mark.isGrave() ? 5 : 2,
-                mark.isGrave() ? 20 : 8);
+            gc.fillRect(mark.x() - (mark.isGrave() ? 2 : 1), mark.isGrave() ? 5 : 9, mark.isGrave() ? 5 : 2,
+                mark.isGrave() ? 16 : 8);
         }
         double from = x(model.viewport().get().from());
         double to = x(model.viewport().get().to());
         if (to - from < all.width() - 1) {
             gc.setFill(Color.web(palette.stroke(Look.PENDING), 0.12));
-            gc.fillRect(from, 3, to - from, 24);
+            gc.fillRect(from, 3, to - from, 20);
             gc.setStroke(Color.web(palette.stroke(Look.PENDING)));
             gc.setLineWidth(2);
-            gc.strokeRoundRect(from, 3, Math.max(3, to - from), 24, 5, 5);
+            gc.strokeRoundRect(from, 3, Math.max(3, to - from), 20, 5, 5);
         }
         if (model.cursor().get() != ClusterViewModel.NONE) {
             double at = x(model.cursorPlace());
             gc.setStroke(Color.web(palette.text()));
             gc.setLineWidth(1);
-            gc.strokeLine(at, 3, at, 27);
+            gc.strokeLine(at, 3, at, 23);
         }
     }
 

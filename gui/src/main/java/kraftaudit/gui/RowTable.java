@@ -24,6 +24,8 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
@@ -40,7 +42,7 @@ import org.kordamp.ikonli.feather.Feather;
  * A table that can be filtered, sorted, copied and exported. It only has cells for the rows in view, and its rows are found and
  * sorted outside the window's thread.
  */
-final class RowTable<T> extends VBox {
+final class RowTable<T> extends VBox implements Drawer.Barred {
     /** The style class of the table itself, which has its own meaning for Ctrl+C. */
     static final String STYLE = "row-table";
 
@@ -129,7 +131,7 @@ final class RowTable<T> extends VBox {
         field.setId(id);
         field.setPromptText(prompt);
         field.setAccessibleText(prompt);
-        field.setPrefColumnCount(9);
+        field.setPrefColumnCount(6);
         field.setMinWidth(USE_PREF_SIZE);
         return field;
     }
@@ -151,13 +153,23 @@ final class RowTable<T> extends VBox {
         @Override
         protected void updateItem(String text, boolean empty) {
             super.updateItem(text, empty);
-            setText(empty ? null : text);
+            setText(empty || text == null ? null : ColumnWidths.shown(text));
+            setTooltip(getText() == null || getText().equals(text) ? null : new Tooltip(text));
         }
 
         @Override
         protected double computePrefHeight(double width) {
             // The row takes its border off the height that it gives a cell.
             return super.computePrefHeight(getTableColumn() == null ? width : getTableColumn().getWidth()) + 2;
+        }
+    }
+
+    /** A row that is only as high as its cells. JavaFX gives each at least 24 pixels. */
+    private static final class LowRow<T> extends TableRow<T> {
+        @Override
+        protected double computePrefHeight(double width) {
+            double usual = super.computePrefHeight(width);
+            return getChildrenUnmodifiable().stream().mapToDouble(cell -> cell.prefHeight(-1)).max().orElse(usual);
         }
     }
 
@@ -210,7 +222,7 @@ final class RowTable<T> extends VBox {
             }
         });
         table.setRowFactory(any -> {
-            TableRow<T> row = new TableRow<>();
+            TableRow<T> row = new LowRow<>();
             row.itemProperty().addListener((of, old, now) ->
                 row.pseudoClassStateChanged(PseudoClass.getPseudoClass("grave"), now != null && grave.test(now)));
             row.setOnMouseClicked(e -> {
@@ -220,6 +232,11 @@ final class RowTable<T> extends VBox {
             });
             return row;
         });
+    }
+
+    @Override
+    public Region bar() {
+        return bar;
     }
 
     TableView<T> table() {
@@ -246,7 +263,12 @@ final class RowTable<T> extends VBox {
             // The table knows the heights of its rows only after it has laid them out.
             Platform.runLater(() -> {
                 table.layout();
-                table.scrollTo(Math.max(0, table.getSelectionModel().getSelectedIndex() - 2));
+                int selected = table.getSelectionModel().getSelectedIndex();
+                table.scrollTo(Math.max(0, selected - 2));
+                table.layout();
+                if (selected >= 0 && table.lookup(".virtual-flow") instanceof VirtualFlow<?> rows) {
+                    rows.scrollTo(selected);
+                }
             });
         }
     }

@@ -26,7 +26,7 @@ import kraftaudit.gui.model.ClusterViewModel;
 final class TimelinePane extends Region {
     static final double GUTTER = 200;
     static final double MARGIN = 14;
-    static final double RULER = Picture.RULER + 18;
+    static final double RULER = Picture.RULER;
     /** The highest image, in pixels, that every graphics card can draw. */
     private static final double LARGEST = 8192;
 
@@ -41,12 +41,14 @@ final class TimelinePane extends Region {
     private Optional<Measure> measure = Optional.empty();
     private int currentRow = -1;
     private Ending ending;
+    private LanesInView inView;
     /** Whether the selection still has to be scrolled into view, because the pane had no size or other lanes. */
     private boolean revealing;
 
     TimelinePane(ClusterViewModel model) {
         this.model = model;
         ending = ending(model.whole());
+        fit();
         model.timeline().addListener((of, old, now) -> ending = ending(now));
         scroll.setOrientation(Orientation.VERTICAL);
         scroll.setFocusTraversable(false);
@@ -61,7 +63,10 @@ final class TimelinePane extends Region {
             model.selected(), model.askedTime(), model.notes(), scroll.valueProperty(), focusedProperty()}) {
             of.addListener(any -> redraw.ask());
         }
-        model.layout().addListener((of, old, now) -> requestLayout());
+        model.layout().addListener((of, old, now) -> {
+            fit();
+            requestLayout();
+        });
         model.selected().addListener((of, old, now) -> {
             revealing = true;
             requestLayout();
@@ -113,16 +118,13 @@ final class TimelinePane extends Region {
         return canvas.getHeight() / textScale - RULER;
     }
 
-    private LanesInView inView() {
-        Layout all = model.layout().get();
-        double answers = all.lines().stream().filter(line -> line.row().filter(model::isAnswer).isPresent())
-            .mapToDouble(Layout.Line::height).sum();
-        return new LanesInView(all, viewHeight() < 2 * answers ? 0 : answers, viewHeight(), scroll.getValue());
+    private void fit() {
+        inView = new LanesInView(model.layout().get(), model::isAnswer, viewHeight());
     }
 
     /** The lanes in view. */
     Picture picture() {
-        return picture(inView().layout());
+        return picture(inView.layout(scroll.getValue()));
     }
 
     /** All lanes, also those that would have to be scrolled into view. */
@@ -139,7 +141,7 @@ final class TimelinePane extends Region {
     }
 
     Optional<Layout.Line> lineAt(double x, double y) {
-        return y < RULER ? Optional.empty() : inView().at(x, y - RULER);
+        return y < RULER ? Optional.empty() : inView.at(x, y - RULER, scroll.getValue());
     }
 
     void scrollBy(double pixels) {
@@ -147,7 +149,7 @@ final class TimelinePane extends Region {
     }
 
     void scrollPage(int pages) {
-        scrollBy(pages * Math.max(40, viewHeight() - inView().fixed() - 40));
+        scrollBy(pages * Math.max(40, inView.scrollingHeight() - 40));
     }
 
     /** Scrolls the row of an item into view. */
@@ -158,7 +160,7 @@ final class TimelinePane extends Region {
 
     private void reveal(Layout.Line line) {
         if (viewHeight() >= 40) {
-            scroll.setValue(Math.min(scroll.getMax(), inView().scrolledTo(line)));
+            scroll.setValue(Math.min(scroll.getMax(), inView.scrolledTo(line, scroll.getValue())));
         }
     }
 
@@ -202,14 +204,16 @@ final class TimelinePane extends Region {
         double bar = scroll.prefWidth(-1);
         canvas.setWidth(Math.max(1, getWidth() - bar));
         canvas.setHeight(Math.max(1, getHeight()));
-        double hidden = Math.max(0, model.layout().get().height() - viewHeight());
+        fit();
+        double hidden = Math.max(0, inView.wholeHeight() - viewHeight());
         scroll.setMax(hidden);
-        scroll.setVisibleAmount(hidden <= 0 ? 1 : hidden * viewHeight() / model.layout().get().height());
+        scroll.setVisibleAmount(hidden <= 0 ? 1 : hidden * viewHeight() / inView.wholeHeight());
         scroll.setVisible(hidden > 0);
         scroll.setUnitIncrement(30);
-        scroll.setBlockIncrement(Math.max(30, viewHeight() - 40));
+        scroll.setBlockIncrement(Math.max(30, inView.scrollingHeight() - 40));
         scroll.setValue(Math.min(scroll.getValue(), hidden));
-        scroll.resizeRelocate(getWidth() - bar, RULER * textScale, bar, Math.max(1, getHeight() - RULER * textScale));
+        double scrolling = Math.max(1, inView.scrollingHeight() * textScale);
+        scroll.resizeRelocate(getWidth() - bar, getHeight() - scrolling, bar, scrolling);
         model.widen(plotWidth());
         if (revealing && viewHeight() >= 40) {
             revealing = false;

@@ -115,9 +115,9 @@ class IncidentTest {
     private String besideTheAxis(String lane) {
         return opened.get(() -> {
             TimelinePane pane = opened.window().view().orElseThrow().timeline();
-            double y = pane.model().layout().get().lines().stream()
+            double y = pane.wholePicture().layout().lines().stream()
                 .filter(line -> line.row().filter(row -> row.name().equals(lane)).isPresent()).findFirst().orElseThrow().y();
-            return pane.picture().hit(TimelinePane.GUTTER + pane.plotWidth() + 12, y + 12).map(hit -> hit.item().label())
+            return pane.wholePicture().hit(TimelinePane.GUTTER + pane.plotWidth() + 12, y + 12).map(hit -> hit.item().label())
                 .orElse("");
         });
     }

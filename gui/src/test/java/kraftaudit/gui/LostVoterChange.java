@@ -1,10 +1,14 @@
 package kraftaudit.gui;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import javafx.geometry.Point2D;
 import javafx.scene.control.TableView;
 import javafx.stage.Stage;
 import kraftaudit.audit.timeline.Axis;
+import kraftaudit.audit.timeline.Layout;
+import kraftaudit.audit.timeline.Row;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.batch.RecordDetail;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,13 +48,20 @@ abstract class LostVoterChange {
         return opened.get(() -> {
             double x = TimelinePane.GUTTER + model().viewport().get().x(place);
             double y = TimelinePane.RULER / 2;
-            for (var line : model().layout().get().lines()) {
-                if (line.row().isPresent() && line.row().get().lanes().stream().anyMatch(l -> l.name().equals(lane))) {
+            List<Layout.Line> all = model().layout().get().lines();
+            IntStream.range(0, all.size()).filter(i -> all.get(i).row().filter(row -> has(row, lane)).isPresent()).findFirst()
+                .ifPresent(pane::currentRow);
+            for (var line : pane.picture().layout().lines()) {
+                if (line.row().filter(row -> has(row, lane)).isPresent()) {
                     y = TimelinePane.RULER + line.y() + line.height() / 2;
                 }
             }
             return pane.localToScreen(x, y);
         });
+    }
+
+    private static boolean has(Row row, String lane) {
+        return row.lanes().stream().anyMatch(one -> one.name().equals(lane));
     }
 
     /** The text of the page with the proofs. */

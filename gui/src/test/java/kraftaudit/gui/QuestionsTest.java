@@ -301,10 +301,10 @@ class QuestionsTest {
         opened.run(() -> opened.view().exploration().choose(Scope.topic("payments")));
         opened.run(() -> opened.model().go(212));
         opened.follow("summary", "Access at the cursor");
-        opened.shows("access-page", "at high watermark 212");
+        opened.shows("access-note", "at high watermark 212");
         assertTrue(malloryMayRead());
         opened.run(() -> opened.model().go(450));
-        opened.shows("access-page", "at high watermark 450");
+        opened.shows("access-note", "at high watermark 450");
         assertFalse(malloryMayRead());
     }
 

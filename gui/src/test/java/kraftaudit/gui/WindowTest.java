@@ -67,7 +67,7 @@ class WindowTest extends LostVoterChange {
         opened.run(() -> model().choice().set(new Layout.Choice(List.of(), List.of(), Set.of(), Set.of())));
         List<String> rows = opened.get(() -> model().layout().get().lines().stream().flatMap(l -> l.row().stream())
             .map(r -> r.title()).toList());
-        assertTrue(rows.containsAll(List.of("findings", "epochs", "proven high watermark", "voters", "controller 1",
+        assertTrue(rows.containsAll(List.of("findings", "epochs", "metadata log", "voters", "controller 1",
             "controller 2", "controller 3", "controller 4",
             "node1", "node2", "node3", "node4", "kraft.version", "metadata.version", "cluster id check")), rows.toString());
     }
@@ -138,8 +138,8 @@ class WindowTest extends LostVoterChange {
         List<Layout.Line> before = opened.get(() -> pane.picture().layout().lines());
         wheel(50, 200, -80);
         List<Layout.Line> after = opened.get(() -> pane.picture().layout().lines());
-        assertEquals(before.subList(0, 2), after.subList(0, 2), "the answers stay on top");
-        assertNotEquals(before.get(3).row(), after.get(3).row());
+        assertEquals(before.subList(0, 8), after.subList(0, 8), "the quorum and the chart stay on top");
+        assertNotEquals(before.get(8).row(), after.get(8).row());
         assertEquals(0, model().viewport().get().from(), "and does not zoom");
     }
 

@@ -70,6 +70,12 @@ public final class QuorumMarks {
         return changes.keySet().stream().filter(change -> reports(diagnosis, change)).findFirst().map(changes::get);
     }
 
+    /** The bar of the restore or wipe that a diagnosis reports. */
+    public Optional<Item> breakOf(Story story) {
+        return figures.keySet().stream().filter(item -> figures.get(item) instanceof BreakFigure mark
+            && mark.event().cause().isSuccession() && isPartOf(story, item)).min(Comparator.comparingLong(Item::timestampFrom));
+    }
+
     /** The first bar that shows one of its controllers down. */
     public Optional<Item> outageOf(Story story) {
         return outages.keySet().stream().filter(bar -> isPartOf(story, bar))

@@ -1,0 +1,92 @@
+package kraftaudit.gui;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Labeled;
+import javafx.scene.text.Text;
+import javafx.stage.Stage;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Lane;
+import kraftaudit.audit.timeline.QuorumView;
+import kraftaudit.audit.timeline.Row;
+import kraftaudit.audit.timeline.Viewport;
+import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.written.Slow;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.framework.junit5.Start;
+
+/** What a window of 1280 by 720 pixels shows before the first click. */
+@ExtendWith(ApplicationExtension.class)
+class FirstViewTest {
+    private static final String TESTS = "../audit/src/test/";
+
+    @TempDir
+    Path folder;
+    private Opened opened;
+
+    @Start
+    void start(Stage stage) {
+        opened = Opened.empty(stage, folder.resolve("window.json"), Rules::check, 1280, 720);
+    }
+
+    private List<Row> rowsInView() {
+        TimelinePane pane = opened.view().timeline();
+        return opened.get(() -> pane.picture().layout().lines().stream().flatMap(line -> line.row().stream()).toList());
+    }
+
+    private void assertShowsTheWholeStory(String capture, String selection) {
+        ClusterViewModel model = opened.open(capture).model();
+        opened.until(() -> model.selected().get().isPresent());
+        Item selected = model.selected().get().orElseThrow();
+        assertTrue(selected.label().contains(selection), selected.label());
+        List<String> inView = rowsInView().stream().map(Row::key).toList();
+        List<String> quorum = QuorumView.top(Row.of(model.whole())).stream().map(Row::key).toList();
+        assertTrue(quorum.contains("QUORUM/proven high watermark") && inView.containsAll(quorum), inView + " of " + quorum);
+        Lane lane = model.lane(selected).orElseThrow();
+        assertTrue(inView.contains(lane.group() + "/" + lane.row()), lane.row() + " in " + inView);
+        Viewport viewport = model.viewport().get();
+        assertEquals(Viewport.all(model.whole(), viewport.axis(), viewport.width()), viewport);
+    }
+
+    @Test
+    void anOutageOfBrokersDoesNotHideTheQuorum() {
+        assertShowsTheWholeStory("night-of-trouble", "21 partitions");
+    }
+
+    @Slow
+    @ParameterizedTest
+    @CsvSource({"voter-changes.tar.xz, lost", "split-quorum, split", "made/later-batch, ''",
+        TESTS + "members/three-of-five-killed.tar.xz, Leader: none", TESTS + "members/two-of-five-frozen.tar.xz, ''",
+        TESTS + "histories/restore-of-combined-nodes.tar.xz, went back",
+        TESTS + "histories/collected-restore-passes.tar.xz, went back"})
+    void theQuorumTheChartAndTheHeadlinesEventAreInView(String capture, String selection) {
+        assertShowsTheWholeStory(capture, selection);
+    }
+
+    @Slow
+    @Test
+    void theSelectedRowIsWholeAndNoColumnBreaksAWord() {
+        opened.open("voter-changes.tar.xz");
+        Node table = opened.node("voters");
+        opened.until(() -> table.lookupAll(".table-row-cell:selected").stream().filter(Node::isVisible).anyMatch(row ->
+            row.localToScene(row.getLayoutBounds()).getMaxY() <= table.localToScene(table.getLayoutBounds()).getMaxY()));
+        List<String> broken = opened.get(() -> table.lookupAll(".table-cell").stream().map(Labeled.class::cast)
+            .filter(cell -> cell.getText() != null).flatMap(cell -> Stream.of(cell.getText().split(" ")).filter(word -> {
+                Text text = new Text(word);
+                text.setFont(cell.getFont());
+                return text.getLayoutBounds().getWidth() > cell.getWidth() - 2 * cell.getInsets().getLeft();
+            })).toList());
+        assertEquals(List.of(), broken);
+    }
+}
