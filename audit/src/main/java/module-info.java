@@ -37,6 +37,7 @@ module kraftaudit.audit {
     exports kraftaudit.audit.explore to kraftaudit.gui;
     exports kraftaudit.audit.figures to kraftaudit.gui;
     exports kraftaudit.audit.lineage to kraftaudit.gui;
+    exports kraftaudit.audit.loglines to kraftaudit.gui;
     exports kraftaudit.audit.logs to kraftaudit.gui;
     exports kraftaudit.audit.meaning to kraftaudit.gui;
     exports kraftaudit.audit.nodefacts to kraftaudit.gui;

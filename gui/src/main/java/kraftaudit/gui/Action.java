@@ -38,6 +38,7 @@ enum Action {
     TEN_BACK(Page.FIND, "ten records back", model(m -> m.step(-10)), "Shift+Left"),
     SELECT(Page.FIND, "select the item at the cursor in this lane", lanes(Gestures::selectInCurrentRow), "Enter"),
     VOTERS(Page.FIND, "list the committed voters", view(v -> v.open(Drawer.Section.VOTERS)), "V"),
+    LINES(Page.FIND, "read the text logs at the cursor", view(v -> v.open(Drawer.Section.LINES)), "O"),
     PARTITIONS(Page.FIND, "list the affected partitions", view(v -> v.open(Drawer.Section.PARTITIONS)), "1"),
     CHANGES(Page.FIND, "list the changes", view(v -> v.open(Drawer.Section.CHANGES)), "2"),
     LOG_EVENTS(Page.FIND, "list the events of the text logs", view(v -> v.open(Drawer.Section.LOGS)), "3"),

@@ -156,7 +156,7 @@ final class CaptureTab extends Tab {
     }
 
     private void forget() {
-        view.get().ifPresent(v -> v.exploration().close());
+        view.get().ifPresent(CaptureView::close);
         loaded.ifPresent(l -> l.archives().close());
         loaded = Optional.empty();
     }
@@ -170,7 +170,7 @@ final class CaptureTab extends Tab {
     private void show(Loading.Loaded result) {
         loaded = Optional.of(result);
         if (result.clusters().isEmpty() && !result.capture().textLogs().files().isEmpty()) {
-            content.setCenter(new TextLogsView(result.capture().textLogs(), services));
+            content.setCenter(new TextLogsView(result.capture(), services));
             return;
         }
         if (result.clusters().isEmpty()) {
@@ -238,7 +238,7 @@ final class CaptureTab extends Tab {
 
     private void cluster(int index) {
         Loading.Loaded all = loaded.orElseThrow();
-        view.get().ifPresent(v -> v.exploration().close());
+        view.get().ifPresent(CaptureView::close);
         int present = all.clusters().size();
         CaptureView next = index < present ? new CaptureView(all, index, paths, services, run)
             : new CaptureView(all.earlier().get(index - present), 0, paths, services, run);

@@ -70,6 +70,7 @@ final class CaptureView extends BorderPane implements Links {
     private final StorySummary stories;
     private final SummaryPane summary;
     private final Tables tables;
+    private final LinesAtCursor lines;
     private final MomentPane moment;
     private final DetailPane details;
     private final Drawer drawer;
@@ -111,6 +112,7 @@ final class CaptureView extends BorderPane implements Links {
         stories = new StorySummary(exploration, triage, answers.nodeFacts(), typed, this);
         summary = new SummaryPane(new Summaries(exploration, answers, ofCluster, stories, this), exploration);
         tables = new Tables(exploration, services, this);
+        lines = new LinesAtCursor(exploration, () -> drawer().open(Drawer.Section.LINES));
         moment = new MomentPane(model, this::showRecord);
         Button describe = button(Feather.TERMINAL, Action.DESCRIBE, run);
         describe.setText("Describe quorum");
@@ -158,6 +160,7 @@ final class CaptureView extends BorderPane implements Links {
     private Map<Drawer.Section, Region> pages(ClusterAnswers answers) {
         Map<Drawer.Section, Region> pages = new EnumMap<>(Drawer.Section.class);
         pages.put(Drawer.Section.VOTERS, VotersTable.of(exploration, services));
+        pages.put(Drawer.Section.LINES, lines.page());
         pages.put(Drawer.Section.PARTITIONS, tables.partitions());
         pages.put(Drawer.Section.CHANGES, tables.changes());
         pages.put(Drawer.Section.LOGS, tables.logs());
@@ -236,6 +239,16 @@ final class CaptureView extends BorderPane implements Links {
 
     Tables tables() {
         return tables;
+    }
+
+    LinesAtCursor lines() {
+        return lines;
+    }
+
+    /** Stops the work for a view that is no longer shown. */
+    void close() {
+        exploration.close();
+        lines.page().close();
     }
 
     FindingsPane findings() {

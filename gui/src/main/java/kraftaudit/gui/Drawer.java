@@ -22,8 +22,8 @@ final class Drawer extends VBox {
 
     /** A page of the drawer. */
     enum Section {
-        VOTERS("Voters"), PARTITIONS("Partitions"), CHANGES("Changes"), LOGS("Log events"), COPIES("Copies"), ACCESS("Access"),
-        STATE("State"), METADATA("Metadata"), RECORD("Record"), WHY("Proofs");
+        VOTERS("Voters"), LINES("Text logs"), PARTITIONS("Partitions"), CHANGES("Changes"), LOGS("Log events"), COPIES("Copies"),
+        ACCESS("Access"), STATE("State"), METADATA("Metadata"), RECORD("Record"), WHY("Proofs");
 
         private final String title;
 
@@ -31,7 +31,12 @@ final class Drawer extends VBox {
             this.title = title;
         }
 
-        /** Whether it is one of the tables that follow the selection. Only those have a tab; the others share a menu. */
+        /** The other pages share a menu. */
+        boolean hasTab() {
+            return compareTo(CHANGES) <= 0;
+        }
+
+        /** Whether it is one of the tables that a selection brings to the front. */
         boolean follows() {
             return this == VOTERS || this == PARTITIONS || this == CHANGES || this == LOGS;
         }
@@ -54,7 +59,7 @@ final class Drawer extends VBox {
         head.setMinHeight(USE_PREF_SIZE);
         for (Section each : pages.keySet()) {
             String id = "section-" + each.name().toLowerCase(java.util.Locale.ROOT);
-            if (!each.follows()) {
+            if (!each.hasTab()) {
                 MenuItem item = Controls.item(each.title, () -> open(each));
                 item.setId(id);
                 more.getItems().add(item);
@@ -99,19 +104,20 @@ final class Drawer extends VBox {
 
     void open(Section wanted) {
         section = wanted;
-        lastTable = wanted.follows() ? wanted : lastTable;
+        lastTable = wanted.follows() || wanted.hasTab() ? wanted : lastTable;
         pages.forEach((each, page) -> {
             page.setVisible(each == wanted);
             page.setManaged(each == wanted);
         });
         tabs.forEach((each, tab) -> tab.setSelected(each == wanted));
-        more.setText(wanted.follows() ? "More" : wanted.title);
-        more.pseudoClassStateChanged(PseudoClass.getPseudoClass("selected"), !wanted.follows());
+        more.setText(wanted.hasTab() ? "More" : wanted.title);
+        more.pseudoClassStateChanged(PseudoClass.getPseudoClass("selected"), !wanted.hasTab());
     }
 
     /** Opens a page and gives it the keyboard. */
     void enter(Section wanted) {
         open(wanted);
-        (pages.get(wanted) instanceof RowTable<?> rows ? rows.table() : more).requestFocus();
+        Node table = pages.get(wanted).lookup("." + RowTable.STYLE);
+        (table == null ? more : table).requestFocus();
     }
 }

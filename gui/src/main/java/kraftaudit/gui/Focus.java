@@ -6,6 +6,7 @@ import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.explore.ChangeEntry;
 import kraftaudit.audit.explore.LogEntry;
 import kraftaudit.audit.explore.PartitionEntry;
+import kraftaudit.audit.loglines.MaskedLine;
 import kraftaudit.audit.timeline.Item;
 
 /** What the details pane describes. */
@@ -30,7 +31,15 @@ sealed interface Focus {
     record OfChange(ChangeEntry change) implements Focus {
     }
 
-    record OfLog(LogEntry entry) implements Focus {
+    /** @param opensLine whether its line comes to the front too */
+    record OfLog(LogEntry entry, boolean opensLine) implements Focus {
+        OfLog(LogEntry entry) {
+            this(entry, true);
+        }
+    }
+
+    /** A line of a text log itself. */
+    record OfLine(MaskedLine line) implements Focus {
     }
 
     /** A title and sentences, for what needs no more than that. */

@@ -133,7 +133,7 @@ final class Gestures {
             pane.lineAt(x, y).ifPresent(line -> {
                 pane.currentRow(model.layout().get().lines().indexOf(line));
                 if (line.row().map(model::opens).orElse(true) || count == 2) {
-                    lanes.fold(line);
+                    fold(line);
                 }
             });
             return;
@@ -189,7 +189,14 @@ final class Gestures {
     }
 
     void foldCurrent() {
-        pane.currentLine().ifPresent(lanes::fold);
+        pane.currentLine().ifPresent(this::fold);
+    }
+
+    private void fold(Layout.Line line) {
+        lanes.fold(line);
+        if (line.row().isEmpty() && line.folded()) {
+            pane.reveal(line.group());
+        }
     }
 
     void hideCurrent() {

@@ -6,8 +6,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.gui.model.Search;
+import kraftaudit.replay.cluster.LogLine;
 
 /**
  * A result of the search field.
@@ -17,6 +20,9 @@ import kraftaudit.gui.model.Search;
 record Hit(String text, Consumer<CaptureView> show) {
     /** This many names come before the events. The others follow them. */
     private static final int FIRST_NAMES = 30;
+    /** The search of the text logs comes after this many results at most. */
+    private static final int BEFORE_TEXT_LOGS = 5;
+    private static final Pattern LINE = Pattern.compile("(.+):([1-9][0-9]{0,17})");
 
     /** Offsets, times and locators first, then topics, partitions, brokers and principals, then what happened. */
     static List<Hit> of(Explorer explorer, String text, BooleanSupplier stop) {
@@ -27,13 +33,34 @@ record Hit(String text, Consumer<CaptureView> show) {
         List<Hit> hits = new ArrayList<>();
         explorer.references().named(text).forEach(entry -> hits.add(new Hit(entry.row().line() + ": " + entry.row().summary(),
             view -> view.exploration().inspect(new Focus.OfLog(entry)))));
+        hits.addAll(otherLines(explorer, text.strip()));
         OptionalLong time = Search.timeIn(explorer.timeline(), text);
         results.stream().filter(result -> result.item().isEmpty()).map(result -> time.isEmpty() ? of(result)
             : new Hit(result.text(), view -> view.model().goToTime(time.getAsLong(), Optional.empty()))).forEach(hits::add);
         hits.addAll(names.subList(0, first));
         results.stream().filter(result -> result.item().isPresent()).map(Hit::of).forEach(hits::add);
         hits.addAll(names.subList(first, names.size()));
+        if (!explorer.lines().sources().isEmpty()) {
+            hits.add(Math.min(BEFORE_TEXT_LOGS, hits.size()), new Hit("Find \"" + text.strip() + "\" in the text logs", view -> {
+                view.lines().page().find(text.strip());
+                view.drawer().open(Drawer.Section.LINES);
+            }));
+        }
         return hits;
+    }
+
+    /** For a text such as {@code server.log:574}, the lines at which the audit has no event. */
+    private static List<Hit> otherLines(Explorer explorer, String text) {
+        Matcher typed = LINE.matcher(text);
+        if (!typed.matches()) {
+            return List.of();
+        }
+        List<LogLine> ofEvents = explorer.references().named(text).stream().map(entry -> entry.row().line()).toList();
+        return explorer.lines().filesNamed(typed.group(1)).stream().map(file -> new LogLine(file, Long.parseLong(typed.group(2))))
+            .filter(line -> !ofEvents.contains(line)).map(line -> new Hit("Open " + line, view -> {
+                view.lines().open(line);
+                view.drawer().open(Drawer.Section.LINES);
+            })).toList();
     }
 
     private static Hit of(Search.Result result) {

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Family;
@@ -16,6 +18,7 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.ClusterIdSpan;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.explore.Explorer;
@@ -33,6 +36,7 @@ import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Change;
@@ -107,6 +111,17 @@ final class Landmarks {
     /** The lines of text logs among its evidence. */
     List<LogEntry> linesOf(Diagnosis diagnosis) {
         return explorer.references().evidenceOf(diagnosis);
+    }
+
+    /** The lines that a diagnosis or the selected voter change rests on. */
+    Set<LogLine> evidence(Story story) {
+        Stream<Item> marks = Stream.concat(model.selected().get().stream(),
+            story.diagnosis().flatMap(explorer.quorumMarks()::changeOf).stream());
+        Stream<String> sentences = Stream.concat(story.diagnosis().stream().flatMap(diagnosis -> diagnosis.why().stream()),
+            marks.flatMap(mark -> explorer.quorumMarks().change(mark).stream()).map(Reconfiguration::evidence));
+        return Stream.concat(story.diagnosis().stream().flatMap(diagnosis -> linesOf(diagnosis).stream()),
+                sentences.flatMap(sentence -> explorer.references().citedIn(sentence).stream()))
+            .map(entry -> entry.row().line()).collect(Collectors.toSet());
     }
 
     Optional<Item> markOf(Finding finding) {
@@ -247,6 +262,8 @@ final class Landmarks {
                 () -> model.go(explorer.analysis().last().offset() + 1));
         } else if (focus instanceof Focus.OfLog logged) {
             show(logged.entry());
+        } else if (focus instanceof Focus.OfLine logged && model.whole().hasTimes()) {
+            logged.line().time().utc().ifPresent(time -> model.goToTime(time, Optional.empty()));
         }
     }
 

@@ -128,12 +128,17 @@ final class Paragraphs extends VBox {
 
     /** Lines to type, with a button that copies them exactly. */
     void command(String lines) {
+        verbatim(lines, "Copy the command");
+    }
+
+    /** Lines in a box, with a button of this name that copies them. */
+    void verbatim(String lines, String copying) {
         Label text = whole("", "mono");
         text.setText(lines.lines().map(line -> CanvasPen.printable(line.replace("\t", "    ")))
             .collect(Collectors.joining("\n")));
         text.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(text, Priority.ALWAYS);
-        Button copy = Icons.button(new Button(), Feather.COPY, "Copy the command");
+        Button copy = Icons.button(new Button(), Feather.COPY, copying);
         copy.getStyleClass().addAll("flat", "copy-command");
         copy.setMinWidth(USE_PREF_SIZE);
         copy.setOnAction(e -> {

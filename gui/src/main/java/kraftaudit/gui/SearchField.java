@@ -49,9 +49,9 @@ final class SearchField extends TextField {
         this.left = left;
         this.background = background;
         setId("search");
-        setPromptText("Topic, time, high watermark (/)");
+        setPromptText("Time, topic or log text (/)");
         setAccessibleText("Search: topic, partition, broker, principal, offset, time, voter, rule, record type or text");
-        setPrefColumnCount(17);
+        setPrefColumnCount(14);
         list.setId("results");
         list.setPrefWidth(720);
         list.setFixedCellSize(ROW);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Locator;
@@ -22,6 +23,7 @@ import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.figures.StateFigure;
 import kraftaudit.audit.figures.Symbol;
+import kraftaudit.audit.loglines.MaskedLine;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.audit.report.VoterChangesText;
 import kraftaudit.audit.timeline.Axis;
@@ -85,6 +87,8 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
             change(out, changed.change());
         } else if (focus instanceof Focus.OfLog logged) {
             logged(out, logged.entry());
+        } else if (focus instanceof Focus.OfLine logged) {
+            line(out, logged.line());
         } else if (focus instanceof Focus.OfText text) {
             out.text(text.title(), "title");
             out.list(text.sentences(), Paragraphs::text);
@@ -262,12 +266,21 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         }
     }
 
+    private static void line(Paragraphs out, MaskedLine line) {
+        out.add(Paragraphs.whole(EntryWords.capital(line.writer()) + ", " + line.level(), "strong"));
+        out.add(Paragraphs.whole(LineTable.fullTime(line) + "  " + ColumnWidths.shown(line.line().toString()), "small"));
+        out.verbatim(Stream.concat(Stream.of(line.text()), line.more().stream()).collect(Collectors.joining("\n")),
+            "Copy the line");
+        out.add(Paragraphs.whole(line.logger(), "small"));
+        out.add(Paragraphs.whole(line.line().file(), "small"));
+    }
+
     private void logged(Paragraphs out, LogEntry entry) {
         LogRow row = entry.row();
         out.text(EntryWords.capital(entry.nodeName()) + ": " + row.summary(), "strong");
         out.fact("Time", entry.time() + (row.count() > 1 ? ", " + row.count() + " times until " + entry.lastTime() : ""));
         out.fact("Level", row.level().name());
-        out.fact("Where", row.line().toString());
+        out.link("Open " + row.line(), () -> exploration.inspect(new Focus.OfLog(entry)));
         exploration.explorer().references().named(row.line().toString()).stream().filter(other -> other.row() != row)
             .forEach(other -> out.fact("Also", other.row().summary()));
         row.event().flatMap(LogEvent::known).ifPresent(known -> {

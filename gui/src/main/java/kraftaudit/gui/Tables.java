@@ -55,7 +55,7 @@ final class Tables {
         changes.onRow(row -> exploration.inspect(new Focus.OfChange(row)), row -> links.record(row.locator()),
             row -> row.status() == Status.LOST);
         logs = ofLogs(services);
-        logs.onRow(row -> exploration.inspect(new Focus.OfLog(row)), row -> exploration.inspect(new Focus.OfLog(row)),
+        logs.onRow(row -> exploration.inspect(new Focus.OfLog(row, false)), row -> exploration.inspect(new Focus.OfLog(row)),
             Tables::isError);
         List.of(partitions, changes, logs).forEach(table -> table.add(showAll()));
 

@@ -1,8 +1,11 @@
 package kraftaudit.gui;
 
+import java.util.Set;
 import javafx.geometry.Orientation;
 import javafx.scene.control.SplitPane;
+import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.explore.LogEntry;
+import kraftaudit.audit.loglines.LogLines;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.LogsText;
 import kraftaudit.audit.logs.trouble.LogWords;
@@ -10,16 +13,29 @@ import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.replay.cluster.TextLogs;
 
-/** The view of a capture that has text logs but no metadata log: what {@code logs} says, and a table of the events. */
+/**
+ * The view of a capture that has text logs but no metadata log: what {@code logs} says, a table of the events, and their lines.
+ */
 final class TextLogsView extends SplitPane {
-    TextLogsView(TextLogs logs, WindowServices services) {
+    TextLogsView(CaptureInput capture, WindowServices services) {
+        TextLogs logs = capture.textLogs();
         setId("text-logs");
         setOrientation(Orientation.VERTICAL);
         Page page = new Page(Style.PLAIN);
         LogsText.write(page, ChosenLogs.of(logs, ChosenLogs.Filter.between(Long.MIN_VALUE, Long.MAX_VALUE)), false);
         page.line(0, 2, "Only text logs were found, so nothing else was audited. Open the nodes' log directories with them.");
         RowTable<LogEntry> events = Tables.ofLogs(services);
-        events.onRow(row -> { }, row -> { }, Tables::isError);
+        LogLinesPage lines = new LogLinesPage(new LogLines(capture, logs, LogWords::node), Set::of, line -> { });
+        events.onRow(row -> {
+            lines.open(row.row().line());
+            lines.setVisible(true);
+        }, row -> lines.table().requestFocus(), Tables::isError);
+        lines.visibleProperty().addListener((of, old, now) -> getItems().add(lines));
+        sceneProperty().addListener((of, old, now) -> {
+            if (now == null) {
+                lines.close();
+            }
+        });
         events.setVisible(true);
         events.show(() -> new RowTable.Rows<>(LogEntry.all(logs, LogWords::node), "in the text logs"));
         getItems().addAll(Sheets.text("logs-summary", page.toString()), events);

@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.Observable;
 import javafx.geometry.Orientation;
@@ -12,6 +13,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Ending;
+import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Layout;
@@ -156,6 +158,14 @@ final class TimelinePane extends Region {
     private void reveal(Item item) {
         model.lane(item).ifPresent(lane -> model.layout().get().lines().stream()
             .filter(line -> line.row().map(row -> row.lanes().contains(lane)).orElse(false)).findFirst().ifPresent(this::reveal));
+    }
+
+    /** Scrolls as many rows of a group into view as fit below its heading. */
+    void reveal(Group group) {
+        layout();
+        List<Layout.Line> lines = model.layout().get().lines().stream().filter(line -> line.group() == group).toList();
+        lines.stream().reduce((earlier, later) -> later).ifPresent(this::reveal);
+        lines.stream().filter(line -> line.row().isEmpty()).findFirst().ifPresent(this::reveal);
     }
 
     private void reveal(Layout.Line line) {

@@ -52,6 +52,11 @@ public final class Decompressed extends FilterInputStream {
         }
     }
 
+    /** Whether a stream that {@link #of} returned has the bytes of the file itself. */
+    public static boolean isPlain(InputStream in) {
+        return in instanceof BufferedInputStream;
+    }
+
     @Override
     public int read(byte[] bytes, int from, int length) throws IOException {
         try {

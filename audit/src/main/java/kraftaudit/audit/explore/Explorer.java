@@ -29,6 +29,7 @@ import kraftaudit.audit.compliance.Decision;
 import kraftaudit.audit.compliance.WholeHistory;
 import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.loglines.LogLines;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.audit.partitions.PartitionsText;
@@ -63,6 +64,7 @@ public final class Explorer {
     private final Map<String, Outlook> folders = new HashMap<>();
     private final List<LogEntry> logs;
     private final NodeNames names;
+    private final LogLines lines;
     private final Timeline timeline;
     private final Directory directory;
     private final QuorumMarks quorumMarks;
@@ -98,6 +100,7 @@ public final class Explorer {
             .forEach(fault -> fault.ending().ifPresent(ending -> faults.put(ending.line(), fault)));
         logs = LogEntry.all(report.textLogs(), names::of).stream().map(entry -> entry.marked(plain, faults)).toList();
         references = new LogReferences(report.textLogs(), logs, names);
+        lines = new LogLines(capture, report.textLogs(), names::of);
         Map<Branch, List<Change>> aside = changesAside();
         table = table(report);
         history = history(whole);
@@ -182,6 +185,11 @@ public final class Explorer {
                 .ifPresent(mark -> marks.computeIfAbsent(row, any -> new ArrayList<>()).add(mark));
         }
         return marks;
+    }
+
+    /** The lines of the text logs themselves. */
+    public LogLines lines() {
+        return lines;
     }
 
     public NodeNames names() {

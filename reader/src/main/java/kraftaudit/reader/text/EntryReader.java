@@ -2,6 +2,7 @@ package kraftaudit.reader.text;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,13 @@ public final class EntryReader {
      */
     public static Tally read(InputStream in, Consumer<Entry> listener) {
         return read(in, listener, FULL_LOAD);
+    }
+
+    /** Whether a log can be read from any line on: it is in UTF-8, and no export of another tool. This reads its beginning. */
+    public static boolean canBeReadInParts(InputStream in) throws IOException {
+        byte[] beginning = in.readNBytes(Export.SAMPLE);
+        String text = new String(beginning, StandardCharsets.ISO_8859_1);
+        return text.indexOf('\n') >= 0 && text.indexOf('\0') < 0 && Export.of(beginning).isEmpty();
     }
 
     static Tally read(InputStream in, Consumer<Entry> listener, int fullLoad) {

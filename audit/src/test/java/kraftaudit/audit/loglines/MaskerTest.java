@@ -1,0 +1,68 @@
+package kraftaudit.audit.loglines;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import kraftaudit.reader.text.EntryReader;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MaskerTest {
+    private static final String SECRET = "Zq7x";
+    private final Masker masker = new Masker(List.of());
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "ssl.key.password = Zq7x with spaces, and Zq7x", "PlainLoginModule required username=\"a\" password=\"x\\\"Zq7x\";",
+        "required user_admin=\"Zq7x\";", "sasl.jaas.config=a.Module required pin=Zq7x;", "{\"clientSecret\": \"Zq7x\"}",
+        "{\\\"password\\\":\\\"Zq7x\\\"}", "KAFKA_SSL_KEYSTORE_PASSWORD=Zq7x", "-Dplugin.api.key=Zq7x", "--password Zq7x",
+        "ConfigRecord(name='ssl.keystore.password', value='Zq7x')", "Map(password -> Zq7x)", "the password was Zq7x",
+        "Invalid value Zq7x for configuration sasl.jaas.config: no login module",
+        "Value not specified for key 'Zq7x' in JAAS config", "GET https://svc:Zq7x@idp.example.com/keys",
+        "Authorization: Basic c3ZjOlZq7x", "sent Bearer abcd.Zq7x.efgh", "got eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.Zq7x",
+        "SCRAM-SHA-256=[salt=Zq7x,stored_key=Zq7x,server_key=Zq7x]", "-----BEGIN PRIVATE KEY----- Zq7x",
+        "signed with wJalrXUtnFEMI/K7MDENG/bPxRfiCYZq7xAMPLEKEY"})
+    void aCredentialIsMasked(String line) {
+        String masked = masker.masked(line);
+        assertFalse(masked.contains(SECRET), masked);
+        assertTrue(masked.contains(Masker.MASK), masked);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\tssl.key.password = null", "\tsasl.jaas.config = [hidden]",
+        "\tdelegation.token.expiry.time.ms = 864",
+        "\tpassword.encoder.iterations = 4096", "Basic authentication failed", "listeners = PLAINTEXT://127.0.0.1:9092",
+        "Latest set of voters is ReplicaKey(id=4, directoryId=VG5lEsC52nx4_pX68Ms5pQ) at offset 29",
+        "renamed to /var/lib/kafka/data1/orders-0.0f8fad5bd9cb469fa16570867728950e-delete",
+        "Rolled new log segment /var/lib/kafka/data/orders0/00000000000000000042.log",
+        "\tat org.apache.kafka.common.security.plain.internals.PlainSaslServer.evaluateResponse(PlainSaslServer.java:108)"})
+    void anOrdinaryLineStays(String line) {
+        assertEquals(line, masker.masked(line));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ssl.keystore.password=Zq7x", "      KAFKA_SSL_KEY_PASSWORD: 'Zq7x'", "export API_TOKEN=Zq7x # old",
+        "sasl.jaas.config=a.Module required username=\"a\" \\\n  password=\"Zq7x\";", "  user_bob=\"Zq7x\";",
+        "- name: KAFKA_SSL_KEY_PASSWORD\n  value: Zq7x\n"})
+    void aSecretOfTheSettingsIsMaskedWhereverItStands(String settings) {
+        assertEquals("For input string: \"(hidden)\"", new Masker(List.of(settings)).masked("For input string: \"Zq7x\""));
+    }
+
+    @Test
+    void aPrivateKeyIsMaskedToItsEnd() {
+        assertEquals(List.of("-----BEGIN RSA PRIVATE KEY-----", Masker.MASK, Masker.MASK, "next"),
+            masker.masked(List.of("-----BEGIN RSA PRIVATE KEY-----", SECRET, "-----END RSA PRIVATE KEY-----", "next")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "'", "Invalid value ", "://", "user_", "--", "eyJ", "\\\""})
+    void theLongestLineTakesLittleTime(String piece) {
+        String line = piece.repeat(EntryReader.LONGEST_LINE / piece.length());
+        assertTimeoutPreemptively(Duration.ofSeconds(5), () -> masker.masked(line));
+    }
+}

@@ -1,0 +1,49 @@
+package kraftaudit.gui;
+
+import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.replay.cluster.LogLine;
+
+/** Connects the page of the text logs with the rest of the view: it follows the cursor, and opens the line of an event. */
+final class LinesAtCursor {
+    private final ClusterViewModel model;
+    private final LogLinesPage page;
+    /** The time of the cursor when the page last followed it, or moved it. */
+    private long followed = Long.MIN_VALUE;
+
+    /** @param reveal brings the page to the front */
+    LinesAtCursor(Exploration exploration, Runnable reveal) {
+        model = exploration.model();
+        page = new LogLinesPage(exploration.explorer().lines(), () -> exploration.landmarks().evidence(exploration.story().get()),
+            line -> {
+                exploration.inspect(new Focus.OfLine(line));
+                followed = model.cursorTime();
+            });
+        Soon follow = new Soon(this::follow);
+        model.cursor().addListener((of, old, now) -> follow.ask());
+        model.askedTime().addListener((of, old, now) -> follow.ask());
+        model.selected().addListener((of, old, now) -> follow.ask());
+        // The same event can be opened twice in a row, which is no change.
+        exploration.focus().addListener(any -> {
+            if (exploration.focus().get() instanceof Focus.OfLog logged && logged.opensLine()) {
+                open(logged.entry().row().line());
+                reveal.run();
+            }
+        });
+    }
+
+    LogLinesPage page() {
+        return page;
+    }
+
+    void open(LogLine line) {
+        followed = model.cursorTime();
+        page.open(line);
+    }
+
+    private void follow() {
+        if (model.cursorTime() != followed) {
+            followed = model.cursorTime();
+            page.show(followed);
+        }
+    }
+}
