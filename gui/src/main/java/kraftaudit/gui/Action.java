@@ -28,6 +28,8 @@ enum Action {
     SEARCH(Page.FIND, "search for a topic, a time or any words", w -> w.tools().search(), "/", "G", "Ctrl+F"),
     PLAN(Page.FIND, "read the whole plan", view(CaptureView::plan), "Shift+P"),
     WHOLE_CLUSTER(Page.FIND, "show the whole cluster again", view(v -> v.exploration().narrow(Scope.ALL)), "X"),
+    NEXT_CHANGE(Page.FIND, "next voter change", view(v -> v.voterSteps().step(true)), "J"),
+    PREVIOUS_CHANGE(Page.FIND, "previous voter change", view(v -> v.voterSteps().step(false)), "Shift+J"),
     NEXT_EVENT(Page.FIND, "next event", model(m -> m.showNeighbour(true, false)), "E"),
     PREVIOUS_EVENT(Page.FIND, "previous event", model(m -> m.showNeighbour(false, false)), "Shift+E"),
     NEXT_FINDING(Page.FIND, "next finding", model(m -> m.showNeighbour(true, true)), "F"),

@@ -65,6 +65,7 @@ final class CaptureView extends BorderPane implements Links {
     private final TimelinePane timeline;
     private final Gestures gestures;
     private final OverviewStrip overview;
+    private final VoterSteps voterSteps;
     private final Legend legend;
     private final FindingsPane findings;
     private final StorySummary stories;
@@ -141,7 +142,10 @@ final class CaptureView extends BorderPane implements Links {
             }
         });
 
-        StackPane top = new StackPane(overview, scopeButton());
+        voterSteps = new VoterSteps(model, this::show);
+        // The name of a scope stands in the same place.
+        voterSteps.visibleProperty().bind(exploration.scope().isEqualTo(Scope.ALL));
+        StackPane top = new StackPane(overview, voterSteps, scopeButton());
         top.setAlignment(Pos.CENTER_LEFT);
         VBox picture = new VBox(top, timeline, legend);
         VBox.setVgrow(timeline, Priority.ALWAYS);
@@ -253,6 +257,10 @@ final class CaptureView extends BorderPane implements Links {
 
     FindingsPane findings() {
         return findings;
+    }
+
+    VoterSteps voterSteps() {
+        return voterSteps;
     }
 
     Legend legend() {

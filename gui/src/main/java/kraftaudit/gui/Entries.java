@@ -62,7 +62,7 @@ record Entries(AuditReport report, Answers answers, Exploration exploration) {
                 .orElse(English.count(count, "event"));
             case QUORUM -> English.count(count, "change") + " of voters and leaders";
             case NOTES -> English.count(count, "note");
-            case UNDECIDED -> English.count(count, "undecided rule");
+            case UNDECIDED -> English.count(count, "rule") + " with too little evidence";
         };
     }
 

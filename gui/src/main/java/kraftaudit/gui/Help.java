@@ -22,7 +22,7 @@ final class Help {
         new String[] {"drag on the ruler", "measure a range"}, new String[] {"wheel on the names", "scroll the lanes"},
         new String[] {"right click", "menu of actions"});
 
-    private static final List<Action> FIRST = List.of(Action.SEARCH, Action.PLAN, Action.VOTERS, Action.NEXT_FINDING,
+    private static final List<Action> FIRST = List.of(Action.SEARCH, Action.PLAN, Action.NEXT_CHANGE, Action.LINES,
         Action.NEARER, Action.FARTHER, Action.SELECTION, Action.EVERYTHING, Action.AXIS, Action.WHOLE_CLUSTER);
 
     private static final int SIGNS_IN_A_ROW = 2;

@@ -4,6 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -26,6 +28,8 @@ final class Paragraphs extends VBox {
     /** A long list shows this many entries at first, and this many more at each click. */
     private static final int FIRST = 5;
     private static final int NEXT = 200;
+    static final String HAIR_SPACE = "\u200a";
+    private static final Pattern LONG_PATH = Pattern.compile("(?<!\\S)(?=\\S{24})[^\\s/]*+/\\S*+");
 
     private final Map<String, Node> headings = new LinkedHashMap<>();
 
@@ -92,12 +96,17 @@ final class Paragraphs extends VBox {
         String[] parts = hasLoneBacktick ? new String[] {printable} : split;
         TextFlow flow = new TextFlow();
         for (int i = 0; i < parts.length; i++) {
-            Text part = new Text(parts[i]);
+            Text part = new Text(i % 2 == 1 ? parts[i] : breakable(parts[i]));
             part.getStyleClass().addAll("words", style, i % 2 == 1 ? "mono" : "prose");
             flow.getChildren().add(part);
         }
         flow.setMinSize(0, USE_PREF_SIZE);
         return flow;
+    }
+
+    /** JavaFX only breaks a line at a space. Without one after each folder, it would break a long path inside a name. */
+    private static String breakable(String words) {
+        return LONG_PATH.matcher(words).replaceAll(path -> Matcher.quoteReplacement(path.group().replace("/", "/" + HAIR_SPACE)));
     }
 
     /** A name beside its value. Nothing is added for an empty value. */
@@ -110,7 +119,7 @@ final class Paragraphs extends VBox {
     }
 
     void link(String words, Runnable action) {
-        Hyperlink link = Controls.link(words, action);
+        Hyperlink link = Controls.link(breakable(words), action);
         link.setWrapText(true);
         link.setMinSize(0, USE_PREF_SIZE);
         add(link);

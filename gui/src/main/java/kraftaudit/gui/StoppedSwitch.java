@@ -11,15 +11,15 @@ import kraftaudit.replay.ReplayOptions;
 
 /** Says whether the nodes were running or stopped when they were copied, as the two flags do. It holds for one tab. */
 final class StoppedSwitch extends HBox {
-    private final ToggleButton running = button("Running", "left-pill", WindowServices.RUNNING,
+    private final ToggleButton running = button("running", "left-pill", WindowServices.RUNNING,
         "The cluster was running when you copied it. Differences between replicas then do not suggest a crash (--running).");
-    private final ToggleButton stopped = button("Stopped", "right-pill", WindowServices.STOPPED,
+    private final ToggleButton stopped = button("stopped", "right-pill", WindowServices.STOPPED,
         "All nodes were stopped when you copied them. The plan treats them as down, and the audit can prove more (--stopped).");
     private Optional<CaptureTab> tab = Optional.empty();
 
     StoppedSwitch() {
         setAlignment(Pos.CENTER_LEFT);
-        Label label = new Label("Nodes");
+        Label label = new Label("Copied while");
         label.getStyleClass().add("switch-label");
         getChildren().addAll(label, running, stopped);
     }

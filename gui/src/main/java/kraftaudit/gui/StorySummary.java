@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -17,10 +18,13 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.answers.NextCommand;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.changes.ChangeWords;
 import kraftaudit.audit.explore.LogEntry;
+import kraftaudit.audit.explore.QuorumMarks;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.nodefacts.NodeFact;
 import kraftaudit.audit.words.CourseWords;
 import kraftaudit.audit.words.IncidentFactSheet;
@@ -68,7 +72,7 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
             out.add(head);
             out.text(diagnosis.summary(), "strong");
         }
-        if (!triage.plan().isEmpty()) {
+        if (!triage.plan().isEmpty() && !isPast()) {
             out.link(Action.PLAN.title(), links::plan);
         }
         if (exploration.explorer().diagnoses().contains(diagnosis)) {
@@ -130,7 +134,16 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
         steps(out);
     }
 
+    /** Whether a restore, a wipe or a split has ended the log that the window shows. */
+    private boolean isPast() {
+        return Generations.of(exploration.explorer().analysis()).endedBy().isPresent();
+    }
+
     void steps(Paragraphs out) {
+        if (isPast()) {
+            out.text("This is an earlier log of the cluster. For any steps, choose its present log above.");
+            return;
+        }
         if (triage.plan().isEmpty()) {
             out.text("No action is needed.");
         } else if (triage.diagnoses().size() > 1) {
@@ -215,6 +228,7 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
             return;
         }
         out.heading("Evidence");
+        changeOf(diagnosis).ifPresent(change -> links(out, change.evidence()));
         List<LogEntry> lines = exploration.landmarks().linesOf(diagnosis);
         out.list(diagnosis.evidence(), (list, place) -> {
             Optional<Runnable> open = Locator.parse(place).filter(locator -> !locator.isEmpty())
@@ -223,8 +237,24 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
                     .or(() -> exploration.explorer().references().citedIn(place).stream().findFirst())
                     .map(entry -> () -> exploration.inspect(new Focus.OfLog(entry))));
             open.ifPresentOrElse(action -> list.link(place, action), () -> list.text(place));
+            if (isReplacement(place, diagnosis)) {
+                list.text("This is the record that replaced the lost one. No copy holds that any more.", "small");
+            }
         });
         out.list(diagnosis.findings(), this::finding);
+    }
+
+    private Optional<Reconfiguration> changeOf(Diagnosis diagnosis) {
+        QuorumMarks marks = exploration.explorer().quorumMarks();
+        return marks.changeOf(diagnosis).flatMap(marks::change);
+    }
+
+    /** Whether a place has the offset of a lost change that only text logs show. */
+    private boolean isReplacement(String place, Diagnosis diagnosis) {
+        return changeOf(diagnosis).filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
+            .filter(change -> change.source() != Reconfiguration.Source.METADATA_LOG)
+            .flatMap(change -> Locator.parse(place).filter(locator -> change.offset().equals(OptionalLong.of(locator.offset()))))
+            .isPresent();
     }
 
     /** A text, followed by a link for each line of a text log that it cites. */

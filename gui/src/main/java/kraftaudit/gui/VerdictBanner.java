@@ -27,7 +27,9 @@ import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.CoverageWords;
+import kraftaudit.audit.words.Names;
 
 /**
  * The first diagnosis, in a colour that says how bad it is, and the answers that matter in this case. What was
@@ -43,8 +45,9 @@ final class VerdictBanner extends HBox {
     VerdictBanner(Answers answers, ClusterAnswers cluster, Optional<QuorumTable> table, boolean differ, ComplianceButton check) {
         getStyleClass().addAll("verdict", tone(answers));
         setId("verdict");
-        String urgency = answers.triage().urgency().map(worst -> worst.label() + "  ").orElse("");
-        Label headline = Paragraphs.whole(FactGrid.unmarked(urgency + answers.lead()), "headline");
+        HBox headline = new HBox(8, Paragraphs.whole(FactGrid.unmarked(answers.lead()), "headline"));
+        headline.setAlignment(Pos.BASELINE_LEFT);
+        answers.triage().urgency().ifPresent(worst -> headline.getChildren().add(0, Paragraphs.badge(worst)));
         FlowPane facts = new FlowPane(20, 2);
         facts.getChildren().addAll(facts(cluster.committedVoters()));
         boolean applies = cluster.kip1262().state() != Readiness.State.NOT_NEEDED;
@@ -92,12 +95,16 @@ final class VerdictBanner extends HBox {
 
     private static List<HBox> facts(Answer answer) {
         if (answer instanceof Undecided undecided) {
-            // The timeline calls such records not proven. A rule is undecided, as in the list.
+            // The timeline calls such records not proven.
             List<HBox> facts = new ArrayList<>();
             if (!undecided.unproven().isEmpty()) {
                 facts.add(fact("Not proven", String.join(", ", undecided.unproven()), answer.reason()));
             }
-            undecided.rulesInWords().ifPresent(rules -> facts.add(fact("Undecided", rules, answer.reason())));
+            if (!undecided.rules().isEmpty()) {
+                String titles = undecided.rules().stream().flatMap(id -> Rules.find(id).stream())
+                    .map(rule -> rule.id() + ": " + rule.title() + ".").collect(Collectors.joining(" "));
+                facts.add(fact("Too little evidence for", Names.count(undecided.rules().size(), "rule"), titles));
+            }
             return facts;
         }
         // The plan of a recovery says what to do with it.

@@ -71,7 +71,7 @@ class IncidentTest {
         String happened = EntryWords.of(new Entry.Happened(incidents.get(0))).what();
         assertTrue(happened.contains("Brokers 12 and 13 stopped sending heartbeats: 4 partitions offline"),
             happened);
-        assertTrue(opened.words("verdict").startsWith("DOWN  Brokers 11, 12 and 13 are down, and 21 partitions are offline"),
+        assertTrue(opened.words("verdict").startsWith("DOWN\nBrokers 11, 12 and 13 are down, and 21 partitions are offline"),
             opened.words("verdict"));
         assertTrue(opened.words("verdict").contains("Not proven\nrecords 412 to 479") && !opened.words("verdict").contains("KIP"),
             opened.words("verdict"));

@@ -2,17 +2,23 @@ package kraftaudit.gui;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Axis;
+import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Neighbours;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
@@ -59,6 +65,34 @@ class NeighboursTest {
                 same(expected, back, sample);
             }
         }
+    }
+
+    /** The lost records have higher offsets than the election that came 46 seconds after them. */
+    @Test
+    void onTheAxisOfTimeTheNextEventIsNeverEarlier() throws Exception {
+        CaptureInput capture = Pipe.load(List.of(Samples.folder("lost-voter-change")), Pipe.Settings.defaults());
+        ClusterReport report = Rules.check(capture).clusters().get(0);
+        ClusterViewModel model = new ClusterViewModel(report, ClusterLanes.of(capture, report));
+        List<Item> forward = walk(model, true);
+        List<Double> times = forward.stream().map(item -> model.lane(item).orElseThrow().from(item, Axis.TIME)).toList();
+        assertEquals(times.stream().sorted().toList(), times);
+        assertTrue(forward.stream().anyMatch(item -> item.label().endsWith(": lost")), forward.toString());
+        List<Item> back = walk(model, false);
+        Collections.reverse(back);
+        same(forward.subList(0, forward.size() - 1), back, "backwards");
+    }
+
+    private static List<Item> walk(ClusterViewModel model, boolean forward) {
+        List<Item> walked = new ArrayList<>();
+        while (walked.size() < 1000) {
+            Item before = model.selected().get().orElse(null);
+            model.showNeighbour(forward, false);
+            if (model.selected().get().orElse(null) == before) {
+                return walked;
+            }
+            walked.add(model.selected().get().orElseThrow());
+        }
+        throw new AssertionError("the events do not end");
     }
 
     /** Compares by identity, since the lanes of several voters have equal items. */

@@ -141,7 +141,7 @@ final class Opened {
     static String words(Node node) {
         StringBuilder words = new StringBuilder();
         gather(node, words);
-        return words.toString();
+        return words.toString().replace(Paragraphs.HAIR_SPACE, "");
     }
 
     /** Waits until the texts below a node contain some words, and returns all of them. */
@@ -168,7 +168,7 @@ final class Opened {
     void follow(String id, String beginning) {
         shows(id, beginning);
         run(() -> window.lookup("#" + id).lookupAll(".hyperlink").stream().map(Hyperlink.class::cast)
-            .filter(link -> link.getText().startsWith(beginning)).findFirst().orElseThrow().fire());
+            .filter(link -> words(link).startsWith(beginning)).findFirst().orElseThrow().fire());
     }
 
     /** The rows of a table, once they answer the last question and meet a condition. */

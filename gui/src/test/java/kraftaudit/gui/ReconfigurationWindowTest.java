@@ -5,13 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
@@ -21,11 +24,13 @@ import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Palette;
+import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
@@ -80,6 +85,44 @@ class ReconfigurationWindowTest {
         opened.shows("summary", "truncated its metadata log to offset 27");
         search("server.log:574");
         opened.shows("summary", "read the voters 1, 2, 3, 4 at offset 29");
+    }
+
+    /** The order of seen.txt. The window opens at the second attempt. */
+    @Test
+    void keysAndButtonsStepThroughTheVoterChanges(FxRobot robot) {
+        ClusterViewModel model = opened.open(SAMPLE).model();
+        opened.shows("voter-steps", "voter change 2 of 4");
+        opened.run(opened.view().timeline()::requestFocus);
+        robot.push(KeyCode.J);
+        opened.shows("voter-steps", "voter change 3 of 4");
+        assertEquals(43, model.cursor().get());
+        opened.run(((Button) opened.node("next-change"))::fire);
+        opened.shows("voter-steps", "voter change 4 of 4");
+        assertEquals(47, model.cursor().get());
+        assertTrue(opened.node("next-change").isDisabled());
+
+        opened.run(() -> model.goToTime(Instant.parse("2026-12-30T09:44:08Z").toEpochMilli(), Optional.empty()));
+        opened.shows("voter-steps", "4 voter changes");
+        opened.run(((Button) opened.node("previous-change"))::fire);
+        opened.shows("summary", "Adding controller 4: aborted");
+    }
+
+    @Test
+    void theEvidenceSaysWhenARecordReplacedTheLostOne() {
+        String details = opened.open(SAMPLE).shows("summary", "node1:offset=29\nThis is the record that replaced the lost one.");
+        int line = details.indexOf("Open server.log:574 of controller 2");
+        assertTrue(line >= 0 && line < details.indexOf("node1:offset=29"), details);
+    }
+
+    @Slow
+    @Test
+    void anEarlierLogHasNoSteps() {
+        CaptureView present = opened.open("../audit/src/test/histories/collected-restore-passes.tar.xz").view();
+        opened.shows("summary", "Keep the earlier copies");
+        ComboBox<?> clusters = (ComboBox<?>) opened.node("clusters");
+        opened.run(() -> clusters.getSelectionModel().select(1));
+        opened.until(() -> opened.window().view().filter(view -> view != present).isPresent());
+        assertTrue(opened.shows("summary", "What to do\nThis is an earlier log").lines().noneMatch("1."::equals));
     }
 
     @Test

@@ -44,7 +44,7 @@ class WindowTest extends LostVoterChange {
     @Test
     void theLostChangeAndWhatProvesItAreSeenAtOnce() {
         String findings = opened.words("findings");
-        assertTrue(opened.words("verdict").startsWith("LOST  " + Answers.of(opened.get(() -> opened.view().report()))
+        assertTrue(opened.words("verdict").startsWith("LOST\n" + Answers.of(opened.get(() -> opened.view().report()))
             .lead() + "\n"),
             opened.words("verdict"));
         assertTrue(findings.contains("3 diagnoses, the most urgent first\n"), findings);

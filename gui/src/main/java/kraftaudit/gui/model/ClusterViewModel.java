@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javafx.beans.property.LongProperty;
 import javafx.beans.property.ObjectProperty;
@@ -431,14 +432,19 @@ public final class ClusterViewModel {
 
     /**
      * The next or previous event in the visible lanes, or the next or previous finding in any lane. The search starts at the
-     * selected item, otherwise at the cursor. Items at the same offset follow in the order of their lanes.
+     * selected item, otherwise at the cursor. Events follow in the order of the axis in view.
      */
     Optional<Item> neighbour(boolean forward, boolean findings) {
-        List<Lane> lanes = findings ? timeline.get().lanes().stream().filter(l -> l.group() == Group.FINDINGS).toList()
-            : shownLanes();
-        return new Neighbours(lanes, item -> item.kind().isFinding() == findings
-            && (findings || item.isPlaced() && Neighbours.isEvent(item)))
-            .of(selected.get(), cursor.get(), forward);
+        if (findings) {
+            List<Lane> lanes = timeline.get().lanes().stream().filter(lane -> lane.group() == Group.FINDINGS).toList();
+            return new Neighbours(lanes, item -> item.kind().isFinding()).of(selected.get(), cursor.get(), forward);
+        }
+        Predicate<Item> isEvent = item -> !item.kind().isFinding() && item.isPlaced() && Neighbours.isEvent(item);
+        if (viewport.get().axis() == Axis.OFFSET) {
+            return new Neighbours(shownLanes(), isEvent).of(selected.get(), cursor.get(), forward);
+        }
+        return new NeighboursInTime(shownLanes(), isEvent, whole.timeFrom(), whole.timeTo())
+            .of(selected.get(), cursorTime(), forward);
     }
 
     /** Selects the next or previous event or finding, if there is one. */
@@ -447,7 +453,8 @@ public final class ClusterViewModel {
     }
 
     private List<Lane> shownLanes() {
-        return layout.get().lines().stream().flatMap(line -> line.row().stream()).flatMap(row -> row.lanes().stream()).toList();
+        return layout.get().lines().stream().flatMap(line -> line.row().stream()).filter(row -> !row.hasCurve())
+            .flatMap(row -> row.lanes().stream()).toList();
     }
 
     // ---- sessions ----
