@@ -76,12 +76,16 @@ final class ChartBrush {
         chart.sides().stream().filter(side -> isInView(side.log().from(), side.log().until()))
             .forEach(side -> sides.put(side, widened(side.log())));
         DoubleSummaryStatistics shown = logEnd.known().summaryStatistics();
+        if (isInView(chart.log().until(), chart.log().until())) {
+            // The last records can fall between two columns.
+            shown.accept(chart.log().until().offset());
+        }
         sides.values().forEach(side -> side.known().forEach(shown));
         stalls.forEach(stall -> shown.accept(stall.highWatermark()));
         drops.forEach(drop -> DoubleStream.of(drop.from(), drop.at().offset()).forEach(shown));
         // A bound far below the log would leave no room for the log itself.
         double floor = shown.getMin() - Math.max(shown.getMax() - shown.getMin(), HEIGHT);
-        atLeast.known().filter(bound -> bound >= floor).forEach(shown);
+        atLeast.known().filter(bound -> bound > 0 && bound >= floor).forEach(shown);
         low = shown.getCount() == 0 ? 0 : Math.floor(shown.getMin());
         high = shown.getCount() == 0 ? 0 : Math.max(Math.ceil(shown.getMax()), low + 1);
     }
@@ -124,7 +128,7 @@ final class ChartBrush {
             ink.stroke(Symbol.LEADER.colour(ink), 15, y - 3, 25, y - 3);
             ink.stroke(Symbol.COMMITTED.colour(ink), 15, y + KEY_LINE - 3, 25, y + KEY_LINE - 3);
             ink.fill(14, y + 2 * KEY_LINE - 7, 12, 8, committedColour(ink));
-            for (String words : List.of("leader's log end", "high watermark, at least", "committed later")) {
+            for (String words : List.of("leader's log end", "high watermark, at least", "proven later")) {
                 pen.text(30, y, words, Pen.Type.DETAIL, Pen.Align.LEFT);
                 y += KEY_LINE;
             }

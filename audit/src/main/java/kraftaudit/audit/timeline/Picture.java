@@ -151,8 +151,12 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         if (!line.folded()) {
             double room = gutter - 24;
             double baseline = y + line.height() - barRow(row, line) / 2 + 4;
-            String name = Widths.fitted((line.pinned() ? "• " : "") + row.title(), 12, room);
-            pen.text(14, baseline, name, Pen.Type.NAME, Pen.Align.LEFT);
+            String name = (line.pinned() ? "• " : "") + row.title();
+            if (Widths.of(name, 12) <= room) {
+                pen.text(14, baseline, name, Pen.Type.NAME, Pen.Align.LEFT);
+            } else {
+                detail(pen, name, 14, baseline, room);
+            }
             double left = Widths.of(name, 12) + 12;
             if (room - left > LEAST_DETAIL) {
                 detail(pen, row.detail(), 14 + left, baseline, room - left);
@@ -268,7 +272,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 double right = gutter + (its.form().isMark() ? to : Math.min(to, viewport.width()));
                 boolean narrow = to - from < grain && !its.form().isMark();
                 if (item != null && narrow && its == look && count > 0 && left - x2 <= grain && number + count > 1) {
-                    x2 = Math.max(right, left + grain);
+                    x2 = Math.max(x2, Math.max(right, left + grain));
                     count += number;
                 } else {
                     flush(left);

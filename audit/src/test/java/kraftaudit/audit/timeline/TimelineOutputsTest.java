@@ -180,6 +180,13 @@ class TimelineOutputsTest {
         assertTrue(svg.contains(">dead branch from 52<"));
     }
 
+    /** The zero checkpoint gives the same level just before, at the same time as the first record. */
+    @Test
+    void aBarWithoutLengthDoesNotSwallowTheOneThatBeginsWithIt() {
+        assertTrue(TimelineSvg.svg(SampleTimelines.of("reconfiguration"), Axis.TIME, 1400, Palette.LIGHT)
+            .contains(">1, dynamic</text>"));
+    }
+
     @Test
     void svgStaysSaneFromThreeToThreeThousandEvents() throws Exception {
         String few = TimelineSvg.svg(manyEvents(3), Axis.OFFSET, 1200, Palette.LIGHT);
