@@ -20,7 +20,7 @@ import kraftaudit.audit.timeline.Palette;
 
 /**
  * Draws the window in both themes and in the sizes that fit the screen: {@code gui/screenshots FOLDER [SAMPLE...]}. Like the
- * tests, it needs no display.
+ * tests, it needs no display. After {@code #}, a sample can name a key to press, or else a text to search for.
  */
 public final class Screenshots {
     private static final List<Dimension2D> SIZES = List.of(new Dimension2D(1280, 720), new Dimension2D(1920, 1080));
@@ -53,19 +53,22 @@ public final class Screenshots {
         double screen = Screen.getPrimary().getBounds().getWidth();
         try (TemporaryFolder settings = TemporaryFolder.of(Path.of(System.getProperty("java.io.tmpdir")), "screenshots")) {
             for (String sample : List.of(args).subList(2, args.length)) {
+                List<String> parts = List.of(sample.split("#"));
                 for (Palette palette : Palette.values()) {
                     for (Dimension2D size : SIZES.stream().filter(any -> any.getWidth() <= screen).toList()) {
-                        String name = sample.replaceFirst("^/", "").replace('/', '-') + "-"
+                        String name = sample.replaceFirst("^/", "").replaceAll("[/#]", "-") + "-"
                             + palette.name().toLowerCase(java.util.Locale.ROOT) + (size == SIZES.get(0) ? "" : "-large");
                         Files.write(folder.resolve(name + ".png"),
-                            picture(samples.resolve(sample), palette, size, settings.path().resolve("window.json")));
+                            picture(samples.resolve(parts.get(0)), parts.subList(1, parts.size()), palette, size,
+                                settings.path().resolve("window.json")));
                     }
                 }
             }
         }
     }
 
-    private static byte[] picture(Path sample, Palette palette, Dimension2D size, Path memory) throws Exception {
+    private static byte[] picture(Path sample, List<String> inputs, Palette palette, Dimension2D size, Path memory)
+        throws Exception {
         AtomicReference<Stage> stage = new AtomicReference<>();
         AtomicReference<CaptureTab> tab = new AtomicReference<>();
         CountDownLatch loaded = new CountDownLatch(1);
@@ -81,10 +84,10 @@ public final class Screenshots {
         if (!loaded.await(60, TimeUnit.SECONDS)) {
             throw new IllegalStateException(sample + " was not loaded");
         }
-        // Gives the window time for the layout and for reading the record.
-        for (int i = 0; i < 40; i++) {
-            onWindow(() -> { });
-            Thread.sleep(25);
+        settle();
+        for (String input : inputs) {
+            onWindow(() -> enter(input, (MainWindow) stage.get().getScene().getRoot()));
+            settle();
         }
         AtomicReference<byte[]> png = new AtomicReference<>();
         onWindow(() -> {
@@ -92,6 +95,20 @@ public final class Screenshots {
             stage.get().close();
         });
         return png.get();
+    }
+
+    private static void enter(String input, MainWindow window) {
+        CaptureView view = window.view().orElseThrow();
+        Action.of(input).ifPresentOrElse(action -> action.run(window),
+            () -> Hit.of(view.exploration().explorer(), input, () -> false).get(0).show().accept(view));
+    }
+
+    /** Gives the window time for the layout and for reading files. */
+    private static void settle() throws Exception {
+        for (int i = 0; i < 40; i++) {
+            onWindow(() -> { });
+            Thread.sleep(25);
+        }
     }
 
     /** Runs on the window's thread and waits for it. */
