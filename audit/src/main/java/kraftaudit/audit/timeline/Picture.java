@@ -3,6 +3,7 @@ package kraftaudit.audit.timeline;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -231,8 +232,8 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         }
     }
 
-    /** Trouble that is too narrow to see. It is drawn wider, over its neighbours. */
-    private record Sliver(double x, double y, double height, Look look, Item item, int count) {
+    /** Downtime that is too narrow to see. It is drawn over its neighbours, and trouble wider than routine. */
+    private record Sliver(double x, double y, double width, double height, Look look, Item item, int count) {
     }
 
     /** Draws the bundles of one lane. Neighbours that touch and look the same become one shape. */
@@ -285,8 +286,9 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 }
             });
             flush(gutter + viewport.width() + 1);
-            slivers.forEach(its -> Signs.draw(pen, its.x(), its.y(), CountChart.LEAST_TROUBLE, its.height(), its.look(),
-                its.item(), its.count()));
+            slivers.sort(Comparator.comparingDouble(Sliver::width));
+            slivers.forEach(its -> Signs.draw(pen, its.x(), its.y(), its.width(), its.height(), its.look(), its.item(),
+                its.count()));
             ofEarlierLanes.addAll(words);
         }
 
@@ -304,7 +306,9 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                     Signs.draw(pen, x1, top + bar - high, x2 - x1, high, look, item, count);
                     boolean trouble = look == Look.FENCED || look == Look.LOST || item.kind() == Kind.DAMAGE;
                     if (trouble && x2 - x1 < CountChart.LEAST_TROUBLE) {
-                        slivers.add(new Sliver(x1, top, bar, look, item, count));
+                        slivers.add(new Sliver(x1, top, CountChart.LEAST_TROUBLE, bar, look, item, count));
+                    } else if (look == Look.STARTING_OR_STOPPING && x2 - x1 <= GRAIN) {
+                        slivers.add(new Sliver(x1, top, GRAIN, bar, look, item, count));
                     }
                 }
                 case THIN -> {
