@@ -2,8 +2,12 @@ package kraftaudit.audit.loglines;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.regex.Pattern;
 import kraftaudit.audit.compression.Decompressed;
 import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.text.Entry;
@@ -18,8 +22,12 @@ import kraftaudit.replay.cluster.LogTime;
  * @param firstLine the number of its first line, from 1
  * @param from      the time of its earliest line, as in {@link LinePosition}
  * @param until     that of its latest line
+ * @param isPlain   whether its bytes are its text in UTF-8
  */
-record Block(LogSource source, long position, long length, long firstLine, long from, long until) {
+record Block(LogSource source, long position, long length, long firstLine, long from, long until, boolean isPlain) {
+    private static final int LARGEST_SEARCHED = 1 << 22;
+    private static final Pattern NO_WORD = Pattern.compile("[^a-z0-9]+");
+
     /** An entry with its place. Its text is raw. */
     record Found(LogSource source, Entry entry, LogTime time, LinePosition position) {
     }
@@ -42,6 +50,28 @@ record Block(LogSource source, long position, long length, long firstLine, long 
                 });
             }
         }
+    }
+
+    /**
+     * Whether it lacks the longest word of a text, which is many times quicker to see than to parse it. JSON and other wrappers
+     * escape punctuation, but leave words as they are.
+     */
+    boolean cannotHave(String text) throws IOException {
+        String word = NO_WORD.splitAsStream(text.toLowerCase(Locale.ROOT)).max(Comparator.comparingInt(String::length))
+            .orElse("");
+        if (!isPlain || length > LARGEST_SEARCHED || word.isEmpty()) {
+            return false;
+        }
+        byte[] bytes = new byte[(int) length];
+        try (InputStream file = StoredFiles.open(source.file().path())) {
+            file.skipNBytes(position);
+            file.readNBytes(bytes, 0, bytes.length);
+        }
+        for (int i = 0; i < bytes.length; i++) {
+            // This turns letters into lower case, and keeps the digits.
+            bytes[i] |= ' ';
+        }
+        return !new String(bytes, StandardCharsets.ISO_8859_1).contains(word);
     }
 
     /** How far its lines are from a time, in milliseconds. */

@@ -47,7 +47,7 @@ final class BlockFinder {
     private List<Block> blocks() throws IOException {
         long length = source.file().length();
         if (length <= BLOCK || !canBeReadInParts()) {
-            return List.of(parsed(0, length, 1, read));
+            return List.of(parsed(0, length, 1, false));
         }
         List<Start> starts = starts();
         List<Block> blocks = new ArrayList<>();
@@ -56,9 +56,10 @@ final class BlockFinder {
             boolean isLast = i == starts.size() - 1;
             long bytes = (isLast ? position : starts.get(i + 1).position()) - start.position();
             if (i == 0 || isLast || starts.size() <= FEW || starts.get(i + 1).time() < start.time()) {
-                blocks.add(parsed(start.position(), bytes, start.line(), count -> read.test(0)));
+                blocks.add(parsed(start.position(), bytes, start.line(), true));
             } else {
-                blocks.add(new Block(source, start.position(), bytes, start.line(), start.time(), starts.get(i + 1).time()));
+                blocks.add(new Block(source, start.position(), bytes, start.line(), start.time(), starts.get(i + 1).time(),
+                    true));
             }
         }
         return blocks;
@@ -70,11 +71,13 @@ final class BlockFinder {
         }
     }
 
-    private Block parsed(long first, long length, long firstLine, LongPredicate counted) throws IOException {
+    /** The bytes of a plain block were already counted. */
+    private Block parsed(long first, long length, long firstLine, boolean isPlain) throws IOException {
         LongSummaryStatistics times = new LongSummaryStatistics();
-        new Block(source, first, length, firstLine, 0, 0).read(found -> times.accept(found.position().time()), counted);
+        new Block(source, first, length, firstLine, 0, 0, isPlain)
+            .read(found -> times.accept(found.position().time()), count -> read.test(isPlain ? 0 : count));
         boolean isEmpty = times.getCount() == 0;
-        return new Block(source, first, length, firstLine, isEmpty ? -1 : times.getMin(), isEmpty ? -1 : times.getMax());
+        return new Block(source, first, length, firstLine, isEmpty ? -1 : times.getMin(), isEmpty ? -1 : times.getMax(), isPlain);
     }
 
     private List<Start> starts() throws IOException {

@@ -137,11 +137,16 @@ public final class LogLines {
         for (Block block : blocks) {
             boolean mayBeEarlier = block.from() <= time && (earlier.size() < count || block.until() >= earlier.lastKey().time());
             boolean mayBeLater = block.until() >= time && (later.size() < count || block.from() <= later.lastKey().time());
-            if (mayBeEarlier || mayBeLater) {
+            if (!mayBeEarlier && !mayBeLater) {
+                continue;
+            }
+            if (block.cannotHave(filter.text())) {
+                meter.test(block.length());
+            } else {
                 block.read(found -> offer(found, found.position().compareTo(position) < 0 ? earlier : later, count, passes),
                     meter);
-                meter.stopIfCancelled();
             }
+            meter.stopIfCancelled();
         }
         return new Around(earlier.descendingMap().values().stream().map(found -> masked(found, known.masker())).toList(),
             later.values().stream().map(found -> masked(found, known.masker())).toList());

@@ -8,6 +8,7 @@ import java.nio.file.LinkOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,20 +29,23 @@ final class Masker {
     /** What stands between a name and its value, also where the name is the value of another field. */
     private static final String IS = "\\\\?[\"']?+(?:[ \\t]{0,8}+(?:[=:]|->)|,?\\s{1,40}+value[\"']?[ \\t]?[=:])[ \\t]{0,8}+";
     private static final String HAS_NO_VALUE = "(?:null|\\[hidden\\]|\\(redacted\\))(?:[,;)}\\]]|\\s|$)";
-    /** In each, the secret follows the first group. */
-    private static final List<Pattern> CREDENTIALS = Stream.of(
+    /** In each pattern, the secret follows the first group. */
+    private static final List<Pattern> NAMED = compiled(
         "((?i:" + NAME + "|jaas[._]config)" + IS + ")(?!" + HAS_NO_VALUE + ").+",
         "((?i:--[\\w.-]{0,40}?(?:password|secret|token) |password (?=[\"'])|password (?:is|was) (?!null|not |req|inc|inv))).+",
         "^((?>.*?Invalid value )).+(?= for configuration \\S{0,200}?(?:" + NAME + "|jaas))",
-        "(')[^']++(?=' in JAAS config)",
+        "(')[^']++(?=' in JAAS config)");
+    private static final List<Pattern> LOOKALIKES = compiled(
         "(://)[^\\s/:@]{0,200}+:\\S{1,200}(?=@)",
         "(\\b(?:Bearer|Basic) )(?![a-z]++(?:\\s|$))[\\w+/=.~-]{8,}+",
         "()\\beyJ[\\w-]{8,}+\\.[\\w.-]++",
         "()\\b(?:AKIA|ASIA)[A-Z0-9]{16}\\b",
         "(-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----).+",
         // Kafka's own ids are shorter, apart from the one in the name of a partition folder that is set aside.
-        "()(?<![\\w+/.-])(?!/)(?=[A-Za-z+/]*+[0-9])[A-Za-z0-9+/]{32,}+={0,2}+(?!-(?:delete|stray|future))")
-        .map(regex -> Pattern.compile(regex, Pattern.DOTALL)).toList();
+        "()(?<![\\w+/.-])(?!/)(?=[A-Za-z+/]*+[0-9])[A-Za-z0-9+/]{32,}+={0,2}+(?!-(?:delete|stray|future))");
+    /** Every name of a secret has one of these. Looking for them first spares most lines the slowest patterns. */
+    private static final List<String> STEMS = List.of("pass", "pwd", "secret", "token", "credential", "salt", "hmac", "auth",
+        "key", "user", "jaas");
     private static final Pattern BEGINS_KEY = Pattern.compile("-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----");
     private static final Pattern SETTING = Pattern.compile(
         "(?i)" + NAME + IS + "(?=\\\\?\"([^\"\\n]+?)\\\\?\"|'([^'\\n]++)'|([^\\n]++))");
@@ -58,6 +62,10 @@ final class Masker {
         secrets = settings.stream().flatMap(text -> SETTING.matcher(text).results()).flatMap(Masker::values)
             .filter(value -> value.length() >= SHORTEST && !value.startsWith("${") && !value.equals("null")).distinct()
             .sorted(Comparator.comparingInt(String::length).reversed()).map(Masker::literal).toList();
+    }
+
+    private static List<Pattern> compiled(String... regexes) {
+        return Stream.of(regexes).map(regex -> Pattern.compile(regex, Pattern.DOTALL)).toList();
     }
 
     /** @throws IOException if the secrets of a file are unknown, because it can no longer be read */
@@ -92,12 +100,18 @@ final class Masker {
     }
 
     String masked(String line) {
-        String text = line;
-        for (Pattern credential : CREDENTIALS) {
-            text = credential.matcher(text).replaceAll("$1" + MASK);
-        }
+        boolean mayNameSecret = STEMS.stream().anyMatch(line.toLowerCase(Locale.ROOT)::contains);
+        String text = masked(masked(line, mayNameSecret ? NAMED : List.of()), LOOKALIKES);
         for (Pattern secret : secrets) {
             text = secret.matcher(text).replaceAll(MASK);
+        }
+        return text;
+    }
+
+    private static String masked(String line, List<Pattern> patterns) {
+        String text = line;
+        for (Pattern pattern : patterns) {
+            text = pattern.matcher(text).replaceAll("$1" + MASK);
         }
         return text;
     }

@@ -1,6 +1,8 @@
 package kraftaudit.audit.loglines;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -151,6 +154,21 @@ class LogLinesTest {
             }
         }));
         assertEquals(1, untilCancelled.size());
+    }
+
+    /** Plain blocks are skipped if their bytes lack a word, while a compressed file is always parsed. */
+    @Test
+    void aSearchFindsTheSameInAPlainAndInACompressedFile() throws Exception {
+        write("n1/server.log", log(1, 0, MANY / 8));
+        write("n2/server.log.gz", log(2, 0, MANY / 8));
+        LogLines lines = lines();
+        for (String text : List.of("ENTRY 2999", "ioexception: Failure 1", "Log.scala:1)", "] entry 150")) {
+            Function<String, List<Long>> found = node -> assertDoesNotThrow(() -> lines.around(second(0),
+                new LineFilter(Optional.of(node), LogLevel.TRACE, text), 50, Progress.NONE)).later().stream()
+                .map(line -> line.line().number()).toList();
+            assertFalse(found.apply("node 2").isEmpty(), text);
+            assertEquals(found.apply("node 2"), found.apply("node 1"), text);
+        }
     }
 
     @Test
