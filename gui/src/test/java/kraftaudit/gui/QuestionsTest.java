@@ -320,7 +320,7 @@ class QuestionsTest {
     void aNewUrgentRuleLeadsTheWindowWithItsStep() {
         audit = capture -> Audit.audit(Stream.concat(Rules.ALL.stream(), Stream.of(FLOOD)).toList(), capture);
         opened.open("lost-voter-change");
-        assertTrue(opened.words("verdict").startsWith("ACT NOW  " + FLOODED), opened.words("verdict"));
+        assertTrue(opened.words("verdict").startsWith("ACT NOW\n" + FLOODED), opened.words("verdict"));
         assertEquals(FLOODED, EntryWords.of(opened.entries().get(1)).what());
         opened.shows("summary", "1.\nOn controller 3: Carry its disk upstairs.");
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javafx.stage.Stage;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.gui.model.ClusterViewModel;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
@@ -50,6 +52,18 @@ class ReleasedNotesTest {
             opened.model().go(note.offset());
             return opened.model().cursor().get();
         }), "the note is about this log"));
+    }
+
+    /** These releases had a lane for each voter, which the user hid for node 2. */
+    @ParameterizedTest
+    @ValueSource(strings = {"window-2e0bd51.json", "window-eb36761c.json"})
+    void theLaneOfAVoterIsNowThatOfItsController(String name) throws IOException {
+        Session saved = Session.read(Path.of("src/test/resources/released", name));
+        opened.run(() -> opened.window().open(List.of(Samples.all().resolve(saved.paths().get(0))), Optional.empty(),
+            Optional.of(saved)));
+        opened.until(() -> opened.window().view().isPresent());
+        assertEquals(Set.of("COPIES/node2", "VOTERS/controller 2"), opened.model().choice().get().hidden());
+        assertEquals(saved.notes(), List.copyOf(opened.model().notes()));
     }
 
     /** The user pinned controller 4, moved controller 3 above controller 1, and hid controller 2. */
