@@ -36,6 +36,7 @@ final class CanvasPen implements Pen, Ink {
     private static final Map<Type, Font> FONTS = fonts();
 
     private static final Map<String, Paint> HATCHES = new HashMap<>();
+    private static final Map<String, Color> COLORS = new HashMap<>();
 
     private final GraphicsContext gc;
     private final Palette palette;
@@ -91,7 +92,7 @@ final class CanvasPen implements Pen, Ink {
     }
 
     private static Color color(String web) {
-        return web.equals("none") ? Color.TRANSPARENT : Color.web(web);
+        return COLORS.computeIfAbsent(web, any -> web.equals("none") ? Color.TRANSPARENT : Color.web(web));
     }
 
     /** Made on first use: a pattern is an image, and most pens draw only one sign of the legend. */

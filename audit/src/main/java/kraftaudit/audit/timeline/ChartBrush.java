@@ -26,6 +26,8 @@ final class ChartBrush {
     private static final double LEAST = 5;
     private static final int MOST_CAPTIONS = 6;
     private static final double CAPTION_HEIGHT = 12;
+    /** How far above or below its subject a caption may stand. */
+    private static final double REACH = 24;
     private static final double KEY_LINE = 11.5;
 
     private final LogChart chart;
@@ -53,8 +55,8 @@ final class ChartBrush {
         }
 
         double distanceTo(Box other) {
-            return Math.hypot(Math.max(0, Math.max(left - other.right, other.left - right)),
-                Math.max(0, Math.max(top - other.bottom, other.top - bottom)));
+            return Math.max(0, Math.max(left - other.right, other.left - right))
+                + Math.max(0, Math.max(top - other.bottom, other.top - bottom));
         }
     }
 
@@ -241,13 +243,15 @@ final class ChartBrush {
     private Stream<Box> places(Box about, double width) {
         double middle = (about.left() + about.right() - width) / 2;
         List<Box> places = new ArrayList<>();
+        double highest = Math.max(top - ABOVE + 1, about.top() - REACH - CAPTION_HEIGHT);
+        double lowest = Math.min(bottom, about.bottom() + REACH + CAPTION_HEIGHT);
         for (double x : List.of(middle, about.left(), about.right() - width, about.right() + 6, about.left() - 6 - width)) {
-            for (double y = top - ABOVE + 1; y + CAPTION_HEIGHT <= bottom; y += 2) {
+            for (double y = highest; y + CAPTION_HEIGHT <= lowest; y += 2) {
                 places.add(new Box(x, x + width, y, y + CAPTION_HEIGHT));
             }
         }
         return places.stream().filter(place -> place.left() >= 2 && place.right() <= viewport.width() - 2)
-            .filter(place -> place.distanceTo(about) <= 2 * CAPTION_HEIGHT).sorted(Comparator.comparingDouble(about::distanceTo));
+            .sorted(Comparator.comparingDouble(about::distanceTo));
     }
 
     private boolean isFree(Box place) {

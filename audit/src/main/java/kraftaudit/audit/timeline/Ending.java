@@ -152,6 +152,7 @@ public record Ending(Map<String, List<Last>> byRow) {
     void draw(Pen pen, Row row, Planned planned, double axisEnd, double y, double height, boolean folded) {
         List<Last> lasts = of(row);
         double baseline = y + height / 2 + 4;
+        double bar = lasts.isEmpty() ? 0 : width() - GAP;
         for (int i = 0; i < lasts.size(); i++) {
             Item item = lasts.get(i).item();
             Look look = lasts.get(i).lane().look(planned, item, 0);
@@ -162,15 +163,14 @@ public record Ending(Map<String, List<Last>> byRow) {
             double high = mark ? Math.min(MARK, height - 2) : Math.min(BAR, height - 2);
             Optional<Symbol> symbol = lasts.get(i).lane().figure(item).map(Figure::symbol);
             if (symbol.isPresent() && pen instanceof Ink ink) {
-                symbol.get().draw(ink, axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : width() - GAP, high);
+                symbol.get().draw(ink, axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : bar, high);
                 if (!mark && !folded) {
                     String words = words(lasts.get(i));
                     symbol.get().caption(ink, axisEnd + GAP + 6, baseline - 1, words, Widths.of(words, Picture.LABEL_SIZE));
                 }
                 continue;
             }
-            Signs.draw(pen, axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : width() - GAP, high, look,
-                item, 1);
+            Signs.draw(pen, axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : bar, high, look, item, 1);
             if (!mark && !folded) {
                 pen.text(axisEnd + GAP + 6, baseline, words(item), look.isDotted() ? Pen.Type.LABEL_ON_DOTS : Pen.Type.LABEL,
                     Pen.Align.LEFT);

@@ -16,6 +16,7 @@ import kraftaudit.audit.figures.LeaderFigure;
 import kraftaudit.audit.figures.StateFigure;
 import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.batch.Sorted;
 
 /**
  * Draws a lane of {@link Figure}s. Bars are at the bottom of their row.
@@ -31,6 +32,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
     private static final double DENSE = 12;
     private static final double LEAST_BAND = 8;
     private static final double PADDING = 6;
+    private static final double NARROWEST_LETTER = Widths.of("i", Picture.LABEL_SIZE);
 
     private record Placed(double left, double right, Figure figure) {
         double width() {
@@ -43,9 +45,13 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
     }
 
     private List<Placed> inView() {
-        Axis axis = viewport.axis();
-        return lane.between(axis, viewport.from(), viewport.to()).stream()
-            .map(item -> new Placed(x(lane.from(item, axis)), x(lane.to(item, axis)), lane.figure(item).orElseThrow())).toList();
+        Lane.Order order = lane.order(viewport.axis());
+        List<Placed> placed = new ArrayList<>();
+        for (int i = order.nextReaching(0, viewport.from()); i < order.count() && order.from(i) <= viewport.to();
+             i = order.nextReaching(i + 1, viewport.from())) {
+            placed.add(new Placed(x(order.from(i)), x(order.to(i)), order.figure(i)));
+        }
+        return placed;
     }
 
     private double x(double place) {
@@ -115,7 +121,9 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
     private void bar(Placed bar, double top, double height, double[] marks) {
         ink.titled(bar.figure::tooltip, () -> {
             bar.symbol().draw(ink, bar.left, top, Math.max(1, bar.width() - 1), height);
-            caption(bar.symbol(), bar.figure.captions(), widestPart(bar.left, bar.right, marks), top, height);
+            if (bar.width() >= DENSE) {
+                caption(bar.symbol(), bar.figure.captions(), widestPart(bar.left, bar.right, marks), top, height);
+            }
         });
     }
 
@@ -149,7 +157,8 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
     private static Room widestPart(double left, double right, double[] marks) {
         Room widest = new Room(left, 0);
         double free = left;
-        for (double mark : marks) {
+        for (int i = Sorted.first(marks.length, at -> marks[at] > left - Symbol.MARK); i < marks.length && free < right; i++) {
+            double mark = marks[i];
             double width = Math.min(right, mark - Symbol.MARK / 2) - free;
             widest = width > widest.width ? new Room(free, width) : widest;
             free = Math.max(free, mark + Symbol.MARK / 2);
@@ -261,7 +270,8 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
     }
 
     private static Optional<String> fitting(List<String> captions, double room) {
-        return captions.stream().filter(text -> width(text) <= room).findFirst();
+        // Most texts are too long even if all their letters are narrow, which is quicker to see than their width.
+        return captions.stream().filter(text -> text.length() * NARROWEST_LETTER <= room && width(text) <= room).findFirst();
     }
 
     static double width(String text) {

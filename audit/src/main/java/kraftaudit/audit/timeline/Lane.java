@@ -244,6 +244,8 @@ public final class Lane {
     /** Items by where they begin on one axis, with fast look-ups. */
     static final class Order {
         private final Item[] items;
+        /** Empty unless the lane has figures. Looking one up by its item would take too long for each frame. */
+        private final Figure[] figures;
         private final double[] from;
         private final double[] to;
         /** The greatest end in each block, in each block of blocks, and so on. */
@@ -257,6 +259,7 @@ public final class Lane {
                 Arrays.sort(items, Comparator.comparingDouble((Item item) -> lane.from(item, axis))
                     .thenComparing(Comparator.comparingDouble((Item item) -> lane.to(item, axis)).reversed()));
             }
+            figures = lane.hasFigures() ? Arrays.stream(items).map(lane.figures::get).toArray(Figure[]::new) : new Figure[0];
             from = new double[items.length];
             to = new double[items.length];
             byte[] weight = new byte[items.length];
@@ -298,6 +301,10 @@ public final class Lane {
 
         Item item(int index) {
             return items[index];
+        }
+
+        Figure figure(int index) {
+            return figures[index];
         }
 
         double from(int index) {
