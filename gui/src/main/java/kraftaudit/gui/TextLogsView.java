@@ -5,10 +5,10 @@ import javafx.geometry.Orientation;
 import javafx.scene.control.SplitPane;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.explore.LogEntry;
+import kraftaudit.audit.explore.NodeNames;
 import kraftaudit.audit.loglines.LogLines;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.LogsText;
-import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.replay.cluster.TextLogs;
@@ -25,7 +25,7 @@ final class TextLogsView extends SplitPane {
         LogsText.write(page, ChosenLogs.of(logs, ChosenLogs.Filter.between(Long.MIN_VALUE, Long.MAX_VALUE)), false);
         page.line(0, 2, "Only text logs were found, so nothing else was audited. Open the nodes' log directories with them.");
         RowTable<LogEntry> events = Tables.ofLogs(services);
-        LogLinesPage lines = new LogLinesPage(new LogLines(capture, logs, LogWords::node), Set::of, line -> { });
+        LogLinesPage lines = new LogLinesPage(new LogLines(capture, logs, NodeNames::withoutRole), Set::of, line -> { });
         events.onRow(row -> {
             lines.open(row.row().line());
             lines.setVisible(true);
@@ -37,7 +37,7 @@ final class TextLogsView extends SplitPane {
             }
         });
         events.setVisible(true);
-        events.show(() -> new RowTable.Rows<>(LogEntry.all(logs, LogWords::node), "in the text logs"));
+        events.show(() -> new RowTable.Rows<>(LogEntry.all(logs, NodeNames::withoutRole), "in the text logs"));
         getItems().addAll(Sheets.text("logs-summary", page.toString()), events);
     }
 }

@@ -27,7 +27,12 @@ public final class NodeNames {
     }
 
     public String of(NodeLog log) {
-        return log.nodeId().isPresent() ? of(log.nodeId().getAsInt()) : LogWords.node(log);
+        return log.nodeId().isPresent() ? of(log.nodeId().getAsInt()) : withoutRole(log);
+    }
+
+    /** For a capture without a metadata log, which is what shows the roles. */
+    public static String withoutRole(NodeLog log) {
+        return LogWords.node(log);
     }
 
     /** The row for the marks of its process. A combined node has a row for each role, and they go on that of the broker. */
