@@ -4,11 +4,10 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.IntStream;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.image.PixelWriter;
 import javafx.scene.image.WritableImage;
@@ -30,8 +29,6 @@ import kraftaudit.audit.timeline.Pen;
 /** Draws on a canvas. Colours, patterns and fonts are created once. */
 final class CanvasPen implements Pen, Ink {
     private static final int PATTERN = 6;
-    private static final double NARROW = 8;
-    private static final Set<Look> TROUBLE = EnumSet.of(Look.LEADERLESS, Look.UNDER_MIN_ISR, Look.FENCED, Look.LOST, Look.DAMAGE);
     /** From the baseline of a text to the edges of a bar around it. */
     private static final double ABOVE = 13;
     private static final double BELOW = 5;
@@ -39,6 +36,7 @@ final class CanvasPen implements Pen, Ink {
     private static final Map<Type, Font> FONTS = fonts();
 
     private static final Map<String, Paint> HATCHES = new HashMap<>();
+    private static final Map<String, Color> COLORS = new HashMap<>();
 
     private final GraphicsContext gc;
     private final Palette palette;
@@ -94,7 +92,7 @@ final class CanvasPen implements Pen, Ink {
     }
 
     private static Color color(String web) {
-        return web.equals("none") ? Color.TRANSPARENT : Color.web(web);
+        return COLORS.computeIfAbsent(web, any -> web.equals("none") ? Color.TRANSPARENT : Color.web(web));
     }
 
     /** Made on first use: a pattern is an image, and most pens draw only one sign of the legend. */
@@ -121,12 +119,7 @@ final class CanvasPen implements Pen, Ink {
     @Override
     public void shape(double x, double y, double width, double height, Look look, Item item, int count) {
         Paint stroke = strokes.get(look);
-        // Narrow trouble has no room for words, and needs the strong colour more.
-        Paint fill = width < NARROW && TROUBLE.contains(look) ? stroke : fillOf(look);
-        if (look == Look.VOTERS) {
-            fill = color(palette.fill(look, item));
-        }
-        gc.setFill(fill);
+        gc.setFill(look == Look.VOTERS ? color(palette.fill(look, item)) : fillOf(look));
         switch (look.form()) {
             case BAR -> bar(x, y, width, height, stroke);
             case DASHED -> {
@@ -227,35 +220,10 @@ final class CanvasPen implements Pen, Ink {
             Math.max(1, Math.floor(y2) - Math.floor(y1)));
     }
 
-    /**
-     * The curve consists of horizontal and vertical steps. The area between it and the log end is filled pixel by pixel;
-     * {@code area} returns along the log end from right to left.
-     */
     @Override
     public void curve(double[] curve, double[] area) {
-        gc.setFill(fillOf(Look.UNPROVEN));
-        double end = curve[curve.length - 2];
-        int on = 0;
-        int back = area.length - 2;
-        for (double x = Math.rint(curve[0]); x < end; x++) {
-            while (on + 2 < curve.length && curve[on + 2] <= x) {
-                on += 2;
-            }
-            while (back - 2 > curve.length && area[back - 2] <= x) {
-                back -= 2;
-            }
-            double part = area[back - 2] == area[back] ? 0 : (x - area[back]) / (area[back - 2] - area[back]);
-            double logEnd = Math.rint(area[back + 1] + part * (area[back - 1] - area[back + 1]));
-            if (curve[on + 1] > logEnd) {
-                gc.fillRect(x, logEnd, 1, Math.rint(curve[on + 1]) - logEnd);
-            }
-        }
-        gc.setFill(lines.get(Rule.CURVE));
-        for (int i = 0; i + 3 < curve.length; i += 2) {
-            box(Math.min(curve[i], curve[i + 2]) - 1, Math.min(curve[i + 1], curve[i + 3]) - 1,
-                Math.max(curve[i], curve[i + 2]) + 1,
-                Math.max(curve[i + 1], curve[i + 3]) + 1);
-        }
+        polygon(palette.fill(Look.PROVEN), area);
+        stroke(palette.line(Rule.CURVE), curve);
     }
 
     @Override
@@ -328,12 +296,31 @@ final class CanvasPen implements Pen, Ink {
     }
 
     @Override
+    public void polygon(String colour, double... points) {
+        gc.setFill(color(colour));
+        gc.fillPolygon(everyOther(points, 0), everyOther(points, 1), points.length / 2);
+    }
+
+    private static double[] everyOther(double[] values, int first) {
+        return IntStream.range(0, values.length / 2).mapToDouble(i -> values[2 * i + first]).toArray();
+    }
+
+    @Override
     public void stroke(String colour, double... points) {
         gc.setStroke(color(colour));
         gc.setLineWidth(1.6);
         for (int i = 2; i < points.length; i += 2) {
             gc.strokeLine(points[i - 2], points[i - 1], points[i], points[i + 1]);
         }
+    }
+
+    @Override
+    public void dashes(String colour, double... points) {
+        gc.setStroke(color(colour));
+        gc.setLineWidth(1.6);
+        gc.setLineDashes(3, 4);
+        gc.strokePolyline(everyOther(points, 0), everyOther(points, 1), points.length / 2);
+        gc.setLineDashes();
     }
 
     @Override
@@ -348,6 +335,18 @@ final class CanvasPen implements Pen, Ink {
     /** Begins a frame. */
     void begin() {
         written.clear();
+    }
+
+    /** Removes the labels of the ruler that a badge between two places would cover in part. */
+    void eraseTicks(double from, double to) {
+        gc.setFill(background);
+        List<Written> covered = written.stream()
+            .filter(text -> text.type() == Type.TICK && text.covers(Math.max(from, Math.min(to, text.x())))).toList();
+        for (Written tick : covered) {
+            double half = width(tick.text(), Type.TICK) / 2 + 1;
+            box(tick.x() - half, tick.y() - 10, tick.x() + half, tick.y() + 2);
+        }
+        written.removeAll(covered);
     }
 
     /** Draws a vertical line that passes behind the texts in its way and the bars that they are on. */

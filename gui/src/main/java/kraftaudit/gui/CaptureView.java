@@ -65,11 +65,13 @@ final class CaptureView extends BorderPane implements Links {
     private final TimelinePane timeline;
     private final Gestures gestures;
     private final OverviewStrip overview;
+    private final VoterSteps voterSteps;
     private final Legend legend;
     private final FindingsPane findings;
     private final StorySummary stories;
     private final SummaryPane summary;
     private final Tables tables;
+    private final LinesAtCursor lines;
     private final MomentPane moment;
     private final DetailPane details;
     private final Drawer drawer;
@@ -111,6 +113,7 @@ final class CaptureView extends BorderPane implements Links {
         stories = new StorySummary(exploration, triage, answers.nodeFacts(), typed, this);
         summary = new SummaryPane(new Summaries(exploration, answers, ofCluster, stories, this), exploration);
         tables = new Tables(exploration, services, this);
+        lines = new LinesAtCursor(exploration, () -> drawer().open(Drawer.Section.LINES));
         moment = new MomentPane(model, this::showRecord);
         Button describe = button(Feather.TERMINAL, Action.DESCRIBE, run);
         describe.setText("Describe quorum");
@@ -139,7 +142,10 @@ final class CaptureView extends BorderPane implements Links {
             }
         });
 
-        StackPane top = new StackPane(overview, scopeButton());
+        voterSteps = new VoterSteps(model, this::show);
+        // The name of a scope stands in the same place.
+        voterSteps.visibleProperty().bind(exploration.scope().isEqualTo(Scope.ALL));
+        StackPane top = new StackPane(overview, voterSteps, scopeButton());
         top.setAlignment(Pos.CENTER_LEFT);
         VBox picture = new VBox(top, timeline, legend);
         VBox.setVgrow(timeline, Priority.ALWAYS);
@@ -158,6 +164,7 @@ final class CaptureView extends BorderPane implements Links {
     private Map<Drawer.Section, Region> pages(ClusterAnswers answers) {
         Map<Drawer.Section, Region> pages = new EnumMap<>(Drawer.Section.class);
         pages.put(Drawer.Section.VOTERS, VotersTable.of(exploration, services));
+        pages.put(Drawer.Section.LINES, lines.page());
         pages.put(Drawer.Section.PARTITIONS, tables.partitions());
         pages.put(Drawer.Section.CHANGES, tables.changes());
         pages.put(Drawer.Section.LOGS, tables.logs());
@@ -189,7 +196,9 @@ final class CaptureView extends BorderPane implements Links {
     private void openTableOf(Story story) {
         if (drawer.section().follows() && story.diagnosis().isPresent()) {
             Diagnosis diagnosis = story.diagnosis().get();
-            if (!diagnosis.partitions().isEmpty()) {
+            if (exploration.explorer().quorumMarks().breakOf(story).isPresent()) {
+                drawer.open(Drawer.Section.VOTERS);
+            } else if (!diagnosis.partitions().isEmpty()) {
                 drawer.open(Drawer.Section.PARTITIONS);
             } else if (diagnosis.findings().stream().limit(1).anyMatch(CaptureView::isAboutVoters)
                 || exploration.explorer().quorumMarks().changeOf(diagnosis).isPresent() || isOnlyAboutControllers(story)) {
@@ -236,8 +245,22 @@ final class CaptureView extends BorderPane implements Links {
         return tables;
     }
 
+    LinesAtCursor lines() {
+        return lines;
+    }
+
+    /** Stops the work for a view that is no longer shown. */
+    void close() {
+        exploration.close();
+        lines.page().close();
+    }
+
     FindingsPane findings() {
         return findings;
+    }
+
+    VoterSteps voterSteps() {
+        return voterSteps;
     }
 
     Legend legend() {
@@ -273,6 +296,8 @@ final class CaptureView extends BorderPane implements Links {
         }
         triage.diagnoses().stream().filter(exploration.explorer().diagnoses()::contains).findFirst()
             .ifPresent(first -> exploration.tell(Story.of(first)));
+        // Zooming in on an incident would hide what happened to the quorum before and after it.
+        exploration.landmarks().showWholeAxis();
         if (model.cursor().get() == ClusterViewModel.NONE) {
             model.report().cluster().main().filter(main -> main.provenEnd() > 0)
                 .ifPresent(main -> model.cursor().set(model.clamped(main.provenEnd())));

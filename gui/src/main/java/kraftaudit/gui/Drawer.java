@@ -7,7 +7,7 @@ import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -15,10 +15,15 @@ import javafx.scene.layout.VBox;
 
 /** The drawer below the timeline: the tables, and the pages about the moment under the cursor. */
 final class Drawer extends VBox {
+    /** A page whose controls stand beside the tabs, which leaves it one more row. */
+    interface Barred {
+        Region bar();
+    }
+
     /** A page of the drawer. */
     enum Section {
-        VOTERS("Voters"), PARTITIONS("Partitions"), CHANGES("Changes"), LOGS("Log events"), COPIES("Copies"), ACCESS("Access"),
-        STATE("State"), METADATA("Metadata"), RECORD("Record"), WHY("Proofs");
+        VOTERS("Voters"), LINES("Text logs"), PARTITIONS("Partitions"), CHANGES("Changes"), LOGS("Log events"), COPIES("Copies"),
+        ACCESS("Access"), STATE("State"), METADATA("Metadata"), RECORD("Record"), WHY("Proofs");
 
         private final String title;
 
@@ -26,7 +31,12 @@ final class Drawer extends VBox {
             this.title = title;
         }
 
-        /** Whether it is one of the tables that follow the selection. Only those have a tab; the others share a menu. */
+        /** The other pages share a menu. */
+        boolean hasTab() {
+            return compareTo(CHANGES) <= 0;
+        }
+
+        /** Whether it is one of the tables that a selection brings to the front. */
         boolean follows() {
             return this == VOTERS || this == PARTITIONS || this == CHANGES || this == LOGS;
         }
@@ -43,12 +53,13 @@ final class Drawer extends VBox {
         this.pages = pages;
         setId("drawer");
         getStyleClass().add("drawer");
-        FlowPane head = new FlowPane(2, 0);
+        setMinWidth(0);
+        HBox head = new HBox(2);
         head.getStyleClass().add("drawer-head");
         head.setMinHeight(USE_PREF_SIZE);
         for (Section each : pages.keySet()) {
             String id = "section-" + each.name().toLowerCase(java.util.Locale.ROOT);
-            if (!each.follows()) {
+            if (!each.hasTab()) {
                 MenuItem item = Controls.item(each.title, () -> open(each));
                 item.setId(id);
                 more.getItems().add(item);
@@ -57,13 +68,22 @@ final class Drawer extends VBox {
             ToggleButton tab = new ToggleButton(each.title);
             tab.setId(id);
             tab.getStyleClass().add("section-tab");
+            tab.setMinWidth(USE_PREF_SIZE);
             tab.setOnAction(e -> open(each));
             tabs.put(each, tab);
             head.getChildren().add(tab);
         }
         more.setId("sections");
         more.getStyleClass().add("section-tab");
+        more.setMinWidth(USE_PREF_SIZE);
         head.getChildren().add(more);
+        pages.values().stream().filter(Barred.class::isInstance).forEach(page -> {
+            Region bar = ((Barred) page).bar();
+            bar.visibleProperty().bind(page.visibleProperty());
+            bar.managedProperty().bind(page.visibleProperty());
+            HBox.setHgrow(bar, Priority.ALWAYS);
+            head.getChildren().add(bar);
+        });
         StackPane content = new StackPane();
         content.getChildren().addAll(pages.values());
         content.setMinSize(0, 0);
@@ -84,19 +104,20 @@ final class Drawer extends VBox {
 
     void open(Section wanted) {
         section = wanted;
-        lastTable = wanted.follows() ? wanted : lastTable;
+        lastTable = wanted.follows() || wanted.hasTab() ? wanted : lastTable;
         pages.forEach((each, page) -> {
             page.setVisible(each == wanted);
             page.setManaged(each == wanted);
         });
         tabs.forEach((each, tab) -> tab.setSelected(each == wanted));
-        more.setText(wanted.follows() ? "More" : wanted.title);
-        more.pseudoClassStateChanged(PseudoClass.getPseudoClass("selected"), !wanted.follows());
+        more.setText(wanted.hasTab() ? "More" : wanted.title);
+        more.pseudoClassStateChanged(PseudoClass.getPseudoClass("selected"), !wanted.hasTab());
     }
 
     /** Opens a page and gives it the keyboard. */
     void enter(Section wanted) {
         open(wanted);
-        (pages.get(wanted) instanceof RowTable<?> rows ? rows.table() : more).requestFocus();
+        Node table = pages.get(wanted).lookup("." + RowTable.STYLE);
+        (table == null ? more : table).requestFocus();
     }
 }

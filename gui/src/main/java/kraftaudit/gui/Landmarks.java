@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Family;
@@ -16,6 +18,7 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.ClusterIdSpan;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.explore.Explorer;
@@ -33,6 +36,7 @@ import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Change;
@@ -109,6 +113,17 @@ final class Landmarks {
         return explorer.references().evidenceOf(diagnosis);
     }
 
+    /** The lines that a diagnosis or the selected voter change rests on. */
+    Set<LogLine> evidence(Story story) {
+        Stream<Item> marks = Stream.concat(model.selected().get().stream(),
+            story.diagnosis().flatMap(explorer.quorumMarks()::changeOf).stream());
+        Stream<String> sentences = Stream.concat(story.diagnosis().stream().flatMap(diagnosis -> diagnosis.why().stream()),
+            marks.flatMap(mark -> explorer.quorumMarks().change(mark).stream()).map(Reconfiguration::evidence));
+        return Stream.concat(story.diagnosis().stream().flatMap(diagnosis -> linesOf(diagnosis).stream()),
+                sentences.flatMap(sentence -> explorer.references().citedIn(sentence).stream()))
+            .map(entry -> entry.row().line()).collect(Collectors.toSet());
+    }
+
     Optional<Item> markOf(Finding finding) {
         int at = model.report().findings().indexOf(finding);
         return at < 0 ? Optional.empty() : Optional.of(findingMarks.get(at));
@@ -164,7 +179,7 @@ final class Landmarks {
 
     private Optional<Item> barOf(Diagnosis diagnosis) {
         if (!diagnosis.rules().contains(SPLIT)) {
-            // Scrolling down to the mark on a broker would hide the leader's lane.
+            // A quorum without a leader says more than the mark on one of its nodes.
             return explorer.marksOnNodes(diagnosis).stream().findFirst()
                 .map(mark -> explorer.quorumMarks().lostQuorumOf(diagnosis).orElse(mark));
         }
@@ -201,7 +216,12 @@ final class Landmarks {
         Optional<Item> bar = diagnosis.filter(its -> linesOf(its).isEmpty() || its.urgency() == Urgency.ACT_NOW)
             .flatMap(this::barOf);
         Optional<Item> attempt = diagnosis.flatMap(explorer.quorumMarks()::changeOf);
-        if (attempt.isPresent()) {
+        Optional<Item> undone = explorer.quorumMarks().breakOf(story);
+        if (undone.isPresent()) {
+            // The log has no answers for the time that was undone, so the cursor goes to where it begins again.
+            model.goToTime(undone.get().timestampTo(), undone);
+            showWholeAxis();
+        } else if (attempt.isPresent()) {
             model.show(attempt.get());
             showWholeAxis();
         } else if (change.isPresent()) {
@@ -209,6 +229,7 @@ final class Landmarks {
             showWholeAxis();
         } else if (bar.isPresent()) {
             model.show(bar.get());
+            model.showWithSelection(explorer.marksOnNodes(diagnosis.orElseThrow()));
             showWholeAxis();
         } else if (story.incident().isPresent() && diagnosis.equals(story.diagnosis())) {
             show(story.incident().get());
@@ -222,7 +243,7 @@ final class Landmarks {
         }
     }
 
-    private void showWholeAxis() {
+    void showWholeAxis() {
         Viewport now = model.viewport().get();
         model.viewport().set(Viewport.all(model.whole(), now.axis(), now.width()));
     }
@@ -241,6 +262,8 @@ final class Landmarks {
                 () -> model.go(explorer.analysis().last().offset() + 1));
         } else if (focus instanceof Focus.OfLog logged) {
             show(logged.entry());
+        } else if (focus instanceof Focus.OfLine logged && model.whole().hasTimes()) {
+            logged.line().time().utc().ifPresent(time -> model.goToTime(time, Optional.empty()));
         }
     }
 

@@ -301,10 +301,10 @@ class QuestionsTest {
         opened.run(() -> opened.view().exploration().choose(Scope.topic("payments")));
         opened.run(() -> opened.model().go(212));
         opened.follow("summary", "Access at the cursor");
-        opened.shows("access-page", "at high watermark 212");
+        opened.shows("access-note", "at high watermark 212");
         assertTrue(malloryMayRead());
         opened.run(() -> opened.model().go(450));
-        opened.shows("access-page", "at high watermark 450");
+        opened.shows("access-note", "at high watermark 450");
         assertFalse(malloryMayRead());
     }
 
@@ -320,7 +320,7 @@ class QuestionsTest {
     void aNewUrgentRuleLeadsTheWindowWithItsStep() {
         audit = capture -> Audit.audit(Stream.concat(Rules.ALL.stream(), Stream.of(FLOOD)).toList(), capture);
         opened.open("lost-voter-change");
-        assertTrue(opened.words("verdict").startsWith("ACT NOW  " + FLOODED), opened.words("verdict"));
+        assertTrue(opened.words("verdict").startsWith("ACT NOW\n" + FLOODED), opened.words("verdict"));
         assertEquals(FLOODED, EntryWords.of(opened.entries().get(1)).what());
         opened.shows("summary", "1.\nOn controller 3: Carry its disk upstairs.");
     }

@@ -13,8 +13,13 @@ public interface Ink {
 
     void disc(double x, double y, double radius, String colour);
 
+    /** The area within points, given as x and y in turn. */
+    void polygon(String colour, double... points);
+
     /** A line through points, given as x and y in turn. */
     void stroke(String colour, double... points);
+
+    void dashes(String colour, double... points);
 
     void caption(double x, double baseline, String text, String colour);
 

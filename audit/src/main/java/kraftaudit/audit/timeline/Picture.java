@@ -3,6 +3,7 @@ package kraftaudit.audit.timeline;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,11 +25,11 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     /** Height of the ruler above the rows, in pixels. */
     public static final double RULER = 26;
     static final double LABEL_SIZE = 11;
+    /** The window writes ticks in a monospaced font, which is this much wider. */
+    private static final double TICK_FONT = 1.1;
     private static final double MARK = 10;
     private static final double SMALL_MARK = 6;
     private static final double GRAIN = 2;
-    /** The start of a broker is only a tick if it takes fewer pixels. */
-    private static final double BRIEF = 24;
     /** The detail beside a name is left out if there are fewer pixels than this. */
     private static final double LEAST_DETAIL = 36;
     private static final double DETAIL_SIZE = 9.5;
@@ -45,14 +46,19 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         String day = (Ticks.day(viewport, zone) + " " + (zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId())).trim();
         pen.text(gutter - 10, bottom - 8, viewport.axis() == Axis.OFFSET ? "high watermark" : day, Pen.Type.DETAIL,
             Pen.Align.RIGHT);
-        for (Ticks.Tick tick : ticks()) {
-            double x = gutter + viewport.x(tick.place());
-            double half = Widths.of(tick.text(), LABEL_SIZE) / 2;
-            boolean leftEdge = viewport.x(tick.place()) < half;
-            boolean rightEdge = viewport.x(tick.place()) > viewport.width() - half;
-            pen.line(x, bottom - 5, x, bottom, Pen.Rule.BORDER);
-            pen.text(x, bottom - 8, tick.text(), Pen.Type.TICK,
-                leftEdge ? Pen.Align.LEFT : rightEdge ? Pen.Align.RIGHT : Pen.Align.MIDDLE);
+        List<Ticks.Tick> ticks = ticks();
+        for (int i = 0; i < ticks.size(); i++) {
+            double x = viewport.x(ticks.get(i).place());
+            double half = Widths.of(ticks.get(i).text(), LABEL_SIZE) * TICK_FONT / 2;
+            // A label at an edge moves inwards, unless it would then touch its neighbour.
+            double middle = Math.max(half, Math.min(viewport.width() - half, x));
+            int inner = middle > x ? i + 1 : i - 1;
+            boolean touches = middle != x && inner >= 0 && inner < ticks.size()
+                && Math.abs(viewport.x(ticks.get(inner).place()) - middle) < 2 * half + 4;
+            pen.line(gutter + x, bottom - 5, gutter + x, bottom, Pen.Rule.BORDER);
+            if (!touches) {
+                pen.text(gutter + middle, bottom - 8, ticks.get(i).text(), Pen.Type.TICK, Pen.Align.MIDDLE);
+            }
         }
         pen.line(gutter, bottom, gutter + viewport.width(), bottom, Pen.Rule.BORDER);
         ending.heading(pen, gutter + viewport.width(), bottom);
@@ -92,7 +98,9 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             if (y + line.height() < from || y > to) {
                 continue;
             }
-            if (line.row().isPresent()) {
+            if (line.row().filter(Row::hasCurve).isPresent() && !line.folded()) {
+                chart(pen, line, line.row().get(), y);
+            } else if (line.row().isPresent()) {
                 row(pen, line, line.row().get(), y);
             } else {
                 heading(pen, line, y);
@@ -126,13 +134,30 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             Pen.Align.LEFT);
     }
 
+    private void chart(Pen pen, Layout.Line line, Row row, double y) {
+        pen.open(row.title(), y, line.height());
+        pen.text(14, y + 14, (line.pinned() ? "• " : "") + row.title(), Pen.Type.NAME, Pen.Align.LEFT);
+        ChartBrush brush = new ChartBrush(row.chart().orElseThrow(), viewport, gutter, y, line.height());
+        brush.key(pen);
+        pen.clip(gutter, y, viewport.width(), line.height());
+        doubt(pen, y, line.height());
+        brush.lines(pen);
+        brush.captions(pen);
+        pen.unclip();
+        pen.close();
+    }
+
     private void row(Pen pen, Layout.Line line, Row row, double y) {
         pen.open(row.name(), y, line.height());
         if (!line.folded()) {
             double room = gutter - 24;
             double baseline = y + line.height() - barRow(row, line) / 2 + 4;
-            String name = Widths.fitted((line.pinned() ? "• " : "") + row.title(), 12, room);
-            pen.text(14, baseline, name, Pen.Type.NAME, Pen.Align.LEFT);
+            String name = (line.pinned() ? "• " : "") + row.title();
+            if (Widths.of(name, 12) <= room) {
+                pen.text(14, baseline, name, Pen.Type.NAME, Pen.Align.LEFT);
+            } else {
+                detail(pen, name, 14, baseline, room);
+            }
             double left = Widths.of(name, 12) + 12;
             if (room - left > LEAST_DETAIL) {
                 detail(pen, row.detail(), 14 + left, baseline, room - left);
@@ -151,11 +176,9 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             if (!row.isOfController()) {
                 pen.line(gutter, middle, gutter + viewport.width(), middle, Pen.Rule.BASE);
             }
-            row.lanes().forEach(lane -> lane(pen, words, lane, y, line.height(), line.folded()));
+            row.lanes().forEach(lane -> lane(pen, words, lane, line, y));
         }
-        if (row.hasCurve() && !line.folded()) {
-            new Curve(timeline, viewport).draw(pen, gutter, y + 3, line.height() - 6);
-        } else if (row.isOfMain()) {
+        if (row.isOfMain()) {
             doubt(pen, y, line.height());
         }
         words.forEach(its -> pen.text(its.x(), its.y(), its.text(), its.type(), its.align()));
@@ -186,33 +209,31 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         }
     }
 
-    private void lane(Pen pen, List<Words> words, Lane lane, double y, double height, boolean folded) {
+    private void lane(Pen pen, List<Words> words, Lane lane, Layout.Line line, double y) {
         if (lane.items().isEmpty()) {
             return;
         }
+        Row row = line.row().orElseThrow();
         if (lane.hasFigures() && pen instanceof Ink ink) {
-            new FigureBrush(ink, lane, viewport, gutter).row(y, height);
+            new FigureBrush(ink, lane, viewport, gutter).row(row, y, line.height());
             return;
         }
         boolean marks = lane.items().get(0).kind().isMark() || lane.items().get(lane.items().size() - 1).kind().isMark();
-        new LaneBrush(pen, words, lane, y, height, folded).draw(marks ? MARK : GRAIN);
+        double bars = barRow(row, line);
+        new LaneBrush(pen, words, lane, y + line.height() - bars, bars, line.folded()).draw(marks ? MARK : GRAIN);
     }
 
     /** A label that waits until all bars of its row are drawn. */
     private record Words(double x, double y, double width, String text, Pen.Type type, Pen.Align align) {
-        /** As much of it as a bar of a later lane does not cover. */
+        /** Nothing, if a shape of a later lane covers a part of it. */
         Words beside(double from, double to) {
             double left = align == Pen.Align.RIGHT ? x - width : x;
-            if (left >= to || left + width <= from) {
-                return this;
-            }
-            String rest = align == Pen.Align.RIGHT ? "" : Widths.fitted(text, LABEL_SIZE, from - left - 4);
-            return new Words(x, y, Widths.of(rest, LABEL_SIZE), rest, type, align);
+            return left >= to || left + width <= from ? this : new Words(x, y, 0, "", type, align);
         }
     }
 
-    /** Trouble that is too narrow to see. It is drawn wider, over its neighbours. */
-    private record Sliver(double x, double y, double height, Look look, Item item, int count) {
+    /** Downtime that is too narrow to see. It is drawn over its neighbours, and trouble wider than routine. */
+    private record Sliver(double x, double y, double width, double height, Look look, Item item, int count) {
     }
 
     /** Draws the bundles of one lane. Neighbours that touch and look the same become one shape. */
@@ -252,7 +273,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 double right = gutter + (its.form().isMark() ? to : Math.min(to, viewport.width()));
                 boolean narrow = to - from < grain && !its.form().isMark();
                 if (item != null && narrow && its == look && count > 0 && left - x2 <= grain && number + count > 1) {
-                    x2 = Math.max(right, left + grain);
+                    x2 = Math.max(x2, Math.max(right, left + grain));
                     count += number;
                 } else {
                     flush(left);
@@ -265,7 +286,8 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 }
             });
             flush(gutter + viewport.width() + 1);
-            slivers.forEach(its -> pen.shape(its.x(), its.y(), CountChart.LEAST_TROUBLE, its.height(), its.look(), its.item(),
+            slivers.sort(Comparator.comparingDouble(Sliver::width));
+            slivers.forEach(its -> Signs.draw(pen, its.x(), its.y(), its.width(), its.height(), its.look(), its.item(),
                 its.count()));
             ofEarlierLanes.addAll(words);
         }
@@ -280,21 +302,21 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             double high = Math.max(Math.min(3, bar), bar * item.share());
             switch (look.form()) {
                 case BAR, DASHED -> {
-                    if (item.kind() == Kind.STARTING_OR_STOPPING && x2 - x1 < BRIEF) {
-                        // Where the line of the broker begins.
-                        pen.shape(x2 - 2, top, 2, bar, Look.RECORD, item, count);
-                        break;
-                    }
                     ofEarlierLanes.replaceAll(its -> its.beside(x1, x2));
-                    pen.shape(x1, top + bar - high, x2 - x1, high, look, item, count);
+                    Signs.draw(pen, x1, top + bar - high, x2 - x1, high, look, item, count);
                     boolean trouble = look == Look.FENCED || look == Look.LOST || item.kind() == Kind.DAMAGE;
                     if (trouble && x2 - x1 < CountChart.LEAST_TROUBLE) {
-                        slivers.add(new Sliver(x1, top, bar, look, item, count));
+                        slivers.add(new Sliver(x1, top, CountChart.LEAST_TROUBLE, bar, look, item, count));
+                    } else if (look == Look.STARTING_OR_STOPPING && x2 - x1 <= GRAIN) {
+                        slivers.add(new Sliver(x1, top, GRAIN, bar, look, item, count));
                     }
                 }
-                case THIN -> pen.shape(x1, y + height / 2 - 1.5, x2 - x1, 3, look, item, count);
-                case ENDS -> pen.shape(x1, top + bar - 4, x2 - x1, 4, look, item, count);
-                case TICK -> pen.shape(x1 - 1, top, 2, bar, look, item, count);
+                case THIN -> {
+                    double thick = look == Look.ONLINE ? bar : 3;
+                    Signs.draw(pen, x1, y + (height - thick) / 2, x2 - x1, thick, look, item, count);
+                }
+                case ENDS -> Signs.draw(pen, x1, top + bar - 4, x2 - x1, 4, look, item, count);
+                case TICK -> Signs.draw(pen, x1 - 1, top, 2, bar, look, item, count);
                 default -> mark(bar);
             }
             if (!folded && (count == 1 || wide)) {
@@ -306,14 +328,17 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
 
         private void mark(double bar) {
             double size = Math.min(look == Look.CHANGED ? SMALL_MARK : MARK, bar);
-            // Checkpoints are on the upper edge of their copy's bar so that they do not hide it.
-            boolean onEdge = look == Look.CHECKPOINT || look == Look.BOOTSTRAP;
-            double top = onEdge ? y + 1 : y + (height - size) / 2;
-            pen.shape(x1 - size / 2, top, size, size, look, item, count);
+            // These are on the upper edge of a bar so that they do not hide its words.
+            boolean onEdge = look == Look.CHECKPOINT || look == Look.BOOTSTRAP || look == Look.STARTED || look == Look.STOPPED;
+            double top = onEdge ? y - 1 : y + (height - size) / 2;
+            if (!onEdge) {
+                ofEarlierLanes.replaceAll(its -> its.beside(x1 - size / 2, x1 + size / 2));
+            }
+            Signs.draw(pen, x1 - size / 2, top, size, size, look, item, count);
         }
 
         private double barHeight() {
-            return lane.group() == Group.COPIES ? height - 14 : height - 8;
+            return lane.group() == Group.COPIES ? height - 8 : height - 4;
         }
 
         private void label(double top, double bar, double nextLeft) {
@@ -331,8 +356,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             }
             Optional<String> brief = Widths.of(text, LABEL_SIZE) <= room ? Optional.of(text) : brief();
             if (brief.isEmpty()) {
-                String fitted = Widths.fitted(text, LABEL_SIZE, room);
-                brief = Optional.of(fitted.length() > 6 ? fitted : "");
+                brief = Optional.of(Widths.wholeWords(text, LABEL_SIZE, room));
             }
             double width = Widths.of(brief.get(), LABEL_SIZE);
             // A short word may use the margins of its bar.
@@ -394,7 +418,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
      */
     public Optional<Hit> hit(double x, double y) {
         Optional<Row> row = layout.at(x, y).flatMap(Layout.Line::row);
-        if (row.isEmpty() || x < gutter) {
+        if (row.isEmpty() || x < gutter || row.get().hasCurve()) {
             return Optional.empty();
         }
         Optional<Hit> best = ending.at(row.get(), x - gutter - viewport.width())

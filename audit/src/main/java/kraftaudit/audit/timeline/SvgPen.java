@@ -56,9 +56,9 @@ final class SvgPen implements Pen, Ink {
         double middle = x + width / 2;
         double centre = y + height / 2;
         switch (look.form()) {
-            case DIAMOND, HOLLOW_DIAMOND -> polygon(paint, middle, y, right, centre, middle, bottom, x, centre);
-            case TRIANGLE -> polygon(paint, middle, y, right, bottom, x, bottom);
-            case ARROW -> polygon(paint, x, y, right, centre, x, bottom);
+            case DIAMOND, HOLLOW_DIAMOND -> outlined(paint, middle, y, right, centre, middle, bottom, x, centre);
+            case TRIANGLE -> outlined(paint, middle, y, right, bottom, x, bottom);
+            case ARROW -> outlined(paint, x, y, right, centre, x, bottom);
             case CIRCLE -> out.append("<circle cx=\"").append(number(middle)).append("\" cy=\"").append(number(centre))
                 .append("\" r=\"")
                 .append(number(width / 2)).append('"').append(paint).append('>');
@@ -68,8 +68,7 @@ final class SvgPen implements Pen, Ink {
                 .append(palette.stroke(look)).append("\">");
             default -> rectangle(x, y, width, height, look, paint);
         }
-        String title = count == 1 ? item.text() : count + " items here; the most important: " + item.text();
-        out.append("<title>").append(escaped(title)).append("</title></").append(element(look)).append(">\n");
+        out.append("<title>").append(escaped(Signs.title(item, count))).append("</title></").append(element(look)).append(">\n");
     }
 
     private static String element(Look look) {
@@ -92,7 +91,7 @@ final class SvgPen implements Pen, Ink {
         out.append('>');
     }
 
-    private void polygon(String paint, double... points) {
+    private void outlined(String paint, double... points) {
         out.append("<polygon points=\"").append(points(points)).append('"').append(paint).append('>');
     }
 
@@ -121,11 +120,8 @@ final class SvgPen implements Pen, Ink {
 
     @Override
     public void curve(double[] curve, double[] area) {
-        out.append("<polygon points=\"").append(points(area)).append("\" fill=\"url(#").append(id(Look.UNPROVEN))
-            .append(")\" fill-opacity=\"0.9\"/>\n")
-            .append("<polyline points=\"").append(points(curve)).append("\" fill=\"none\" stroke=\"")
-            .append(palette.line(Rule.CURVE))
-            .append("\" stroke-width=\"2\"/>\n");
+        polygon(palette.fill(Look.PROVEN), area);
+        stroke(palette.line(Rule.CURVE), curve);
     }
 
     @Override
@@ -213,9 +209,20 @@ final class SvgPen implements Pen, Ink {
     }
 
     @Override
+    public void polygon(String colour, double... points) {
+        out.append("<polygon points=\"" + points(points) + "\" fill=\"" + colour + "\"/>\n");
+    }
+
+    @Override
     public void stroke(String colour, double... points) {
         out.append("<polyline points=\"" + points(points) + "\" fill=\"none\" stroke=\"" + colour
             + "\" stroke-width=\"1.7\" stroke-linecap=\"round\"/>\n");
+    }
+
+    @Override
+    public void dashes(String colour, double... points) {
+        out.append("<polyline points=\"" + points(points) + "\" fill=\"none\" stroke=\"" + colour
+            + "\" stroke-width=\"1.7\" stroke-dasharray=\"4,3\"/>\n");
     }
 
     @Override

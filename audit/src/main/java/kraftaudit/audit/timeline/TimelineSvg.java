@@ -167,13 +167,13 @@ public final class TimelineSvg {
     private static Set<Look> looks(Picture picture) {
         Set<Look> looks = EnumSet.noneOf(Look.class);
         for (Layout.Line line : picture.layout().lines()) {
-            for (Lane lane : line.row().map(Row::lanes).orElse(List.of())) {
+            for (Lane lane : line.row().filter(row -> !row.hasCurve()).map(Row::lanes).orElse(List.of())) {
                 for (Item item : lane.hasFigures() ? List.<Item>of() : lane.items()) {
                     looks.add(picture.planned().look(item, 0));
                 }
             }
         }
-        looks.removeIf(look -> look.form() == Look.Form.HIDDEN);
+        looks.removeIf(look -> look.form() == Look.Form.HIDDEN || Signs.of(look).isPresent());
         return looks;
     }
 
@@ -182,7 +182,8 @@ public final class TimelineSvg {
         Map<String, BiConsumer<Double, Double>> entries = new LinkedHashMap<>();
         QuorumView.symbols(picture.timeline(), picture.layout())
             .forEach(symbol -> entries.put(symbol.words(), (x, y) -> symbol.draw(pen, x, y, 20, 14)));
-        if (entries.isEmpty() || picture.viewport().axis() == Axis.OFFSET) {
+        boolean hasFigures = picture.timeline().lanes().stream().anyMatch(Lane::hasFigures);
+        if (!hasFigures || picture.viewport().axis() == Axis.OFFSET) {
             looks(picture).forEach(look -> entries.put(words(look) + (entries.containsKey(words(look)) ? " records" : ""),
                 (x, y) -> sample(pen, look, x, y)));
         } else {

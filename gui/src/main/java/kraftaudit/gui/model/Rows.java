@@ -30,7 +30,7 @@ import kraftaudit.replay.Status;
 
 /**
  * The rows of the window. They are those of the timeline, arranged so that nothing is told twice at first sight: one row stands
- * for all copies with the same history, the set of voters for the single voters, and the leader for the epochs.
+ * for all copies with the same history, the committed voters for those of other branches, and the leader for the epochs.
  * All of them can be opened.
  */
 final class Rows {
@@ -52,13 +52,10 @@ final class Rows {
     private final List<String> top;
     /** Those of them that never scroll and cannot be hidden. */
     private final List<String> answers;
-    /** Key of the row with the curve of proofs, which is for those who know it. */
-    private final String curve;
     private final Set<String> folded = new HashSet<>(Layout.Choice.DEFAULT.folded());
 
     Rows(ClusterReport report, Timeline whole) {
         List<Row> rows = Row.of(whole);
-        curve = rows.stream().filter(Row::hasCurve).map(Row::key).findFirst().orElse("");
         summaries = new ArrayList<>(copies(report, rows));
         List<Row> quorum = QuorumView.top(rows);
         top = quorum.stream().map(Row::key).toList();
@@ -69,6 +66,9 @@ final class Rows {
             List.of(others.lane())),
             others.parts().stream().map(lane -> Group.CLUSTER + "/" + lane.row()).toList())));
         summaries.forEach(summary -> folded.add(summary.row().key()));
+        if (rows.stream().filter(row -> row.group() == Group.COPIES).noneMatch(row -> hasOwnTrouble(report, row))) {
+            folded.add(Group.COPIES.name());
+        }
         summaries.stream().filter(summary -> rows.stream()
             .anyMatch(row -> summary.parts().contains(row.key()) && hasEmergency(row)))
             .forEach(summary -> folded.remove(summary.row().key()));
@@ -88,24 +88,16 @@ final class Rows {
         return row.has(Subject.Type.VOTER_SETS);
     }
 
-    /** The controllers' lanes replace those of single voters, and those of their text logs unless these show an error. */
     private static Optional<Summary> voters(List<Row> rows, List<Row> quorum) {
-        Set<String> logs = quorum.stream().flatMapToInt(row -> row.voter().stream()).mapToObj(id -> "node " + id)
-            .collect(Collectors.toSet());
-        List<String> parts = rows.stream().filter(row -> !quorum.contains(row))
-            .filter(row -> row.group() == Group.VOTERS || logs.contains(row.name()) && hasOnlyStartsAndStops(row))
-            .map(Row::key).toList();
-        return rows.stream().filter(Rows::isOfSets).findFirst().map(sets -> new Summary(sets, parts));
-    }
-
-    private static boolean hasOnlyStartsAndStops(Row row) {
-        return row.lanes().stream().flatMap(lane -> lane.items().stream())
-            .allMatch(item -> item.kind() == Kind.STARTED || item.kind() == Kind.STOPPED);
+        List<String> parts = rows.stream().filter(row -> row.group() == Group.VOTERS && !quorum.contains(row)).map(Row::key)
+            .toList();
+        return rows.stream().filter(row -> isOfSets(row) && !parts.isEmpty()).findFirst().map(sets -> new Summary(sets, parts));
     }
 
     private static Optional<Summary> epochs(List<Row> rows, List<Row> quorum) {
         List<String> epochs = rows.stream().filter(row -> row.has(Subject.Type.EPOCHS)).map(Row::key).toList();
-        return quorum.stream().filter(row -> row.group() == Group.QUORUM).findFirst().map(leader -> new Summary(leader, epochs));
+        return quorum.stream().filter(row -> row.group() == Group.QUORUM && !row.hasCurve()).findFirst()
+            .map(leader -> new Summary(leader, epochs));
     }
 
     /** The usual arrangement: closed is what another row says too. */
@@ -120,7 +112,7 @@ final class Rows {
         if (top.contains(key)) {
             return choice;
         }
-        closed.remove((key.equals(curve) ? Group.LEVELS : lane.group()).name());
+        closed.remove(lane.group().name());
         summaries.stream().filter(summary -> summary.parts().contains(key))
             .filter(summary -> summary.row().lanes().stream().noneMatch(shown -> shown.name().equals(lane.name())
             && shown.copy().equals(lane.copy()))).forEach(summary -> closed.remove(summary.row().key()));
@@ -152,7 +144,7 @@ final class Rows {
                 rows.add(row.group() == Group.COPIES ? filtered(its.get().row(), timeline) : its.get().row());
             }
             if (its.isEmpty() || !choice.folded().contains(its.get().row().key()) || choice.pinned().contains(row.key())) {
-                rows.add(row.key().equals(curve) ? new Row(Group.LEVELS, row.name(), row.detail(), row.lanes()) : row);
+                rows.add(row);
             }
         }
         rows.sort(Comparator.comparing(Row::group));
@@ -200,6 +192,18 @@ final class Rows {
             .map(Rows::together).toList();
     }
 
+    private static boolean hasOwnTrouble(ClusterReport report, Row row) {
+        return row.lanes().stream().filter(lane -> lane.subject().is(Subject.Type.LOG))
+            .anyMatch(log -> hasOwnTrouble(report, row, log));
+    }
+
+    private static boolean hasOwnTrouble(ClusterReport report, Row row, Lane log) {
+        return row.lanes().stream().flatMap(lane -> lane.items().stream())
+            .anyMatch(item -> item.kind() == Kind.DAMAGE || item.kind() == Kind.GAP)
+            || report.findings().stream().anyMatch(finding -> finding.where().copy().equals(log.copy())
+            && finding.severity() != Severity.NOTE && OWN.contains(finding.rule().family()));
+    }
+
     /** One row for several copies, with what they hold together. */
     private static Summary together(List<Lane> logs) {
         String names = logs.stream().map(Lane::row).distinct().collect(Collectors.joining(", "));
@@ -215,10 +219,7 @@ final class Rows {
      * Equal for copies on the same branch that reach as far into what is proven. A copy with trouble of its own is like no other.
      */
     private static String history(ClusterReport report, Row row, Lane log) {
-        boolean alone = row.lanes().stream().flatMap(lane -> lane.items().stream())
-            .anyMatch(item -> item.kind() == Kind.DAMAGE || item.kind() == Kind.GAP)
-            || report.findings().stream().anyMatch(finding -> finding.where().copy().equals(log.copy())
-            && finding.severity() != Severity.NOTE && OWN.contains(finding.rule().family()));
+        boolean alone = hasOwnTrouble(report, row, log);
         List<Branch> branches = report.cluster().branches();
         int on = 0;
         while (on < branches.size() && !branches.get(on).copies().contains(log.copy())) {
