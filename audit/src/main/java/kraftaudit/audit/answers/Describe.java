@@ -150,32 +150,37 @@ public final class Describe {
     }
 
     private Description at(long highWatermark) {
-        return at(highWatermark, committed(highWatermark));
-    }
-
-    private Description at(long highWatermark, Description.Committed committed) {
         OptionalInt epoch = highWatermark > 0 ? branch.held().epochAt(highWatermark - 1) : OptionalInt.empty();
-        return description(OptionalLong.of(highWatermark), highWatermark, epoch, committed,
-            current(branch, watermarks.evenIfLost(highWatermark).orElseThrow().lastAppended(highWatermark)),
-            OptionalLong.empty());
+        return description(OptionalLong.of(highWatermark), highWatermark, epoch, committed(highWatermark),
+            currentAt(highWatermark), OptionalLong.empty());
     }
 
-    /** The released fields have the bounds that need no text log, so the high watermark is the end of the log. */
+    private Description.Current currentAt(long highWatermark) {
+        return current(branch, watermarks.evenIfLost(highWatermark).orElseThrow().lastAppended(highWatermark));
+    }
+
+    /** The high watermark is the upper bound, and the committed voters are those at that bound. */
     private Description atTime(long time, QuorumAnswer then) throws IOException {
-        long highWatermark = then.highWatermark().logEnd();
-        Description plain = at(highWatermark, committed(then.highWatermark().atMost()));
+        long logEnd = then.highWatermark().logEnd();
+        long highWatermark = then.highWatermark().atMost();
+        Description.Current current = currentAt(Math.max(logEnd, highWatermark));
+        if (current.voters().isPresent() && then.currentVoters().isEmpty()) {
+            current = new Description.Current(Optional.empty(), false, "the nodes' clocks differ, and a change was written then");
+        }
+        Description plain = description(OptionalLong.of(highWatermark), highWatermark, branch.held().epochAt(logEnd - 1),
+            committed(highWatermark), current, OptionalLong.empty());
         if (then.leader().isEmpty()) {
             return withoutHighWatermark(plain, OptionalInt.empty(), "the files show no leader at that time");
         }
         OptionalInt epoch = plain.leaderEpoch();
         List<EpochSpan> spans = history.copies().stream().flatMap(copy -> copy.epochs().stream())
             .filter(span -> epoch.equals(OptionalInt.of(span.epoch()))).toList();
-        if (spans.stream().filter(EpochSpan::firstIsControl).anyMatch(span -> highWatermark == span.firstBatchEnd()
+        if (spans.stream().filter(EpochSpan::firstIsControl).anyMatch(span -> logEnd == span.firstBatchEnd()
             && span.startIsHere())) {
             return withoutHighWatermark(plain, epoch, "the leader had just been elected, and nothing shows that it knew its "
                 + "high watermark yet");
         }
-        Optional<Branch> tail = watermarks.tail(highWatermark);
+        Optional<Branch> tail = watermarks.tail(logEnd);
         if (tail.isPresent()) {
             return description(plain.asked(), highWatermark, epoch, plain.committed(),
                 current(tail.get(), new Watermarks(history, tail.get()).endAt(time) - 1), OptionalLong.empty());

@@ -14,7 +14,7 @@ public final class Terms {
             + "from the earlier ones."),
         new Term("stated by the operator", "stated by the operator", "Given by whoever ran the audit. The files do not show it."),
         new Term("by the text logs", "by the text logs", "Known only from Kafka's server.log. That is evidence, but not proof."),
-        new Term("changing", "changing", "A voter change took effect at about that time, so either set can have been committed."),
+        new Term("changing", "changing", "A voter change was taking effect, so either set can have been committed."),
         new Term("checkpoint", "checkpoint", "A file with the whole state of the cluster at one offset. Kafka writes it only "
             + "from committed records, so it proves everything before it."),
         new Term("cluster id record", "cluster id", "A record that writes the cluster's id into its log, so that a node of "

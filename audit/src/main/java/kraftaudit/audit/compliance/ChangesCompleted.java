@@ -14,6 +14,7 @@ import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.PeriodEdge;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -117,6 +118,8 @@ final class ChangesCompleted implements PeriodControl {
             .filter(retry -> retry.outcome() == Outcome.COMMITTED).ifPresent(retry -> sentences.add("The lost change ("
                 + lost.summary() + ") was repeated successfully" + When.text(" at ", retry.timestamp().orElse(-1))
                 + (period.allChanges().contains(retry) ? "." : ", outside the period."))));
+        PeriodEdge.end(period).filter(PeriodEdge::isUnsettled).ifPresent(end -> sentences.add("The last change "
+            + (end.answer().committed().voters().isPresent() ? "took" : "may have taken") + " effect only after the period."));
         caveat(period).ifPresent(sentences::add);
         return String.join(" ", sentences);
     }

@@ -1,17 +1,13 @@
 package kraftaudit.audit.compliance;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
-import kraftaudit.audit.moment.AnswerWords;
-import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
-import kraftaudit.audit.quorum.QuorumAnswers;
+import kraftaudit.audit.quorum.PeriodEdge;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
@@ -100,25 +96,16 @@ final class VotersKnown implements PeriodControl {
     public String passed(QuorumTable period) {
         List<VoterAnswer> answers = answers(period).toList();
         VoterAnswer last = answers.get(answers.size() - 1);
-        Optional<QuorumAnswer> unsettled = atEndOf(period).filter(then -> then.change().isPresent()
-            && !then.committed().voters().equals(last.ids()));
-        if (unsettled.isPresent()) {
-            return "At the end, the voters were " + AnswerWords.withReason(unsettled.get()) + ".";
-        }
-        boolean constant = answers.stream().allMatch(answer -> answer.bootstrap() || answer.ids().equals(last.ids()));
-        return "The voters were " + QuorumWords.voters(last.span()) + (constant ? "." : " at the end.");
+        Optional<String> beginning = PeriodEdge.beginning(period).flatMap(VotersKnown::qualified);
+        boolean constant = beginning.isEmpty()
+            && answers.stream().allMatch(answer -> answer.bootstrap() || answer.ids().equals(last.ids()));
+        String end = PeriodEdge.end(period).flatMap(VotersKnown::qualified)
+            .orElse("The voters were " + QuorumWords.voters(last.span()) + (constant ? "." : " at the end."));
+        return beginning.map(first -> first + " " + end).orElse(end);
     }
 
-    /** The last row of a period begins with its record, which can have taken effect only after the period. */
-    private Optional<QuorumAnswer> atEndOf(QuorumTable period) {
-        OptionalLong end = period.period().lastTime();
-        try {
-            return end.isEmpty() ? Optional.empty() : QuorumAnswers.of(whole.cluster()).atTime(end.getAsLong()).stream()
-                .findFirst();
-        } catch (IOException gone) {
-            // The rules about files report that.
-            return Optional.empty();
-        }
+    private static Optional<String> qualified(PeriodEdge edge) {
+        return edge.isUnsettled() || edge.isOnlyLikely() ? Optional.of(edge.sentence()) : Optional.empty();
     }
 
     @Override

@@ -62,7 +62,8 @@ public final class AnswerWords {
 
     private static String certainty(QuorumAnswer answer) {
         if (answer.committed().candidates().size() > 1 && answer.certainty() != Certainty.UNDECIDED) {
-            return "the change took effect at about that time";
+            return "the " + (answer.committed().candidates().size() > 2 ? "last " : "") + "change took effect "
+                + answer.change().flatMap(Change::effect).map(EffectWords::interval).orElse("at about that time");
         }
         return switch (answer.certainty()) {
             case PROVEN, SPLIT, CHANGING -> proven(answer);

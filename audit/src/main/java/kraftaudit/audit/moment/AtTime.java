@@ -70,7 +70,7 @@ final class AtTime {
     Optional<QuorumAnswer> answer() throws IOException {
         long logEnd = watermarks.endAt(time);
         long latestEnd = watermarks.endAt(time + skew.ahead());
-        long proven = CommitTimes.provenBy(branch, watermarks.tail(logEnd), time, logEnd).map(Commit::highWatermark).orElse(0L);
+        long proven = times.provenBy(time, logEnd).map(Commit::highWatermark).orElse(0L);
         Optional<Stall> stall = watermarks.stallAt(watermarks.endAt(time - skew.behind()))
             .filter(stalled -> stalled.covers(latestEnd) && stalled.highWatermark() >= proven);
         Range range = range(latestEnd, stall);
@@ -81,7 +81,7 @@ final class AtTime {
         Committed committed = committed(range, latest.get()).with(provisos(latestEnd));
         Optional<Change> change = stall.isPresent() ? stall.map(Change::of) : change(committed, latest.get(), logEnd);
         return Optional.of(new QuorumAnswer(Asked.TIME, Optional.of(branch), committed, change,
-            change.map(Change::to).or(latest.get()::ids), leader(logEnd),
+            currentVoters(change, latest.get()), leader(logEnd),
             new HighWatermark(proven, range.atLeast(), range.atMost(), logEnd), history.clusterIdCheck(range.atMost())));
     }
 
@@ -91,7 +91,7 @@ final class AtTime {
         long atMost = stall.map(Stall::highWatermark).orElse(logEnd);
         boolean restsOnLines = stall.filter(stalled -> !stalled.isOngoing()).isPresent();
         List<Commit> commits = new ArrayList<>();
-        CommitTimes.provenBy(branch, watermarks.tail(logEnd), time - skew.behind(), logEnd).ifPresent(commits::add);
+        times.provenBy(time - skew.behind(), logEnd).ifPresent(commits::add);
         long proven = commits.isEmpty() ? 0 : commits.get(0).highWatermark();
         times.loggedBy(time - skew.behind(), logEnd).ifPresent(commits::add);
         for (WrittenChange change : changesNewestFirst(proven, atMost)) {
@@ -176,14 +176,26 @@ final class AtTime {
 
     private Optional<Change> change(Committed committed, VoterAnswer latest, long logEnd) throws IOException {
         if (committed.candidates().size() > 1) {
-            boolean isOpen = committed.certainty() == Certainty.UNDECIDED;
-            return Optional.of(Change.of(isOpen ? Change.State.UNDECIDED : Change.State.TAKING_EFFECT, latest.ids()
-                .orElseThrow()));
+            List<Integer> to = latest.ids().orElseThrow();
+            if (committed.certainty() == Certainty.UNDECIDED) {
+                return Optional.of(Change.of(Change.State.UNDECIDED, to));
+            }
+            long from = history.withSameNodes(latest).get(0).from();
+            return Optional.of(new Change(Change.State.TAKING_EFFECT, to, Optional.empty(),
+                changesNewestFirst(from - 1, from).stream().findFirst().map(times::of)));
         }
         Optional<Branch> tail = watermarks.tail(logEnd);
         Watermarks leaders = Watermarks.of(history.analysis(), tail.orElse(branch));
         return leaders.evenIfLost(leaders.endAt(time)).flatMap(written -> history.pending(written, latest))
             .or(() -> truncated(logEnd));
+    }
+
+    /** Where the clocks disagree, it can be open whether the leader had written a change yet. */
+    private Optional<List<Integer>> currentVoters(Optional<Change> change, VoterAnswer latest) throws IOException {
+        Optional<List<Integer>> earliest = watermarks.evenIfLost(watermarks.endAt(time - skew.behind()))
+            .flatMap(VoterAnswer::ids);
+        Optional<List<Integer>> last = watermarks.evenIfLost(watermarks.endAt(time + skew.ahead())).flatMap(VoterAnswer::ids);
+        return earliest.isEmpty() || earliest.equals(last) ? change.map(Change::to).or(latest::ids) : Optional.empty();
     }
 
     /** A lost change that no copy has. It was in progress from its time until the next election. */

@@ -4,7 +4,7 @@ package kraftaudit.audit.moment;
 public enum Certainty {
     /** These voters can no longer be lost. */
     PROVEN,
-    /** A committed change took effect at about this time. */
+    /** This time is within the interval in which a committed change took effect. */
     CHANGING,
     /** The outcome of a change is open, or it is open which log is in use. */
     UNDECIDED,

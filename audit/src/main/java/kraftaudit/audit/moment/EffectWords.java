@@ -20,8 +20,13 @@ public final class EffectWords {
         return interval(effect, named) + "; " + evidence(effect);
     }
 
+    /** For a moment within the interval, so the date is left out if both ends have the same one. */
+    static String interval(TookEffect effect) {
+        return interval(effect, effect.until().orElse(-1));
+    }
+
     /** Such as {@code between 09:44:23.120Z and 09:44:23.640Z}, without the date if it is that of a time that was just named. */
-    private static String interval(TookEffect effect, long named) {
+    public static String interval(TookEffect effect, long named) {
         OptionalLong from = effect.from();
         OptionalLong until = effect.until();
         if (from.isPresent() && until.isPresent()) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.Branch;
@@ -41,10 +42,13 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
         static final HighWatermark UNKNOWN = new HighWatermark(0, 0, 0, 0);
     }
 
-    /** @param to ids of the voters that it asks for */
-    public record Change(State state, List<Integer> to, Optional<Stall> stall) {
+    /**
+     * @param to     ids of the voters that it asks for
+     * @param effect the interval, if the change was taking effect
+     */
+    public record Change(State state, List<Integer> to, Optional<Stall> stall, Optional<TookEffect> effect) {
         public enum State {
-            /** It was committed, at about this moment. */
+            /** It was committed within an interval that contains this moment. */
             TAKING_EFFECT,
             /** It was committed after this moment. */
             COMMITTED_LATER,
@@ -54,11 +58,11 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
         }
 
         static Change of(State state, List<Integer> to) {
-            return new Change(state, to, Optional.empty());
+            return new Change(state, to, Optional.empty(), Optional.empty());
         }
 
         static Change of(Stall stall) {
-            return new Change(State.STALLED, List.copyOf(stall.after().ids()), Optional.of(stall));
+            return new Change(State.STALLED, List.copyOf(stall.after().ids()), Optional.of(stall), Optional.empty());
         }
 
         /** A change that was written but not committed yet, by what became of its record. */

@@ -40,6 +40,8 @@ public final class CoverageSentences {
         String part = coverage.isComplete() ? "" : share(coverage) + " of ";
         sentences.add("The list covers " + part + period(coverage) + "."
             + (startsLate ? " The older metadata log is not in the copies, so earlier changes may be missing." : ""));
+        Stream.of(PeriodEdge.beginning(table), PeriodEdge.end(table)).flatMap(Optional::stream).filter(PeriodEdge::isUnsettled)
+            .forEach(edge -> sentences.add(edge.sentence()));
         leftOut(coverage).ifPresent(sentences::add);
         Map<Boolean, List<QuorumRow>> isDecided = coverage.missing().stream()
             .collect(Collectors.partitioningBy(gap -> table.votersAcross(gap).isPresent()));

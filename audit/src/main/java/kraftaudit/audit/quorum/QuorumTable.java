@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -34,6 +36,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.lineage.Break;
 
 /**
@@ -114,6 +117,15 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
     public Optional<TookEffect> effectOf(Reconfiguration change) {
         QuorumTable own = earlier.stream().filter(part -> part.changes.contains(change)).findFirst().orElse(this);
         return QuorumAnswers.effectOf(change, own.cluster.analysis());
+    }
+
+    /** When the voters of a row took effect, if its record had to wait for a majority. */
+    public Optional<TookEffect> delayOf(QuorumRow row) {
+        QuorumTable own = partWith(row);
+        Optional<Cause> record = row.facts().flatMap(facts -> facts.voters().span().record());
+        return own.changes.stream().filter(change -> record.filter(its -> change.offset().equals(OptionalLong.of(its.offset()))
+            && change.epoch().equals(OptionalInt.of(its.epoch()))).isPresent()).findFirst().flatMap(own::effectOf)
+            .filter(TookEffect::wasHeldUp);
     }
 
     /** The cluster id check of nodes that were only formatted. No row has it, because there is no record yet. */

@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
@@ -95,12 +96,18 @@ public final class CommitTimes {
     }
 
     /** The highest high watermark that the records until a time prove, when the log had this end. */
-    public static Optional<Commit> provenBy(Branch branch, Optional<Branch> tail, long time, long logEnd) {
+    public Optional<Commit> provenBy(long time, long logEnd) {
         Stream<Proof> own = branch.proofs().stream().filter(proof -> proof.shownAt() < logEnd);
-        Stream<Proof> ofTail = tail.stream().flatMap(other -> other.proofs().stream()).filter(Proof::isFirm);
-        return Stream.concat(own, ofTail).filter(proof -> isDated(proof) && proof.timestamp() <= time)
+        return Stream.concat(own, ofOtherBranches()).filter(proof -> isDated(proof) && proof.timestamp() <= time)
             .filter(proof -> proof.endOffset() <= logEnd).max(Comparator.comparingLong(Proof::endOffset))
             .map(Commit.ByRecord::new);
+    }
+
+    /** A record that was lost later still proves what had been committed before its branch left the main one. */
+    private Stream<Proof> ofOtherBranches() {
+        return analysis.cluster().branches().stream().filter(other -> branch.isMain() && !other.isMain())
+            .flatMap(other -> other.proofs().stream()
+                .filter(proof -> proof.isFirm() && proof.endOffset() <= other.forkOffset().orElse(0)));
     }
 
     /** The highest high watermark that a node had logged by a time, when the log had this end. */
@@ -149,8 +156,9 @@ public final class CommitTimes {
     }
 
     private Optional<Commit> firstProof(WrittenChange change) {
-        return branch.proofs().stream().filter(proof -> isDated(proof) && proof.endOffset() > change.offset())
-            .min(Comparator.comparingLong(Proof::shownAt)).map(Commit.ByRecord::new);
+        Predicate<Proof> provesIt = proof -> isDated(proof) && proof.endOffset() > change.offset();
+        Optional<Proof> own = branch.proofs().stream().filter(provesIt).min(Comparator.comparingLong(Proof::shownAt));
+        return earliest(Stream.concat(own.stream(), ofOtherBranches().filter(provesIt)).map(Commit.ByRecord::new));
     }
 
     private long lastHeldBelow(long offset) {

@@ -70,6 +70,32 @@ class StalledChangeTest {
             .csv().stream().filter(row -> row.get("control").equals("expected-voters")).map(row -> row.get("result")).toList());
     }
 
+    @Test
+    void aPeriodWithAnEdgeInTheStallSaysSo() {
+        String ending = run("afterwards", "check", "--until=21:16:00").flat();
+        assertTrue(ending.contains("At the end, the voters were 1, 2, 3"), ending);
+        assertTrue(ending.contains("The last change took effect only after the period."), ending);
+        for (String option : List.of("--history", "--color=never")) {
+            String beginning = run("afterwards", "check", "--since=21:17:00", option).flat();
+            assertTrue(beginning.contains("At the beginning, the voters were 1, 2, 3"), beginning);
+        }
+    }
+
+    @Test
+    void describeHasTheLiveHighWatermarkBesideTheLiveVoters() throws Exception {
+        JsonNode answer = described(run("afterwards", "describe", "--format=json", "--at=21:16:00"));
+        assertEquals(46, answer.get("highWatermark").asLong());
+        assertEquals(OLD_VOTERS, ids(answer.get("committedVoters")));
+        assertEquals(List.of(1, 2), ids(answer.get("currentVoters")));
+    }
+
+    @Test
+    void theReportSaysWhenTheChangeTookEffect() throws Exception {
+        run("afterwards", "audit", "--output", folder.resolve("case").toString());
+        String page = Files.readString(folder.resolve("case/report.html")).replaceAll("<[^>]+>", "");
+        assertTrue(page.contains("That change took effect between 21:17:14."), page);
+    }
+
     /** A running node can have fetched the record since it was copied. */
     @Test
     void copiesOfRunningNodesShowNoStall() throws Exception {
@@ -116,6 +142,7 @@ class StalledChangeTest {
             QuorumAt then = audit.quorumAt(audit.clusters().get(0), Instant.parse("2027-01-02T21:16:00Z")).get(0);
             assertEquals(List.of(OLD_VOTERS, List.of(1, 2)), then.candidates());
             assertEquals("CHANGING", then.certainty());
+            assertTrue(then.summary().matches(".*took effect between 21:15:50\\.\\d+Z and 21:17:1.*"), then.summary());
         }
     }
 

@@ -56,6 +56,20 @@ class QuorumHistoryTest {
             .certainty());
     }
 
+    /** A record of the lost tail proves the addition of controller 3, also after the next election. */
+    @Test
+    void whatWasProvenStaysProven() throws Exception {
+        QuorumHistory history = QuorumAnswers.of(report(Captures.unpacked(Path.of("src/test/voters/queued-change-real.tar.xz"))));
+        long first = Instant.parse("2026-12-30T07:55:56Z").toEpochMilli();
+        long proven = 0;
+        for (long time = first; time < first + 17_000; time += 100) {
+            QuorumAnswer answer = history.atTime(time).get(0);
+            assertEquals(Optional.of(List.of(1, 2, 3)), answer.committed().voters(), "at " + time);
+            assertTrue(answer.highWatermark().proven() >= proven, "at " + time);
+            proven = answer.highWatermark().proven();
+        }
+    }
+
     /** The histories have a slow follower, two stalls, and a leader whose clock is a minute ahead. */
     @ParameterizedTest
     @ValueSource(strings = {"slow-follower", "stalls", "wrong-clock"})
