@@ -14,6 +14,7 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.moment.EffectWords;
 import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.HistoryCoverage;
@@ -134,7 +135,7 @@ public final class QuorumSentences {
         }
         QuorumRow last = changes.get(changes.size() - 1);
         String text = changes.size() == 1 ? nodes(last) + (known.size() == examined.size() ? ", at every examined moment." : ".")
-            : nodes(last) + When.text(" since ", last.from()) + ".";
+            : nodes(last) + When.text(", last set at ", last.from()) + ".";
         VoterAnswer latest = last.facts().orElseThrow().voters();
         boolean isStatic = latest.assumed() || latest.isElected() && !latest.isProven();
         boolean onlyDurable = latest.isOnlyDurable() && latest.span().from() > latest.branch().exposedEnd();
@@ -143,6 +144,8 @@ public final class QuorumSentences {
         String assumed = latest.restsOn(StaticList.Basis.OPERATOR) ? " The operator stated them."
             : " They come from the settings of the nodes.";
         text += isStatic ? assumed : proof;
+        text += table.delayOf(last).filter(effect -> changes.size() > 1)
+            .map(effect -> " That change took effect " + EffectWords.interval(effect, last.from()) + ".").orElse("");
         if (examined.get(examined.size() - 1) != known.get(known.size() - 1)) {
             text += " For the end of the log, the voters are not proven.";
         } else if (!isStatic) {

@@ -11,6 +11,7 @@ import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
+import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.replay.Status;
 
@@ -38,12 +39,25 @@ final class CommittedLane {
             if (set.isPresent() && set.equals(previousSet) && !becomesUndecided) {
                 bars.add(extended(bars.remove(bars.size() - 1), row));
             } else {
-                bars.add(bar(row, set));
+                boolean followsOtherSet = previousSet.isPresent() && !set.equals(previousSet);
+                add(bars, bar(row, set), followsOtherSet ? table.delayOf(row) : Optional.empty());
             }
             previousSet = set;
             previous = row.standing();
         }
         return new Lane(sets.subject(), sets.row(), sets.name(), sets.detail(), sets.copy(), sets.clock(), bars);
+    }
+
+    /** While a change waits for a majority, the voters before it stay committed. */
+    private static void add(List<Item> bars, Item next, Optional<TookEffect> delay) {
+        long from = Math.max(next.timestampFrom(), delay.map(TookEffect::from).orElse(OptionalLong.empty()).orElse(-1));
+        if (from == next.timestampFrom()) {
+            bars.add(next);
+            return;
+        }
+        Item before = bars.remove(bars.size() - 1);
+        bars.add(during(before, before.offsetTo(), before.timestampFrom(), from));
+        bars.add(during(next, next.offsetTo(), from, Math.max(from, next.timestampTo())));
     }
 
     private static Optional<Item> setAt(Lane sets, long highWatermark) {
@@ -65,7 +79,11 @@ final class CommittedLane {
     }
 
     private static Item extended(Item bar, QuorumRow row) {
-        return new Item(bar.kind(), bar.offsetFrom(), row.last().orElseThrow(), bar.timestampFrom(), row.until(), bar.status(),
-            bar.label(), bar.locator()).with(bar.fact());
+        return during(bar, row.last().orElseThrow(), bar.timestampFrom(), row.until());
+    }
+
+    private static Item during(Item bar, long offsetTo, long from, long until) {
+        return new Item(bar.kind(), bar.offsetFrom(), offsetTo, from, until, bar.status(), bar.label(), bar.locator())
+            .with(bar.fact());
     }
 }

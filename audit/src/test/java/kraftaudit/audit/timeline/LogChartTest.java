@@ -70,6 +70,18 @@ class LogChartTest {
         assertTrue(texts(timeline).contains("stalled: high watermark at most 46"), texts(timeline).toString());
     }
 
+    /** The next leader was elected at 21:17:14. */
+    @Test
+    void theLaneKeepsTheOldVotersDuringAStall() throws Exception {
+        Timeline timeline = timeline(Captures.unpacked(STALLS).resolve("removal-stalls/afterwards"));
+        List<Item> bars = timeline.lanes().stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS)).findFirst()
+            .orElseThrow()
+            .items();
+        long election = Instant.parse("2027-01-02T21:17:14Z").toEpochMilli();
+        assertEquals(election, bars.get(bars.size() - 1).timestampFrom(), 1000);
+        assertEquals(election, bars.get(bars.size() - 2).timestampTo(), 1000);
+    }
+
     @Test
     void theLowerBoundIsThatOfTheAnswerForATime() throws Exception {
         Timeline timeline = timeline(Samples.folder("reconfiguration"));
