@@ -26,6 +26,7 @@ import kraftaudit.audit.moment.Committed;
 import kraftaudit.audit.moment.Proviso;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumAnswers;
+import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Assumption;
@@ -144,7 +145,7 @@ class WatermarkSimulationTest {
     @Test
     void aRowEndsWhereACheckpointWithoutALogExcludesItsRecords() {
         assertIsTrue(273017, cluster -> assertEquals(List.of(1L), new Watermarks(cluster, cluster.branches().get(1))
-            .rows(OptionalLong.empty()).stream().map(VoterSpan::to).toList()));
+            .table().rows(OptionalLong.empty()).stream().map(VoterSpan::to).toList()));
     }
 
     /** The leader committed three more records in the millisecond of the last one that was copied. */
@@ -180,7 +181,7 @@ class WatermarkSimulationTest {
         List<String> wrong = new ArrayList<>();
         for (Branch branch : cluster.branches()) {
             Watermarks watermarks = new Watermarks(cluster, branch);
-            NavigableSet<Long> borders = watermarks.borders();
+            NavigableSet<Long> borders = watermarks.table().borders();
             for (long h = branch.forkOffset().orElse(0) + 1; h <= watermarks.end(); h++) {
                 if (!watermarks.at(h).equals(watermarks.at(borders.floor(h)))) {
                     wrong.add("the row of " + h + " is not the answer for it");
@@ -204,7 +205,7 @@ class WatermarkSimulationTest {
     private List<QuorumAnswer> answersAt(CaptureHistory cluster, long time) {
         try {
             for (Branch main : cluster.main().stream().toList()) {
-                count("times " + new Watermarks(cluster, main).outside(time).map(Enum::name).orElse("within"));
+                count("times " + new LogEnds(cluster, main).outside(time).map(Enum::name).orElse("within"));
             }
             return clock.at(cluster, time);
         } catch (IOException gone) {

@@ -73,10 +73,10 @@ final class AbortedAdditions {
         Branch main = cluster.main().orElseThrow();
         Watermarks watermarks = new Watermarks(cluster, main);
         try {
-            if (time.isEmpty() || watermarks.outside(time.getAsLong()).isPresent()) {
+            if (time.isEmpty() || watermarks.logEnds().outside(time.getAsLong()).isPresent()) {
                 return Optional.empty();
             }
-            Step<VoterSet> step = main.state().voters().at(watermarks.endAt(time.getAsLong()) - 1);
+            Step<VoterSet> step = main.state().voters().at(watermarks.logEnds().at(time.getAsLong()) - 1);
             return step.value().map(set -> Map.entry(step.offset(), set));
         } catch (IOException gone) {
             return Optional.empty();

@@ -14,6 +14,7 @@ import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.watermarks.Leaders;
+import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
@@ -183,7 +184,7 @@ public final class Describe {
         Optional<Branch> tail = watermarks.tail(logEnd);
         if (tail.isPresent()) {
             return description(plain.asked(), highWatermark, epoch, plain.committed(),
-                current(tail.get(), new Watermarks(history, tail.get()).endAt(time) - 1), OptionalLong.empty());
+                current(tail.get(), new LogEnds(history, tail.get()).at(time) - 1), OptionalLong.empty());
         }
         return plain;
     }

@@ -21,9 +21,9 @@ import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
+import kraftaudit.audit.watermarks.SpanRows;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Stalls;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.node.NodeCopy;
@@ -98,7 +98,7 @@ final class Doubts {
         return changes.lastRecord().flatMap(changes::changeOf)
             .filter(change -> change.outcome() == Reconfiguration.Outcome.UNDECIDED)
             .filter(change -> !change.before().equals(change.after()) || !sameNodes)
-            .filter(change -> Watermarks.supersededAt(history, change.offset().orElseThrow()).isEmpty())
+            .filter(change -> SpanRows.supersededAt(history, change.offset().orElseThrow()).isEmpty())
             .map(change -> Assessment.of(Urgency.UNCERTAIN, Reconfiguration.class,
                     "The last voter change may not have been committed.")
                 .because(VoterChangeWords.written(change, changes.recordOf(change).orElseThrow()))

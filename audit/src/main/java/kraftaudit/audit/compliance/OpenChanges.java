@@ -25,10 +25,10 @@ import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.SpanRows;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -98,7 +98,7 @@ final class OpenChanges {
 
     /** The high watermark after which later voters or a rollback have replaced a change; empty if it is still open. */
     private static OptionalLong lastOpen(Reconfiguration change, Analysis analysis) {
-        LongStream superseded = Watermarks.supersededAt(analysis.cluster(), change.offset().orElseThrow()).stream()
+        LongStream superseded = SpanRows.supersededAt(analysis.cluster(), change.offset().orElseThrow()).stream()
             .map(first -> first - 1);
         LongStream undone = undoing(change, analysis).flatMap(Break::fork).stream().mapToLong(Break.Fork::offset);
         return LongStream.concat(superseded, undone).min();

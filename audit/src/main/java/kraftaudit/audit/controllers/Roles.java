@@ -38,7 +38,8 @@ final class Roles {
         if (!branch.isMain()) {
             cluster.main().orElseThrow().spans().stream().filter(span -> span.from() <= fork).forEach(all::add);
         }
-        all.addAll(branch.isMain() && !cluster.conflict() ? new Watermarks(cluster, branch).spans() : cluster.spansOf(branch));
+        all.addAll(branch.isMain() && !cluster.conflict() ? new Watermarks(cluster, branch).table().spans()
+            : cluster.spansOf(branch));
         long latest = Long.MIN_VALUE;
         for (VoterSpan span : all) {
             if (span.from() <= span.to() && !span.status().equals(Optional.of(Status.LOST))) {

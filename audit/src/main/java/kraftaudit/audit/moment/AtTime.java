@@ -19,6 +19,7 @@ import kraftaudit.audit.timing.Skew;
 import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.timing.WrittenChange;
+import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -43,6 +44,7 @@ final class AtTime {
     private final BranchHistory history;
     private final Branch branch;
     private final Watermarks watermarks;
+    private final LogEnds logEnds;
     private final CommitTimes times;
     private final long time;
     private final Skew skew;
@@ -62,16 +64,17 @@ final class AtTime {
         this.time = time;
         branch = history.branch();
         watermarks = history.watermarks();
+        logEnds = watermarks.logEnds();
         times = CommitTimes.of(history.analysis(), branch);
         skew = times.skewAt(time);
     }
 
     /** Empty if the records of that time were lost, or if the branch had not yet left the main one. */
     Optional<QuorumAnswer> answer() throws IOException {
-        long logEnd = watermarks.endAt(time);
-        long latestEnd = watermarks.endAt(time + skew.ahead());
+        long logEnd = logEnds.at(time);
+        long latestEnd = logEnds.at(time + skew.ahead());
         long proven = times.provenBy(time, logEnd).map(Commit::highWatermark).orElse(0L);
-        Optional<Stall> stall = watermarks.stallAt(watermarks.endAt(time - skew.behind()))
+        Optional<Stall> stall = watermarks.stallAt(logEnds.at(time - skew.behind()))
             .filter(stalled -> stalled.covers(latestEnd) && stalled.highWatermark() >= proven);
         Range range = range(latestEnd, stall);
         Optional<VoterAnswer> latest = watermarks.at(range.atMost());
@@ -186,15 +189,15 @@ final class AtTime {
         }
         Optional<Branch> tail = watermarks.tail(logEnd);
         Watermarks leaders = Watermarks.of(history.analysis(), tail.orElse(branch));
-        return leaders.evenIfLost(leaders.endAt(time)).flatMap(written -> history.pending(written, latest))
+        return leaders.evenIfLost(leaders.logEnds().at(time)).flatMap(written -> history.pending(written, latest))
             .or(() -> truncated(logEnd));
     }
 
     /** Where the clocks disagree, it can be open whether the leader had written a change yet. */
     private Optional<List<Integer>> currentVoters(Optional<Change> change, VoterAnswer latest) throws IOException {
-        Optional<List<Integer>> earliest = watermarks.evenIfLost(watermarks.endAt(time - skew.behind()))
+        Optional<List<Integer>> earliest = watermarks.evenIfLost(logEnds.at(time - skew.behind()))
             .flatMap(VoterAnswer::ids);
-        Optional<List<Integer>> last = watermarks.evenIfLost(watermarks.endAt(time + skew.ahead())).flatMap(VoterAnswer::ids);
+        Optional<List<Integer>> last = watermarks.evenIfLost(logEnds.at(time + skew.ahead())).flatMap(VoterAnswer::ids);
         return earliest.isEmpty() || earliest.equals(last) ? change.map(Change::to).or(latest::ids) : Optional.empty();
     }
 

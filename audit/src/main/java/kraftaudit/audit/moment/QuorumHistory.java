@@ -70,12 +70,12 @@ public final class QuorumHistory {
 
     /** The last records seem older than they are if their leader's clock was behind. */
     private Optional<Outside> outside(BranchHistory branch, long time) throws IOException {
-        Optional<Outside> outside = branch.watermarks().outside(time);
+        Optional<Outside> outside = branch.watermarks().logEnds().outside(time);
         if (!outside.equals(Optional.of(Outside.AFTER))) {
             return outside;
         }
         long behind = CommitTimes.of(analysis, branch.branch()).skewAt(time).behind();
-        return branch.watermarks().outside(time - behind).filter(Outside.AFTER::equals);
+        return branch.watermarks().logEnds().outside(time - behind).filter(Outside.AFTER::equals);
     }
 
     private QuorumAnswer notExamined(Outside where) {

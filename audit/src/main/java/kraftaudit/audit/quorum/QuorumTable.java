@@ -30,6 +30,7 @@ import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.quorum.rows.QuorumRows;
 import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.watermarks.EpochVoters;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
@@ -208,7 +209,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         }
         Branch main = cluster.cluster().main().orElseThrow();
         long missing = gap.first().orElseThrow() - 1;
-        if (Watermarks.epochAcrossGap(main.held(), missing).isEmpty()) {
+        if (EpochVoters.epochAcrossGap(main.held(), missing).isEmpty()) {
             return Optional.empty();
         }
         // kraft.version never falls, so a quorum that is static after the gap was static within it.

@@ -132,7 +132,7 @@ public final class QuorumWords {
     /** The same for a row. A static list is shown by its own epoch, whatever the nodes have stored since. */
     public static String source(QuorumRow row, Watermarks watermarks) {
         VoterAnswer answer = row.facts().orElseThrow().voters();
-        return watermarks.staticList(row.last().orElseThrow()).filter(list -> answer.list().isPresent())
+        return watermarks.epochs().staticList(row.last().orElseThrow()).filter(list -> answer.list().isPresent())
             .map(StaticList::source).orElseGet(() -> source(answer));
     }
 
@@ -146,7 +146,7 @@ public final class QuorumWords {
 
     /** A span has the status of its record, so this clause says if its last high watermarks are not proven. */
     public static String provenTo(Watermarks watermarks, VoterSpan span) {
-        long proven = watermarks.provenTo(span).orElse(span.from() - 1);
+        long proven = watermarks.table().provenTo(span).orElse(span.from() - 1);
         boolean known = span.voters().isPresent() && span.status().orElse(Status.PROVEN) == Status.PROVEN;
         return known && proven < span.to() ? ", proven up to " + proven : "";
     }

@@ -84,14 +84,14 @@ public final class VotersCsv {
         for (Branch branch : cluster.branches()) {
             Watermarks watermarks = Watermarks.of(report.analysis(), branch);
             SpanChecks checks = new SpanChecks(report, branch);
-            for (VoterSpan span : watermarks.rows(at.apply(branch)).stream().filter(wanted).toList()) {
+            for (VoterSpan span : watermarks.table().rows(at.apply(branch)).stream().filter(wanted).toList()) {
                 long highWatermark = at.apply(branch).orElse(span.from());
                 boolean examined = span.voters().isPresent() || branch.held().epochAt(Math.max(0, highWatermark - 1)).isPresent();
                 Standing standing = examined ? asked.standing(watermarks.evenIfLost(highWatermark).orElseThrow())
                     : Standing.NOT_EXAMINED;
                 boolean isLost = span.status().equals(Optional.of(Status.LOST));
                 String check = isLost ? "" : checks.between(highWatermark, at.apply(branch).orElse(span.to()));
-                rows(cells, report.analysis(), span, watermarks.reachedTo(span), standing.word(), check);
+                rows(cells, report.analysis(), span, watermarks.table().reachedTo(span), standing.word(), check);
             }
         }
     }

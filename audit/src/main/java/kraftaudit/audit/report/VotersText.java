@@ -62,7 +62,7 @@ public final class VotersText {
         }
         for (Branch branch : cluster.branches()) {
             OptionalLong at = onBranch.apply(branch);
-            List<VoterSpan> spans = new Watermarks(cluster, branch).rows(at);
+            List<VoterSpan> spans = new Watermarks(cluster, branch).table().rows(at);
             if (branch.isMain()) {
                 page.heading(heading(branch, at));
             } else if (!spans.isEmpty()) {

@@ -83,7 +83,7 @@ final class VoterLanes {
         List<Item> sets = new ArrayList<>();
         Watermarks watermarks = new Watermarks(history, branch);
         // Each side of a split is drawn like the main branch: proven voters, with a label that says how far the proof reaches.
-        List<VoterSpan> spans = Split.of(history, branch).isPresent() ? history.spansOf(branch) : watermarks.spans();
+        List<VoterSpan> spans = Split.of(history, branch).isPresent() ? history.spansOf(branch) : watermarks.table().spans();
         for (int i = 0; i < spans.size(); i++) {
             VoterSpan span = spans.get(i);
             // The axis begins where the log begins.

@@ -64,7 +64,7 @@ public final class QuorumRows {
         List<QuorumRow> rows = new ArrayList<>();
         Watermarks watermarks = Watermarks.of(report.analysis(), branch);
         NavigableSet<Long> borders = borders();
-        borders.addAll(watermarks.borders());
+        borders.addAll(watermarks.table().borders());
         borders.removeIf(first -> watermarks.evenIfLost(first).isEmpty());
         long end = watermarks.end();
         while (!borders.isEmpty() && watermarks.at(borders.last()).isEmpty()) {
