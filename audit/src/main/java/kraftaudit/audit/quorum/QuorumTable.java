@@ -53,6 +53,7 @@ import kraftaudit.replay.lineage.Break;
 @SuppressWarnings("exports")
 public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<QuorumRow> others, List<Transition> lost,
     List<Reconfiguration> changes, AskedPeriod period, List<QuorumTable> earlier, List<Break> breaks) implements CheckedLog {
+    private static final long NOTICEABLE_MS = 1000;
 
     public QuorumTable {
         rows = CheckedLog.atLeastOne(rows);
@@ -120,13 +121,13 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         return QuorumAnswers.effectOf(change, own.cluster.analysis());
     }
 
-    /** When the voters of a row took effect, if its record had to wait for a majority. */
+    /** When the voters of a row took effect, if its record had to wait for a majority for more than a second. */
     public Optional<TookEffect> delayOf(QuorumRow row) {
         QuorumTable own = partWith(row);
         Optional<Cause> record = row.facts().flatMap(facts -> facts.voters().span().record());
         return own.changes.stream().filter(change -> record.filter(its -> change.offset().equals(OptionalLong.of(its.offset()))
             && change.epoch().equals(OptionalInt.of(its.epoch()))).isPresent()).findFirst().flatMap(own::effectOf)
-            .filter(TookEffect::wasHeldUp);
+            .filter(effect -> effect.wasHeldUp() && effect.beginsAfter(record.orElseThrow().timestamp() + NOTICEABLE_MS));
     }
 
     /** The cluster id check of nodes that were only formatted. No row has it, because there is no record yet. */
