@@ -114,7 +114,7 @@ final class CaptureView extends BorderPane implements Links {
         summary = new SummaryPane(new Summaries(exploration, answers, ofCluster, stories, this), exploration);
         tables = new Tables(exploration, services, this);
         lines = new LinesAtCursor(exploration, () -> drawer().open(Drawer.Section.LINES));
-        moment = new MomentPane(model, this::showRecord);
+        moment = new MomentPane(model, exploration.answers(), this::showRecord);
         Button describe = button(Feather.TERMINAL, Action.DESCRIBE, run);
         describe.setText("Describe quorum");
         describe.setMinWidth(USE_PREF_SIZE);
@@ -170,7 +170,7 @@ final class CaptureView extends BorderPane implements Links {
         pages.put(Drawer.Section.LOGS, tables.logs());
         pages.put(Drawer.Section.COPIES, CopiesTable.of(exploration, answers.recoverFrom(), services));
         pages.put(Drawer.Section.ACCESS, AccessTable.of(exploration, services));
-        pages.put(Drawer.Section.STATE, new StatePane(model, offset -> {
+        pages.put(Drawer.Section.STATE, new StatePane(model, exploration.answers(), offset -> {
             exploration.tell(Story.after(offset));
             drawer.open(Drawer.Section.PARTITIONS);
         }));

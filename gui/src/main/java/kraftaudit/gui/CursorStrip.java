@@ -56,7 +56,7 @@ final class CursorStrip extends HBox {
             String time = Digits.clock(model);
             String place = isLost ? "At the lost record at offset " + Names.number(cursor - 1)
                 : "At high watermark " + Names.number(cursor);
-            answer(place + (time.isEmpty() ? "" : ", " + time), StatePane.committed(model, cursor), "unknown");
+            answer(place + (time.isEmpty() ? "" : ", " + time), exploration.answers().at(cursor), "unknown");
         }
     }
 

@@ -15,7 +15,6 @@ import kraftaudit.audit.explore.Excerpt;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
-import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.gui.model.ClusterViewModel;
@@ -30,6 +29,7 @@ final class Exploration {
     private final ClusterViewModel model;
     private final Executor queries;
     private final Landmarks landmarks;
+    private final CursorAnswers answers;
     private final ReadOnlyObjectWrapper<Scope> scope = new ReadOnlyObjectWrapper<>(Scope.ALL);
     private final ReadOnlyObjectWrapper<Excerpt> excerpt = new ReadOnlyObjectWrapper<>();
     private final ReadOnlyObjectWrapper<Story> story = new ReadOnlyObjectWrapper<>(Story.NONE);
@@ -49,6 +49,7 @@ final class Exploration {
         this.model = model;
         this.queries = queries;
         landmarks = new Landmarks(explorer, model);
+        answers = new CursorAnswers(model);
         excerpt.set(explorer.excerpt(Scope.ALL, index));
         model.selected().addListener((of, old, now) -> marked(now));
         model.askedTime().addListener((of, old, now) -> now.ifPresent(this::readAt));
@@ -63,28 +64,18 @@ final class Exploration {
         return then.getReadOnlyProperty();
     }
 
+    CursorAnswers answers() {
+        return answers;
+    }
+
     private void readAt(long time) {
         if (leadingCursor) {
             return;
         }
         queries.execute(() -> {
-            List<QuorumAnswer> answers = answersAt(time);
-            Platform.runLater(() -> answered(new Then(time, answers)));
+            List<QuorumAnswer> found = answers.atTime(time);
+            Platform.runLater(() -> answered(new Then(time, found)));
         });
-    }
-
-    private List<QuorumAnswer> answersAt(long time) {
-        if (Generations.isOfEarlierLog(explorer.analysis(), time)) {
-            return List.of();
-        }
-        try {
-            return model.quorum().atTime(time).stream().filter(answer -> answer.branch().isPresent() && answer.outside()
-                .isEmpty())
-                .toList();
-        } catch (IOException gone) {
-            // The cursor then says that the voters are unknown.
-            return List.of();
-        }
     }
 
     private void answered(Then answer) {

@@ -38,13 +38,15 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The quorum at the cursor: committed and appended voters, leader, levels and proofs, and what changed since the pin. */
 final class MomentPane extends VBox {
     private final ClusterViewModel model;
+    private final CursorAnswers quorum;
     private final Consumer<Locator> show;
     private final VBox body = new VBox(10);
     private Palette palette = Palette.LIGHT;
 
     /** @param show shows the record at a place */
-    MomentPane(ClusterViewModel model, Consumer<Locator> show) {
+    MomentPane(ClusterViewModel model, CursorAnswers quorum, Consumer<Locator> show) {
         this.model = model;
+        this.quorum = quorum;
         this.show = show;
         getStyleClass().add("moment-pane");
         setId("moment");
@@ -111,7 +113,7 @@ final class MomentPane extends VBox {
         boolean several = moment.branches().size() > 1;
         QuorumMoment.OnBranch first = moment.branches().get(0);
         Optional<VoterSpan> span = first.committed();
-        List<QuorumAnswer> answers = StatePane.committed(model, moment.highWatermark());
+        List<QuorumAnswer> answers = quorum.at(moment.highWatermark());
         answers.forEach(answer -> FactGrid.row(grid, "committed voters" + StatePane.whose(model, answers, answer),
             value(answer.committed().source().flatMap(source -> source.span().voters())),
             FactGrid.text(StatePane.reason(answer), "small")));

@@ -32,12 +32,14 @@ import kraftaudit.replay.health.Health;
 final class StatePane extends ScrollPane {
     private static final int MOST_TOPICS = 2;
     private final ClusterViewModel model;
+    private final CursorAnswers quorum;
     private final LongConsumer list;
     private final FlowPane facts = new FlowPane(36, 10);
 
     /** @param list lists the partitions that are in trouble after an offset */
-    StatePane(ClusterViewModel model, LongConsumer list) {
+    StatePane(ClusterViewModel model, CursorAnswers quorum, LongConsumer list) {
         this.model = model;
+        this.quorum = quorum;
         this.list = list;
         setId("state");
         setAccessibleText("State at the cursor");
@@ -67,7 +69,7 @@ final class StatePane extends ScrollPane {
         // A record of another branch was written under the leader of that branch.
         QuorumMoment.OnBranch at = model.selected().get().map(item -> item.locator().copy())
             .flatMap(copy -> branches.stream().filter(on -> on.branch().copies().contains(copy)).findFirst()).orElse(main);
-        List<QuorumAnswer> answers = committed(model, h);
+        List<QuorumAnswer> answers = quorum.at(h);
         for (QuorumAnswer answer : answers) {
             fact("Committed voters" + whose(model, answers, answer), AnswerWords.voters(answer), reason(answer),
                 Optional.empty());
@@ -93,23 +95,10 @@ final class StatePane extends ScrollPane {
             "kraft.version " + at.levels().get("kraft.version"), Optional.empty());
     }
 
-    /**
-     * The answers at the cursor, one for each branch that is not lost. While a leader wrote records that were lost, its high
-     * watermark got no further than the fork.
-     */
-    static List<QuorumAnswer> committed(ClusterViewModel model, long h) {
-        return model.quorum().atHighWatermark(highWatermark(model, h));
-    }
-
     /** How certain the voters are, and which record has them. */
     static String reason(QuorumAnswer answer) {
         return AnswerWords.reason(answer)
             + answer.committed().source().flatMap(source -> source.span().record()).map(record -> at(record.offset())).orElse("");
-    }
-
-    private static long highWatermark(ClusterViewModel model, long h) {
-        boolean lost = model.statusAtCursor().equals(Optional.of(Status.LOST));
-        return lost ? model.branchAtCursor().orElseThrow().forkOffset().orElse(h) : h;
     }
 
     /** Names the branch of an answer, unless only the main one has any. */

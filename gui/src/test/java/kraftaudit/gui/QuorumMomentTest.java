@@ -40,12 +40,12 @@ class QuorumMomentTest {
         try (KraftAudit audit = KraftAudit.read(Samples.folder(sample))) {
             CaptureHistory cluster = audit.clusters().get(0);
             ClusterReport report = audit.audit().clusters().get(0);
-            ClusterViewModel model = new ClusterViewModel(report, Timeline.of(report));
+            CursorAnswers answers = new CursorAnswers(new ClusterViewModel(report, Timeline.of(report)));
             List<QuorumSpan> spans = audit.quorum(cluster);
             for (long h : spans.stream().flatMapToLong(span -> LongStream.rangeClosed(span.first(), span.last())).toArray()) {
                 assertEquals(spans.stream().filter(span -> span.first() <= h && h <= span.last())
                     .map(span -> List.of(span.voters(), span.status(), span.reached(), span.actedOn())).toList(),
-                    StatePane.committed(model, h).stream().map(answer -> answer.committed().source().orElseThrow())
+                    answers.at(h).stream().map(answer -> answer.committed().source().orElseThrow())
                     .map(answer -> List.of(answer.ids(), answer.status(), answer.reached(), answer.actedOn())).toList());
             }
         }

@@ -19,8 +19,6 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.moment.QuorumHistory;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Clock;
 import kraftaudit.audit.timeline.Group;
@@ -49,7 +47,6 @@ public final class ClusterViewModel {
     }
 
     private final ClusterReport report;
-    private final QuorumHistory quorum;
     private final Timeline whole;
     /** What the filter is applied to: all of the timeline, or the history of a part of the cluster. */
     private Timeline base;
@@ -75,7 +72,6 @@ public final class ClusterViewModel {
     public ClusterViewModel(ClusterReport report, Timeline whole) {
         this.report = report;
         this.whole = whole;
-        quorum = QuorumAnswers.of(report);
         base = whole;
         timeline = new ReadOnlyObjectWrapper<>(whole);
         rows = new Rows(report, whole);
@@ -98,10 +94,6 @@ public final class ClusterViewModel {
         base = part;
         timeline.set(filter.get().equals(Filter.ALL) ? part : part.filtered(filter.get()));
         lay();
-    }
-
-    public QuorumHistory quorum() {
-        return quorum;
     }
 
     public ClusterReport report() {
