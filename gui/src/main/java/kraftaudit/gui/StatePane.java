@@ -13,16 +13,20 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.English;
 import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.Certainty;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.QuorumMoment;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.health.Episode;
@@ -95,10 +99,15 @@ final class StatePane extends ScrollPane {
             "kraft.version " + at.levels().get("kraft.version"), Optional.empty());
     }
 
-    /** How certain the voters are, and which record has them. */
+    /** How certain the voters are, and which record has them. The nodes can be proven although their latest record is not. */
     static String reason(QuorumAnswer answer) {
-        return AnswerWords.reason(answer)
-            + answer.committed().source().flatMap(source -> source.span().record()).map(record -> at(record.offset())).orElse("");
+        Optional<VoterSpan> span = answer.committed().source().map(VoterAnswer::span);
+        Optional<Long> offset = span.flatMap(VoterSpan::record).map(Cause::offset);
+        boolean isRecordOpen = span.flatMap(VoterSpan::status).equals(Optional.of(Status.UNPROVEN));
+        if (answer.certainty() == Certainty.PROVEN && isRecordOpen && offset.isPresent()) {
+            return "the same nodes as before; their record at offset " + Names.number(offset.get()) + " is undecided";
+        }
+        return AnswerWords.reason(answer) + offset.map(StatePane::at).orElse("");
     }
 
     /** Names the branch of an answer, unless only the main one has any. */

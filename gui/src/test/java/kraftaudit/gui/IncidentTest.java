@@ -61,7 +61,8 @@ class IncidentTest {
         opened.open("dynamic-4.1");
         opened.run(() -> opened.model().go(39));
         String state = opened.state();
-        assertTrue(state.contains("Committed voters\n1, 2, 3\nif it was reached, offset 38\n"), state);
+        assertTrue(state.contains("Committed voters\n1, 2, 3\nthe same nodes as before; their record at offset 38 is undecided"),
+            state);
     }
 
     @Test
@@ -83,8 +84,8 @@ class IncidentTest {
         assertEquals("21 partitions without a leader", besideTheAxis("partitions without leader"));
         assertEquals("shut down", besideTheAxis("broker 11"));
         assertEquals("Leader: controller 3", besideTheAxis("leader"), "its only record is the last one of the log");
-        assertTrue(opened.words("drawer")
-            .startsWith("High watermark 480, 09:12:33Z\nCommitted voters\n1, 2, 3 (undecided)"), opened.words("drawer"));
+        assertTrue(opened.words("drawer").startsWith("At high watermark 480, 09:12:33Z, the committed voters were 1, 2, 3 "
+            + "(proven).\nThe files do not prove that the high watermark reached 480."), opened.words("drawer"));
         assertTrue(opened.state().contains("Not serving\nbrokers 11, 12 and 13\n11 and 12 shut down, 13 fenced\n"),
             opened.state());
         assertTrue(opened.state().contains("21 partitions\norders, payments and 3 more topics\n"), opened.state());
