@@ -10,6 +10,8 @@ import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.Meaning.Trait;
 import kraftaudit.replay.nodes.Remedies;
@@ -69,12 +71,21 @@ public final class RecentErrors {
     /**
      * The most frequent of the other complaints that go on to the end. Each is routine or unknown, but has lasted too long.
      * Timeouts are left to the chronicle, which compares the failed calls of all nodes.
+     *
+     * @param faults the node's outages. One that is over explains the routine complaints during it, and just after it
      */
-    Optional<LogEvent> persistentComplaint(NodeLog node, Remedies remedies) {
+    Optional<LogEvent> persistentComplaint(NodeLog node, Remedies remedies, List<Absence> faults) {
         return own.stream().filter(event -> Meaning.isComplaint(event) && !isKnownProblem(event) && persists(event))
+            .filter(event -> event.known().isEmpty() || faults.stream().noneMatch(fault -> passedWith(event, fault)))
             .filter(event -> event.role().compareTo(Role.TROUBLE) < 0 && !event.mayBeForged())
             .filter(event -> !event.is("REQUEST_TIMED_OUT") && !isStaleAboutPeer(event) && remedies.of(node, event).isEmpty())
             .max(Comparator.comparingLong(LogEvent::count).thenComparing(event -> event.field(Field.TEXT).isPresent()));
+    }
+
+    private static boolean passedWith(LogEvent event, Absence fault) {
+        long last = event.last().millis();
+        Interval outage = fault.extent();
+        return !fault.lasts() && outage.hasEnd() && outage.overlaps(new Interval(last - LONGEST_ROUTINE, last));
     }
 
     /** Whether a complaint has been repeated for longer than is routine, and until the log ends. */

@@ -62,8 +62,10 @@ public record Troubles(List<LogTrouble> all) {
         }
         if (all.stream().noneMatch(trouble -> trouble.kind() == Kind.DOWN || trouble.kind() == Kind.BLOCKED)) {
             for (NodeLog node : logs.nodes()) {
-                Remedies remedies = clusterOf(node, clusters).map(one -> Histories.of(one).remedies()).orElse(alone);
-                RecentErrors.of(node).persistentComplaint(node, remedies)
+                Optional<Analysis> cluster = clusterOf(node, clusters);
+                Remedies remedies = cluster.map(one -> Histories.of(one).remedies()).orElse(alone);
+                List<Absence> faults = cluster.map(one -> faultsIn(node, one)).orElse(List.of());
+                RecentErrors.of(node).persistentComplaint(node, remedies, faults)
                     .ifPresent(complaint -> all.add(new LogTrouble(Kind.ONGOING, node, List.of(), List.of(complaint))));
             }
         }
