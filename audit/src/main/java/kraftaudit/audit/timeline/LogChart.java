@@ -2,14 +2,12 @@ package kraftaudit.audit.timeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.LongPredicate;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
@@ -17,6 +15,7 @@ import kraftaudit.audit.controllers.LostRecords;
 import kraftaudit.audit.controllers.LostTail;
 import kraftaudit.audit.controllers.Shortfall;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.timing.DatedProofs;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.words.Names;
@@ -24,7 +23,6 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.lineage.Break;
@@ -39,9 +37,6 @@ import kraftaudit.replay.lineage.Generation;
  * @param sides        records that are not in the present log
  */
 record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stalled> stalls, List<Side> sides, List<Drop> drops) {
-    /** Only a record that a leader wrote says by when the high watermark had got somewhere. A checkpoint does not. */
-    private static final Set<ProofKind> DATED = EnumSet.of(ProofKind.EPOCH_DATA, ProofKind.LATER_CHANGE, ProofKind.BROKER_EVENT);
-
     /** A place on both axes. */
     record Place(double time, double offset) {
         double on(Axis axis) {
@@ -142,14 +137,12 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
             new Place(clock.timeAt(Math.max(from - 1, held.startOffset())), from), new Place(until, held.endOffset()));
     }
 
-    /** A record that was lost later still proves what had been committed before the fork. */
     private static List<Reached> reached(CaptureHistory history, Clock clock) {
         List<Reached> all = new ArrayList<>();
         for (Branch branch : history.branches()) {
             long fork = branch.forkOffset().orElse(Long.MAX_VALUE);
-            for (Proof proof : branch.proofs()) {
-                boolean counts = branch.isMain() || !history.conflict() && proof.isFirm() && proof.endOffset() <= fork;
-                if (counts && DATED.contains(proof.kind()) && Clock.isUsable(proof.timestamp())) {
+            for (Proof proof : (branch.isMain() ? DatedProofs.of(branch) : DatedProofs.beforeFork(branch)).toList()) {
+                if (Clock.isUsable(proof.timestamp())) {
                     long shownAt = Math.min(proof.shownAt(), fork - 1);
                     all.add(new Reached(new Place(Math.max(proof.timestamp(), clock.timeAt(shownAt)), shownAt + 1),
                         proof.endOffset()));

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -25,7 +24,6 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Proof;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Series;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.Step;
@@ -43,7 +41,6 @@ import kraftaudit.replay.traces.RaftMessage;
  * after a majority has logged it, and the time at which its leader would have resigned without a majority.
  */
 public final class CommitTimes {
-    private static final Set<ProofKind> BY_RECORDS = Set.of(ProofKind.EPOCH_DATA, ProofKind.LATER_CHANGE, ProofKind.BROKER_EVENT);
     /** A fetch that was already waiting can extend the leader's time once more. */
     private static final long LAST_FETCH_MS = 1000;
 
@@ -97,28 +94,21 @@ public final class CommitTimes {
 
     /** The highest high watermark that the records until a time prove, when the log had this end. */
     public Optional<Commit> provenBy(long time, long logEnd) {
-        Stream<Proof> own = branch.proofs().stream().filter(proof -> proof.shownAt() < logEnd);
-        return Stream.concat(own, ofOtherBranches()).filter(proof -> isDated(proof) && proof.timestamp() <= time)
+        Stream<Proof> own = DatedProofs.of(branch).filter(proof -> proof.shownAt() < logEnd);
+        return Stream.concat(own, ofOtherBranches()).filter(proof -> proof.timestamp() <= time)
             .filter(proof -> proof.endOffset() <= logEnd).max(Comparator.comparingLong(Proof::endOffset))
             .map(Commit.ByRecord::new);
     }
 
-    /** A record that was lost later still proves what had been committed before its branch left the main one. */
     private Stream<Proof> ofOtherBranches() {
         return analysis.cluster().branches().stream().filter(other -> branch.isMain() && !other.isMain())
-            .flatMap(other -> other.proofs().stream()
-                .filter(proof -> proof.isFirm() && proof.endOffset() <= other.forkOffset().orElse(0)));
+            .flatMap(DatedProofs::beforeFork);
     }
 
     /** The highest high watermark that a node had logged by a time, when the log had this end. */
     public Optional<Commit> loggedBy(long time, long logEnd) {
         return witnesses.stream().flatMap(witness -> witness.highestBy(time, logEnd).stream())
             .max(Comparator.comparingLong(Commit::highWatermark));
-    }
-
-    /** A checkpoint or a majority of copies proves a commit too, but does not say when it was. */
-    private static boolean isDated(Proof proof) {
-        return BY_RECORDS.contains(proof.kind()) && proof.timestamp() >= 0;
     }
 
     /** When a change took effect, provided that it was committed. */
@@ -156,8 +146,8 @@ public final class CommitTimes {
     }
 
     private Optional<Commit> firstProof(WrittenChange change) {
-        Predicate<Proof> provesIt = proof -> isDated(proof) && proof.endOffset() > change.offset();
-        Optional<Proof> own = branch.proofs().stream().filter(provesIt).min(Comparator.comparingLong(Proof::shownAt));
+        Predicate<Proof> provesIt = proof -> proof.endOffset() > change.offset();
+        Optional<Proof> own = DatedProofs.of(branch).filter(provesIt).min(Comparator.comparingLong(Proof::shownAt));
         return earliest(Stream.concat(own.stream(), ofOtherBranches().filter(provesIt)).map(Commit.ByRecord::new));
     }
 
