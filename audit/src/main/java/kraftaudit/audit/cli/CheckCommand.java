@@ -1,6 +1,7 @@
 package kraftaudit.audit.cli;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -173,6 +174,8 @@ final class CheckCommand extends CaptureCommand {
             return List.of(Checked.unreadable(refused.getMessage()));
         } catch (IOException unreadable) {
             return List.of(Checked.unreadable(SystemReason.of(unreadable)));
+        } catch (UncheckedIOException unreadable) {
+            return List.of(Checked.unreadable(SystemReason.of(unreadable.getCause())));
         }
     }
 

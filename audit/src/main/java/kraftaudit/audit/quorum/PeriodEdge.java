@@ -1,6 +1,7 @@
 package kraftaudit.audit.quorum;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -35,8 +36,7 @@ public record PeriodEdge(boolean isEnd, QuorumAnswer answer, Optional<List<Integ
                 .filter(answer -> !answer.committed().candidates().isEmpty())
                 .map(answer -> new PeriodEdge(isEnd, answer, row.facts().get().voters().ids()));
         } catch (IOException gone) {
-            // The rules about files report that.
-            return Optional.empty();
+            throw new UncheckedIOException(gone);
         }
     }
 
