@@ -8,12 +8,21 @@ import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.replay.Status;
 
 /** What {@code voters --at} answers for the places of the cursor. Every pane takes the committed voters from here. */
 final class CursorAnswers {
     private final ClusterViewModel model;
     private final QuorumHistory history;
+
+    /**
+     * The answers for a time.
+     *
+     * @param otherwise what to say about the voters if there is no answer
+     */
+    record Then(long time, List<QuorumAnswer> answers, String otherwise) {
+    }
 
     CursorAnswers(ClusterViewModel model) {
         this.model = model;
@@ -33,17 +42,17 @@ final class CursorAnswers {
         return lost ? model.branchAtCursor().orElseThrow().forkOffset().orElse(h) : h;
     }
 
-    /** Reads the log, so it is not for the window's thread. Empty if no copy has the records of that time. */
-    List<QuorumAnswer> atTime(long time) {
+    /** Reads the log, so it is not for the window's thread. */
+    Then atTime(long time) {
         if (Generations.isOfEarlierLog(model.report().analysis(), time)) {
-            return List.of();
+            return new Then(time, List.of(), "not in this log; choose the earlier one above");
         }
         try {
-            return history.atTime(time).stream().filter(answer -> answer.branch().isPresent() && answer.outside().isEmpty())
-                .toList();
+            List<QuorumAnswer> answers = history.atTime(time).stream()
+                .filter(answer -> answer.branch().isPresent() && answer.outside().isEmpty()).toList();
+            return new Then(time, answers, "unknown, because no copy covers this time");
         } catch (IOException gone) {
-            // The cursor then says that the voters are unknown.
-            return List.of();
+            return new Then(time, List.of(), "unknown, because the log cannot be read any more: " + SystemReason.of(gone));
         }
     }
 }

@@ -8,7 +8,6 @@ import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.Certainty;
 import kraftaudit.audit.moment.QuorumAnswer;
@@ -62,15 +61,13 @@ final class CursorStrip extends HBox {
 
     /** The answer for a time is read from the files, and follows the cursor a moment later. */
     private void atTime() {
-        Optional<Exploration.Then> then = exploration.then().get().filter(known -> known.time() == model.cursorTime());
+        Optional<CursorAnswers.Then> then = exploration.then().get().filter(known -> known.time() == model.cursorTime());
         if (then.isEmpty()) {
             line("At " + Digits.clock(model), "answer");
             line("", "small");
             return;
         }
-        boolean isEarlier = Generations.isOfEarlierLog(model.report().analysis(), model.cursorTime());
-        answer("At " + Digits.clock(model), then.get().answers(),
-            isEarlier ? "not in this log; choose the earlier one above" : "unknown, because no copy covers this time");
+        answer("At " + Digits.clock(model), then.get().answers(), then.get().otherwise());
     }
 
     private void answer(String moment, List<QuorumAnswer> answers, String otherwise) {
@@ -84,8 +81,8 @@ final class CursorStrip extends HBox {
                 + AnswerWords.withReason(answer) + ".", answer.certainty() == Certainty.SPLIT ? "alarm" : "answer");
         }
         QuorumAnswer first = answers.get(0);
-        String check = exploration.explorer().quorumAt(first.highWatermark().atMost()).stream().findFirst()
-            .map(QuorumWords::check)
+        String check = exploration.explorer().quorumAt(first.highWatermark().atMost()).stream()
+            .filter(row -> row.clusterIdResult() == first.clusterIdCheck()).findFirst().map(QuorumWords::check)
             .orElse("not examined");
         String details = Stream.of(AnswerWords.changeBriefly(first), AnswerWords.highWatermark(first),
             Optional.of("Cluster id check: " + check + ".")).flatMap(Optional::stream).collect(Collectors.joining(" "));

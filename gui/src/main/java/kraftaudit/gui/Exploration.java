@@ -1,7 +1,6 @@
 package kraftaudit.gui;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
@@ -15,8 +14,8 @@ import kraftaudit.audit.explore.Excerpt;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
-import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.timeline.Item;
+import kraftaudit.gui.CursorAnswers.Then;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.capture.SystemReason;
 
@@ -55,10 +54,6 @@ final class Exploration {
         model.askedTime().addListener((of, old, now) -> now.ifPresent(this::readAt));
     }
 
-    /** What {@code voters --at} answers for a time. No branch has an answer for a time outside the log. */
-    record Then(long time, List<QuorumAnswer> answers) {
-    }
-
     /** The answer for the last time that the cursor was put at. It follows the cursor a moment later. */
     ReadOnlyObjectProperty<Optional<Then>> then() {
         return then.getReadOnlyProperty();
@@ -73,8 +68,8 @@ final class Exploration {
             return;
         }
         queries.execute(() -> {
-            List<QuorumAnswer> found = answers.atTime(time);
-            Platform.runLater(() -> answered(new Then(time, found)));
+            Then found = answers.atTime(time);
+            Platform.runLater(() -> answered(found));
         });
     }
 

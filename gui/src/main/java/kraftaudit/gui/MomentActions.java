@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
+import javafx.application.Platform;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 import kraftaudit.audit.CaptureInput;
@@ -23,7 +24,10 @@ record MomentActions(CaptureInput capture, ClusterViewModel model, WindowService
         long h = model.cursor().get();
         OptionalLong time = model.askedTime().get();
         if (time.isPresent()) {
-            showDescription(Times.local(time).orElse(""), descriptionAt(time.getAsLong()));
+            services.queries().execute(() -> {
+                String text = descriptionAt(time.getAsLong());
+                Platform.runLater(() -> showDescription(Times.local(time).orElse(""), text));
+            });
         } else if (h != ClusterViewModel.NONE) {
             showDescription(Long.toString(h), DescribeText.at(model.report(), h));
         }
@@ -33,6 +37,7 @@ record MomentActions(CaptureInput capture, ClusterViewModel model, WindowService
         services.sheets().show("describe", "describe --at " + moment, Sheets.text("description", text), null);
     }
 
+    /** Reads the log, so it is not for the window's thread. */
     private String descriptionAt(long time) {
         if (Generations.isOfEarlierLog(model.report().analysis(), time)) {
             return "That time is not in this log. Choose the earlier one.";

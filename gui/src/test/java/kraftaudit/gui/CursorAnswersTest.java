@@ -1,0 +1,38 @@
+package kraftaudit.gui;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CursorAnswersTest {
+    @Test
+    void deletedFilesAreNotMistakenForATimeOutsideTheLog(@TempDir Path folder) throws Exception {
+        Path capture = folder.resolve("capture");
+        Samples.copy(Samples.folder("lost-voter-change"), capture);
+        ClusterReport report = Rules.check(Pipe.load(List.of(capture), Pipe.Settings.defaults())).clusters().get(0);
+        Timeline timeline = Timeline.of(report);
+        CursorAnswers answers = new CursorAnswers(new ClusterViewModel(report, timeline));
+        try (Stream<Path> files = Files.walk(capture)) {
+            for (Path segment : files.filter(file -> file.toString().endsWith(".log")).toList()) {
+                Files.delete(segment);
+            }
+        }
+
+        CursorAnswers.Then then = answers.atTime((timeline.timeFrom() + timeline.timeTo()) / 2);
+
+        assertEquals(List.of(), then.answers());
+        assertTrue(then.otherwise().contains("cannot be read any more"), then.otherwise());
+    }
+}
