@@ -19,6 +19,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.answers.VoterDifference;
+import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.report.ProofText;
 import kraftaudit.audit.report.VoterChangesText;
@@ -116,7 +117,7 @@ final class MomentPane extends VBox {
         List<QuorumAnswer> answers = quorum.at(moment.highWatermark());
         answers.forEach(answer -> FactGrid.row(grid, "committed voters" + StatePane.whose(model, answers, answer),
             value(answer.committed().source().flatMap(source -> source.span().voters())),
-            FactGrid.text(StatePane.reason(answer), "small")));
+            FactGrid.text(AnswerWords.reasonWithRecord(answer), "small")));
         for (QuorumMoment.OnBranch on : moment.branches()) {
             FactGrid.row(grid, several ? "appended, " + on.branch().copies().stream().sorted().collect(Collectors.joining(" "))
                 : "appended voters", value(on.appended()), appended(on));

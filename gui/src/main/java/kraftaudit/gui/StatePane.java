@@ -13,20 +13,16 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.English;
 import kraftaudit.audit.moment.AnswerWords;
-import kraftaudit.audit.moment.Certainty;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.Words;
-import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.QuorumMoment;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.Broker;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.health.Episode;
@@ -75,14 +71,14 @@ final class StatePane extends ScrollPane {
             .flatMap(copy -> branches.stream().filter(on -> on.branch().copies().contains(copy)).findFirst()).orElse(main);
         List<QuorumAnswer> answers = quorum.at(h);
         for (QuorumAnswer answer : answers) {
-            fact("Committed voters" + whose(model, answers, answer), AnswerWords.voters(answer), reason(answer),
+            fact("Committed voters" + whose(model, answers, answer), AnswerWords.voters(answer), AnswerWords.reasonWithRecord(answer),
                 Optional.empty());
         }
         Optional<VoterSet> committed = answers.stream().findFirst().flatMap(answer -> answer.committed().source())
             .flatMap(source -> source.span().voters());
         for (QuorumMoment.OnBranch on : branches) {
             Optional<VoterChange> change = committed.flatMap(set -> on.appended().map(set::changeTo));
-            String reason = word(on.appendedStatus()) + at(on.appendedAt().offset());
+            String reason = word(on.appendedStatus()) + AnswerWords.origin(on.appendedAt().offset());
             if (change.filter(its -> its.steps() > 0 && its.keepsMembers()).isPresent()) {
                 // The ids would be the same once more.
                 fact("Last change", "updates " + English.and(change.get().updated().stream().map(Voter::id).toList()), reason,
@@ -97,17 +93,6 @@ final class StatePane extends ScrollPane {
         cluster(h - 1);
         fact("metadata.version", at.levels().getOrDefault("metadata.version", "none"),
             "kraft.version " + at.levels().get("kraft.version"), Optional.empty());
-    }
-
-    /** How certain the voters are, and which record has them. The nodes can be proven although their latest record is not. */
-    static String reason(QuorumAnswer answer) {
-        Optional<VoterSpan> span = answer.committed().source().map(VoterAnswer::span);
-        Optional<Long> offset = span.flatMap(VoterSpan::record).map(Cause::offset);
-        boolean isRecordOpen = span.flatMap(VoterSpan::status).equals(Optional.of(Status.UNPROVEN));
-        if (answer.certainty() == Certainty.PROVEN && isRecordOpen && offset.isPresent()) {
-            return "the same nodes as before; their record at offset " + Names.number(offset.get()) + " is undecided";
-        }
-        return AnswerWords.reason(answer) + offset.map(StatePane::at).orElse("");
     }
 
     /** Names the branch of an answer, unless only the main one has any. */
@@ -163,11 +148,6 @@ final class StatePane extends ScrollPane {
 
     private static String word(Optional<Status> status) {
         return status.map(EntryWords::word).orElse("");
-    }
-
-    /** A zero checkpoint has no offset. */
-    static String at(long offset) {
-        return offset < 0 ? ", from the zero checkpoint" : ", offset " + Names.number(offset);
     }
 
     private VBox fact(String question, String answer, String reason, Optional<Status> status) {

@@ -14,6 +14,9 @@ import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
 
 /** Turns a {@link QuorumAnswer} into words. Every view takes them from here. */
 public final class AnswerWords {
@@ -48,6 +51,22 @@ public final class AnswerWords {
     /** The same for the present, with the offset or the file that names the voters. */
     public static String reasonInDetail(QuorumAnswer present) {
         return reason(present, present.committed().source().map(source -> SourceWords.inDetail(present, source)).orElse(""));
+    }
+
+    /** How certain the voters are, and which record has them. The nodes can be proven although their latest record is not. */
+    public static String reasonWithRecord(QuorumAnswer answer) {
+        Optional<VoterSpan> span = answer.committed().source().map(VoterAnswer::span);
+        Optional<Long> offset = span.flatMap(VoterSpan::record).map(Cause::offset);
+        boolean isRecordOpen = span.flatMap(VoterSpan::status).equals(Optional.of(Status.UNPROVEN));
+        if (answer.certainty() == Certainty.PROVEN && isRecordOpen && offset.isPresent()) {
+            return "the same nodes as before; their record at offset " + Names.number(offset.get()) + " is undecided";
+        }
+        return reason(answer) + offset.map(AnswerWords::origin).orElse("");
+    }
+
+    /** Where a set of voters is written. A zero checkpoint has no offset. */
+    public static String origin(long offset) {
+        return offset < 0 ? ", from the zero checkpoint" : ", offset " + Names.number(offset);
     }
 
     private static String reason(QuorumAnswer answer, String certainty) {
