@@ -147,8 +147,11 @@ final class OverviewStrip extends Region {
         gc.fillRoundRect(left(), 5, all.width(), 16, 6, 6);
         for (Mark mark : marks(all)) {
             gc.setFill(Color.web(mark.look() == Look.OBSERVER ? palette.detail() : palette.stroke(mark.look())));
-            gc.fillRect(mark.x() - (mark.isGrave() ? 2 : 1), mark.isGrave() ? 5 : 9, mark.isGrave() ? 5 : 2,
-                mark.isGrave() ? 16 : 8);
+            if (mark.isGrave()) {
+                gc.fillRect(mark.x() - 2, 5, 5, 16);
+            } else {
+                gc.fillRect(mark.x() - 1, 9, 2, 8);
+            }
         }
         double from = x(model.viewport().get().from());
         double to = x(model.viewport().get().to());

@@ -66,10 +66,16 @@ final class VoterSteps extends HBox {
 
     /** From the selected change, or else from the cursor. */
     private Optional<Item> neighbour(boolean forward) {
+        int selected = selected();
+        if (selected >= 0) {
+            return markAt(forward ? selected + 1 : selected - 1);
+        }
         double cursor = axis() == Axis.TIME ? model.cursorTime() : model.cursor().get() - 1;
         int passed = (int) changes.stream().filter(change -> change.place() <= cursor).count();
-        int selected = selected();
-        int index = selected < 0 ? passed - (forward ? 0 : 1) : selected + (forward ? 1 : -1);
+        return markAt(forward ? passed : passed - 1);
+    }
+
+    private Optional<Item> markAt(int index) {
         return index < 0 || index >= changes.size() ? Optional.empty() : Optional.of(changes.get(index).mark());
     }
 

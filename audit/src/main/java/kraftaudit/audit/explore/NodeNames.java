@@ -35,7 +35,7 @@ public final class NodeNames {
         return LogWords.node(log);
     }
 
-    /** The row for the marks of its process. A combined node has a row for each role, and they go on that of the broker. */
+    /** The row for the marks of its process. A combined node has a row for each role, and they go on the broker's row. */
     String row(int node) {
         if (brokers.contains(node)) {
             return "broker " + node;

@@ -21,7 +21,7 @@ import kraftaudit.replay.cluster.LogTime;
  * @param position  of its first byte in the file
  * @param firstLine the number of its first line, from 1
  * @param from      the time of its earliest line, as in {@link LinePosition}
- * @param until     that of its latest line
+ * @param until     the time of its latest line
  * @param isPlain   whether its bytes are its text in UTF-8
  */
 record Block(LogSource source, long position, long length, long firstLine, long from, long until, boolean isPlain) {
@@ -33,7 +33,7 @@ record Block(LogSource source, long position, long length, long firstLine, long 
     }
 
     /**
-     * Passes each entry to the listener. One without a time has that of the entry before it.
+     * Passes each entry to the listener. One without a time gets the time of the entry before it.
      *
      * @param read gets the number of the file's bytes that were read, and returns whether to go on
      */

@@ -55,7 +55,7 @@ final class LogSource {
             .orElse(file.ownName());
     }
 
-    /** Where summer time changed the offset, a line has that of the nearest line that the audit has dated. */
+    /** Where summer time changed the offset, a line gets the offset of the nearest line that the audit has dated. */
     LogTime time(Stamp stamp) {
         if (stamp.hasOffset()) {
             return new LogTime(stamp.written(), Optional.of(ZoneOffset.ofTotalSeconds(stamp.offsetSeconds())));

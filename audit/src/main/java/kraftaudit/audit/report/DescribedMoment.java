@@ -33,7 +33,7 @@ final class DescribedMoment {
         }
     }
 
-    /** A caller of the released constructors gives no time. That of the last record has the same log end. */
+    /** A caller of the released constructors gives no time. The time of the last record has the same log end. */
     private static long time(Described described, Description answer, Branch branch) throws IOException {
         return described.time().isPresent() ? described.time().getAsLong()
             : new LogClock(described.cluster(), branch).timeAt(answer.highWatermark() - 1);

@@ -51,7 +51,7 @@ final class TimelineBuilder {
         List<Item> findings = FindingItems.of(report).stream().map(this::placedByTime).toList();
         List<Lane> ofLog = logLanes(() -> LogChart.of(report.analysis(), clocks));
         List<Lane> ofCluster = ClusterLanes.of(analysis, ofLog, clocks.main());
-        // The axis is that of the metadata log. Figures can reach beyond it, because they also rest on text logs.
+        // The axis covers the metadata log. Figures can reach beyond it, because they also rest on text logs.
         Timeline axis = timeline(joined(findings(findings), ofLog, ofCluster));
 
         List<Reconfiguration> changes = Reconfigurations.of(report.analysis()).all();

@@ -13,7 +13,7 @@ public final class FinalSeal {
     private FinalSeal() {
     }
 
-    /** Returns the hashes of the new seals, or that of the last one if nothing was left to seal. */
+    /** Returns the hashes of the new seals, or the hash of the last one if nothing was left to seal. */
     public static List<Notice> of(Path folder, Instant now) throws IOException, Collector.Refused {
         if (!Files.isDirectory(folder) || Months.in(folder).isEmpty()) {
             throw new Collector.Refused(folder + " has no collected month; give the folder of one collector");
