@@ -1,15 +1,15 @@
 package kraftaudit.replay.members;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import kraftaudit.replay.members.Member.Disk;
 import kraftaudit.replay.members.Member.Log;
 import kraftaudit.replay.members.Member.Process;
@@ -152,15 +152,16 @@ final class Judge {
 
     private void follow(Route route) {
         wanted = mask(route.target().voters());
+        Set<Integer> known = dangers();
         for (Move move : route.moves()) {
-            Set<Integer> known = dangers();
             int lost = led ? lostBrokers() : -1;
             require(!changeIsUnconfirmed || move.kind() == Kind.AWAIT, "nothing checks a voter change");
             apply(move, mask(move.nodes()));
-            require(!led || (lostBrokers() & ~lost) == 0, "a broker cannot find the leader after " + move.kind() + move.nodes());
+            require(!led || (lostBrokers() & ~lost) == 0, "a broker cannot find the leader", move);
             commit();
-            require(known.containsAll(dangers()) || isDoomed(known), "a majority without a committed record can form after "
-                + move.kind() + move.nodes());
+            Set<Integer> dangers = dangers();
+            require(known.containsAll(dangers) || isDoomed(known), "a majority without a committed record can form", move);
+            known = dangers;
         }
         if (route.obstacle().isEmpty() && !route.recovers()) {
             require(led && lists().equals(Set.of(wanted)) && (counting() & wanted) == wanted, "the target is not reached");
@@ -179,11 +180,10 @@ final class Judge {
 
     /** The running brokers that do not vote, and that some election would leave without a leader. */
     private int lostBrokers() {
-        int candidates = IntStream.range(0, NODES).map(id -> counting() & inForce[id] & 1 << id).sum();
+        int candidates = nodes(this::mayLead);
         int observers = running & ~foreign & ~clones & (dynamic ? serving & ~voters : brokers);
-        return IntStream.range(0, NODES).filter(id -> (observers & 1 << id) != 0 && inForce[id] != 0)
-            .filter(id -> dynamic ? (inForce[id] & voters & running & ~foreign) == 0 : (candidates & ~inForce[id]) != 0)
-            .map(id -> 1 << id).sum();
+        return observers & nodes(id -> inForce[id] != 0)
+            & nodes(id -> dynamic ? (inForce[id] & voters & running & ~foreign) == 0 : (candidates & ~inForce[id]) != 0);
     }
 
     /** While two static lists can elect apart, each restart changes which nodes could. The route has to end that. */
@@ -399,9 +399,22 @@ final class Judge {
     /** The majorities that can elect a leader without some committed record. Two majorities apart are such a case. */
     private Set<Integer> dangers() {
         List<Integer> all = electorates(0);
-        return all.stream().filter(majority -> Stream.concat(holders.stream(), all.stream())
-            .anyMatch(some -> (some & majority) == 0))
-            .collect(Collectors.toSet());
+        Set<Integer> dangers = new HashSet<>();
+        for (int majority : all) {
+            if (missesOne(majority, holders) || missesOne(majority, all)) {
+                dangers.add(majority);
+            }
+        }
+        return dangers;
+    }
+
+    private static boolean missesOne(int nodes, Collection<Integer> sets) {
+        for (int some : sets) {
+            if ((some & nodes) == 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private int counting() {
@@ -409,24 +422,52 @@ final class Judge {
     }
 
     private Set<Integer> lists() {
-        return dynamic ? Set.of(voters) : IntStream.range(0, NODES).filter(id -> (counting() & inForce[id] & 1 << id) != 0)
-            .mapToObj(id -> inForce[id]).collect(Collectors.toSet());
+        if (dynamic) {
+            return Set.of(voters);
+        }
+        Set<Integer> lists = new HashSet<>();
+        for (int id = 0; id < NODES; id++) {
+            if (mayLead(id)) {
+                lists.add(inForce[id]);
+            }
+        }
+        return lists;
+    }
+
+    private boolean mayLead(int id) {
+        return (counting() & inForce[id] & 1 << id) != 0;
+    }
+
+    private static int nodes(IntPredicate wanted) {
+        int mask = 0;
+        for (int id = 0; id < NODES; id++) {
+            mask |= wanted.test(id) ? 1 << id : 0;
+        }
+        return mask;
     }
 
     /** A static majority needs a candidate that has the list. */
     private List<Integer> electorates(int without) {
         List<Integer> all = new ArrayList<>();
         for (int list : lists()) {
-            int candidates = dynamic ? list : IntStream.range(0, NODES).filter(id -> inForce[id] == list)
-                .map(id -> 1 << id).sum();
-            majorities(list, counting() & ~without).stream().filter(some -> (some & candidates) != 0).forEach(all::add);
+            int candidates = dynamic ? list : nodes(id -> inForce[id] == list);
+            for (int some : majorities(list, counting() & ~without)) {
+                if ((some & candidates) != 0) {
+                    all.add(some);
+                }
+            }
         }
         return all;
     }
 
     private static List<Integer> majorities(int list, int among) {
-        List<Integer> all = subsets(list & among);
-        all.removeIf(some -> Integer.bitCount(some) != Integer.bitCount(list) / 2 + 1);
+        List<Integer> all = new ArrayList<>();
+        int set = list & among;
+        for (int some = set; some != 0; some = (some - 1) & set) {
+            if (Integer.bitCount(some) == Integer.bitCount(list) / 2 + 1) {
+                all.add(some);
+            }
+        }
         return all;
     }
 
@@ -453,6 +494,12 @@ final class Judge {
     private static void check(boolean holds) {
         if (!holds) {
             throw new CheckFails();
+        }
+    }
+
+    private static void require(boolean holds, String otherwise, Move after) {
+        if (!holds) {
+            throw new IllegalStateException(otherwise + " after " + after.kind() + after.nodes());
         }
     }
 
