@@ -6,64 +6,111 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.copy.CopyHistory;
 
-/** Collects all proofs from the files of a cluster, whatever branch they are for. */
+/**
+ * Collects the proofs that the files of a cluster give, for all branches. {@link ProofKind} lists the kinds. A proof is
+ * <i>firm</i> if Kafka cannot have broken its assumptions without a trace. One that is not firm has to agree with the others.
+ */
 final class ProofFinder {
-    private ProofFinder() {
+    private final List<CopyHistory> copies;
+    private final List<BranchRecords> branches;
+    private final ReplayOptions options;
+    private final Optional<Set<Integer>> controllers;
+
+    private ProofFinder(List<CopyHistory> copies, List<BranchRecords> branches, ReplayOptions options) {
+        this.copies = copies;
+        this.branches = branches;
+        this.options = options;
+        controllers = Quorum.allControllers(copies);
     }
 
     static List<Proof> proofs(List<CopyHistory> copies, List<BranchRecords> branches, ReplayOptions options) {
+        return new ProofFinder(copies, branches, options).all();
+    }
+
+    /** The order matters, because the proofs by brokers and by majorities build on the earlier ones. */
+    private List<Proof> all() {
+        List<Proof> proofs = new ArrayList<>(byFiles());
+        proofs.addAll(byLeadersRecords());
+        proofs.addAll(BrokerProofs.of(branches, List.copyOf(proofs)));
+        // Two leaders can have given a broker the same epoch, so its record may prove the other leader's registration.
+        ProofReach.leaveOutContradicted(proofs, Set.of(ProofKind.BROKER_EVENT));
+
+        proofs.addAll(byMajorities(proofs));
+        proofs.addAll(byMajoritiesOfEachCapture());
+        // A leader that was cut off can append two queued voter changes, and the second then does not prove the first.
+        ProofReach.leaveOutContradicted(proofs, Set.of(ProofKind.BROKER_EVENT, ProofKind.LATER_CHANGE));
+
+        byOperator(proofs).ifPresent(proofs::add);
+        return proofs;
+    }
+
+    /** A node writes a checkpoint of committed records only, and deletes only segments that a checkpoint covers. */
+    private List<Proof> byFiles() {
         List<Proof> proofs = new ArrayList<>(FileProofs.checkpoints(copies));
         for (CopyHistory copy : copies) {
             proofs.addAll(FileProofs.logStart(copy, copies));
             proofs.addAll(FileProofs.cutEpoch(copy, copies));
         }
-        Optional<Set<Integer>> controllers = Quorum.allControllers(copies);
-        for (BranchRecords branch : branches) {
-            // A change that follows a record which never had its majority was not waiting for it.
-            Quorum quorum = new Quorum(branch, copies, StaticVoterFinder.of(branch, options), controllers);
-            LogProofs.of(branch).stream()
-                .filter(proof -> proof.isFirm() || !options.stopped() || !quorum.lacksMajority(proof.endOffset() - 1))
-                .forEach(proofs::add);
-        }
-        proofs.addAll(BrokerProofs.of(branches, List.copyOf(proofs)));
-        // A stale leader can have given a broker the same epoch number as its successor.
-        ProofReach.leaveOutContradicted(proofs, Set.of(ProofKind.BROKER_EVENT));
-        List<Proof> ofCopies = new ArrayList<>();
-        List<Proof> firm = proofs.stream().filter(Proof::isFirm).toList();
-        // A majority also assumes that no voter change was queued.
-        List<Proof> byChange = proofs.stream().filter(p -> p.kind() == ProofKind.LATER_CHANGE).toList();
-        for (BranchRecords branch : branches) {
-            long firmEnd = ProofReach.provenEnd(branch, firm);
-            long changedEnd = ProofReach.provenEnd(branch, byChange);
-            Quorum quorum = new Quorum(branch, copies, StaticVoterFinder.of(branch, options), controllers);
-            ofCopies.addAll(new MajorityProofs(quorum).proofs(Math.max(firmEnd, changedEnd)));
-            if (options.stopped()) {
-                WholeQuorumProof.of(quorum, firmEnd).ifPresent(ofCopies::add);
-            }
-        }
-        proofs.addAll(ofCopies);
-        proofs.addAll(ofEachCapture(copies, branches, options));
-        // A leader that was cut off can append two queued voter changes, of which neither is committed.
-        ProofReach.leaveOutContradicted(proofs, Set.of(ProofKind.BROKER_EVENT, ProofKind.LATER_CHANGE));
-        boolean conflict = ProofReach.conflict(proofs);
-        options.highWatermark().flatMap(h -> operator(h, branches))
-            .filter(p -> conflict || !ProofReach.conflict(with(proofs, List.of(p)))).ifPresent(proofs::add);
         return proofs;
     }
 
-    /** What a quorum could no longer lose at one time stays committed, whatever its voters are and hold at another. */
-    private static List<Proof> ofEachCapture(List<CopyHistory> copies, List<BranchRecords> branches, ReplayOptions options) {
-        return branches.isEmpty() ? List.of() : new Series(copies).captures().stream()
-            .flatMap(capture -> proofs(capture, BranchFinder.of(capture, branches.get(0).clusterIdKey()),
-                new ReplayOptions(options.stopped() && capture.stream().noneMatch(ProofFinder::wasRunning), Optional.empty(),
-                    options.staticVoters())).stream())
-            .filter(proof -> !proof.kind().exposed()).toList();
+    /** A leader writes some records only after earlier ones are committed. Stopped voters can show that it did not wait. */
+    private List<Proof> byLeadersRecords() {
+        List<Proof> proofs = new ArrayList<>();
+        for (BranchRecords branch : branches) {
+            Quorum quorum = quorumOf(branch);
+            for (Proof proof : LogProofs.of(branch)) {
+                boolean isRefuted = !proof.isFirm() && options.stopped() && quorum.lacksMajority(proof.endOffset() - 1);
+                if (!isRefuted) {
+                    proofs.add(proof);
+                }
+            }
+        }
+        return proofs;
+    }
+
+    /** A record can no longer be lost if every possible leader has it. The earlier proofs show who the voters are. */
+    private List<Proof> byMajorities(List<Proof> earlier) {
+        List<Proof> firm = earlier.stream().filter(Proof::isFirm).toList();
+        // A majority assumes anyway that no voter change was queued, so it can build on proofs that assume the same.
+        List<Proof> byChanges = earlier.stream().filter(proof -> proof.kind() == ProofKind.LATER_CHANGE).toList();
+        List<Proof> proofs = new ArrayList<>();
+        for (BranchRecords branch : branches) {
+            Quorum quorum = quorumOf(branch);
+            long firmEnd = ProofReach.provenEnd(branch, firm);
+            proofs.addAll(new MajorityProofs(quorum).proofs(Math.max(firmEnd, ProofReach.provenEnd(branch, byChanges))));
+            if (options.stopped()) {
+                WholeQuorumProof.of(quorum, firmEnd).ifPresent(proofs::add);
+            }
+        }
+        return proofs;
+    }
+
+    private Quorum quorumOf(BranchRecords branch) {
+        return new Quorum(branch, copies, StaticVoterFinder.of(branch, options), controllers);
+    }
+
+    /**
+     * If the nodes were copied at several times, the copies of each time are also judged by themselves. What a quorum could no
+     * longer lose then stays committed, whatever its voters hold later.
+     */
+    private List<Proof> byMajoritiesOfEachCapture() {
+        if (branches.isEmpty()) {
+            return List.of();
+        }
+        List<Proof> proofs = new ArrayList<>();
+        for (List<CopyHistory> capture : new Series(copies).captures()) {
+            boolean wasStopped = options.stopped() && capture.stream().noneMatch(ProofFinder::wasRunning);
+            ReplayOptions then = new ReplayOptions(wasStopped, Optional.empty(), options.staticVoters());
+            proofs(capture, BranchFinder.of(capture, branches.get(0).clusterIdKey()), then).stream()
+                .filter(proof -> !proof.kind().exposed()).forEach(proofs::add);
+        }
+        return proofs;
     }
 
     /** Daily captures of running nodes can lie beside the one that was taken after they stopped. */
@@ -72,25 +119,29 @@ final class ProofFinder {
             .isPresent();
     }
 
+    /** The value of {@code --high-watermark}, unless it alone would make two branches committed. */
+    private Optional<Proof> byOperator(List<Proof> others) {
+        return options.highWatermark().flatMap(this::supplied)
+            .filter(proof -> ProofReach.conflict(others) || !ProofReach.conflict(with(others, List.of(proof))));
+    }
+
+    /** Empty unless the high watermark identifies one branch. */
+    private Optional<Proof> supplied(ReplayOptions.OperatorWatermark supplied) {
+        long offset = supplied.highWatermark() - 1;
+        List<Integer> epochs = branches.stream().flatMap(branch -> branch.held().epochAt(offset).stream().boxed()).distinct()
+            .filter(epoch -> supplied.epoch().orElse(epoch) == epoch).toList();
+        if (epochs.size() != 1 || branches.stream().anyMatch(branch -> branch.held().isDisputedAt(offset))) {
+            return Optional.empty();
+        }
+        OptionalInt epoch = OptionalInt.of(epochs.get(0));
+        return Optional.of(new Proof(ProofKind.OPERATOR, supplied.highWatermark(), epoch, supplied.highWatermark(), -1,
+            List.of(new Evidence("", new Place("--high-watermark", 0, 0), OptionalLong.of(offset))),
+            List.of(Assumption.OPERATOR_WORD)));
+    }
+
     static List<Proof> with(List<Proof> proofs, List<Proof> more) {
         List<Proof> all = new ArrayList<>(proofs);
         all.addAll(more);
         return all;
-    }
-
-    /** The high watermark that the user supplied, if it identifies one branch. */
-    private static Optional<Proof> operator(ReplayOptions.OperatorWatermark supplied, List<BranchRecords> branches) {
-        long offset = supplied.highWatermark() - 1;
-        TreeSet<Integer> epochs = new TreeSet<>();
-        branches.forEach(l -> l.held().epochAt(offset).ifPresent(epochs::add));
-        OptionalInt epoch = supplied.epoch().isPresent() ? supplied.epoch()
-            : epochs.size() == 1 ? OptionalInt.of(epochs.first()) : OptionalInt.empty();
-        if (epoch.isEmpty() || !epochs.contains(epoch.getAsInt())
-            || branches.stream().anyMatch(branch -> branch.held().isDisputedAt(offset))) {
-            return Optional.empty();
-        }
-        return Optional.of(new Proof(ProofKind.OPERATOR, supplied.highWatermark(), epoch, supplied.highWatermark(), -1,
-            List.of(new Evidence("", new Place("--high-watermark", 0, 0), OptionalLong.of(offset))),
-            List.of(Assumption.OPERATOR_WORD)));
     }
 }

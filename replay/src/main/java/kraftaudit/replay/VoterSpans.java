@@ -3,6 +3,7 @@ package kraftaudit.replay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeSet;
@@ -15,139 +16,150 @@ import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.StaleVoters;
 
-/** Turns the steps of voters and kraft.version into the committed voters for every high watermark. */
+/**
+ * Turns the voters that were appended into the committed voters of every high watermark. A high watermark h commits the offsets
+ * below h, so voters that were written at offset n are the committed ones from high watermark n + 1 on.
+ */
 final class VoterSpans {
-    private VoterSpans() {
+    /** The offset of what holds before the first record. */
+    private static final long BEFORE_LOG = -1;
+
+    private final CaptureHistory history;
+    private final Branch branch;
+    private final Steps<VoterSet> voters;
+    private final Steps<Integer> kraftVersions;
+    /** No record has the voters of a static quorum. These are the lists that its elections and settings show, by offset. */
+    private final NavigableMap<Long, StaticVoters.Claim> staticLists;
+
+    private VoterSpans(CaptureHistory history, Branch branch) {
+        this.history = history;
+        this.branch = branch;
+        voters = branch.state().voters();
+        kraftVersions = branch.state().kraftVersion();
+        staticLists = StaticVoterFinder.history(history, branch);
+    }
+
+    /**
+     * The spans of one branch, without a hole.
+     *
+     * @param history      provides statuses and the copies that hold the beginning of a span; its branches have no spans yet
+     * @param firstOffset  changes below it are skipped; -1 for the main branch
+     * @param endOffset    last high watermark, inclusive
+     * @param fromTheFirst whether a span begins at {@code firstOffset} even without a change
+     */
+    static List<VoterSpan> of(CaptureHistory history, Branch branch, long firstOffset, long endOffset, boolean fromTheFirst) {
+        VoterSpans finder = new VoterSpans(history, branch);
+        TreeSet<Long> changes = finder.changes();
+        if (fromTheFirst) {
+            changes.add(firstOffset);
+        }
+        changes.removeIf(offset -> offset < firstOffset);
+        changes.removeIf(offset -> offset >= endOffset && offset != BEFORE_LOG);
+
+        List<VoterSpan> spans = new ArrayList<>();
+        for (long offset : changes) {
+            long lastHighWatermark = Objects.requireNonNullElse(changes.higher(offset), endOffset);
+            append(spans, finder.span(offset, lastHighWatermark));
+        }
+        return spans;
+    }
+
+    /** The offsets at which the voters, or what is known of them, can change. */
+    private TreeSet<Long> changes() {
+        TreeSet<Long> offsets = new TreeSet<>();
+        voters.steps().forEach(step -> offsets.add(step.offset()));
+        // After the first voters record, a change of kraft.version does not change the set.
+        kraftVersions.steps().stream().filter(step -> voters.at(step.offset()).value().isEmpty())
+            .forEach(step -> offsets.add(step.offset()));
+        staticLists.keySet().stream().filter(this::isStatic).forEach(offsets::add);
+        return offsets;
+    }
+
+    /** A span that says nothing new extends the one before it. */
+    private static void append(List<VoterSpan> spans, VoterSpan next) {
+        int last = spans.size() - 1;
+        if (last >= 0 && saysTheSame(spans.get(last), next)) {
+            spans.set(last, ProvenVoters.cut(spans.get(last), spans.get(last).from(), next.to()));
+        } else {
+            spans.add(next);
+        }
+    }
+
+    private static boolean saysTheSame(VoterSpan one, VoterSpan other) {
+        return one.record().equals(other.record()) && one.source() == other.source() && one.why().equals(other.why())
+            && one.voters().equals(other.voters());
+    }
+
+    // ---- one span, from the high watermark above an offset to the high watermark "to" ----
+
+    private VoterSpan span(long offset, long to) {
+        Step<VoterSet> step = voters.at(offset);
+        // Kafka can write outdated voters into a checkpoint. If other files show that, the checkpoint's voters do not count.
+        Optional<String> whyOutdated = StaleVoters.contradiction(branch.state(), step,
+            branch.copies().stream().flatMap(name -> history.copy(name).stream()));
+        if (step.value().isPresent() && whyOutdated.isEmpty()) {
+            return recorded(offset, to, step);
+        } else if (isStatic(offset)) {
+            return ofStaticQuorum(offset, to);
+        }
+        return unknown(offset, to, whyOutdated.orElseGet(() -> whyUnknown(offset, step)));
+    }
+
+    private VoterSpan recorded(long offset, long to, Step<VoterSet> step) {
+        Cause cause = step.cause();
+        VoterEvidence evidence = new VoterEvidence(history, branch, cause);
+        VoterSource source = cause.kind() == Cause.Kind.RECORD ? VoterSource.VOTERS_RECORD : VoterSource.CHECKPOINT;
+        boolean continuesAcrossFork = cause.offset() < offset && offset == branch.forkOffset().orElse(-1);
+        List<String> copies = continuesAcrossFork ? branch.holders() : evidence.holders();
+        return new VoterSpan(offset + 1, to, source, Optional.of(evidence.status()), evidence.proofs(), step.value(),
+            Optional.of(cause), kraftVersion(offset), copies, "");
+    }
+
+    private VoterSpan ofStaticQuorum(long offset, long to) {
+        StaticVoters.Claim list = staticLists.floorEntry(offset).getValue();
+        Optional<VoterSet> set = list.ids().isEmpty() ? Optional.empty() : Optional.of(fixedSet(list.ids()));
+        return withoutRecord(offset, to, VoterSource.STATIC, set, list.source());
+    }
+
+    private VoterSpan unknown(long offset, long to, String why) {
+        return withoutRecord(offset, to, VoterSource.UNKNOWN, Optional.empty(), why);
+    }
+
+    /** Such a span has no status and no proofs of its own. */
+    private VoterSpan withoutRecord(long offset, long to, VoterSource source, Optional<VoterSet> set, String why) {
+        return new VoterSpan(offset + 1, to, source, Optional.empty(), List.of(), set, Optional.empty(), kraftVersion(offset),
+            branch.copies(), why);
+    }
+
+    /** A quorum that had kraft.version 0 stays static until its first voters record. */
+    private boolean isStatic(long offset) {
+        Step<VoterSet> step = voters.at(offset);
+        boolean hasNoRecordYet = step.known() && step.value().isEmpty();
+        return hasNoRecordYet && kraftVersions.within(BEFORE_LOG, offset + 1).stream()
+            .anyMatch(version -> version.known() && version.value().orElse(0) == 0);
+    }
+
+    private OptionalInt kraftVersion(long offset) {
+        Step<Integer> version = kraftVersions.at(offset);
+        return version.known() ? OptionalInt.of(version.value().orElse(0)) : OptionalInt.empty();
+    }
+
+    private String whyUnknown(long offset, Step<VoterSet> step) {
+        if (step.known()) {
+            return "kraft.version " + kraftVersion(offset).orElse(0) + " without a voters record so far";
+        }
+        if (step.offset() == BEFORE_LOG) {
+            boolean hasFirstRecord = branch.held().startOffset() == 0 && !branch.held().isEmpty();
+            return hasFirstRecord ? "no voters record so far, and no zero checkpoint of the first leader names them"
+                : "no copy shows what came before the first offset";
+        }
+        boolean hasBytes = step.cause().place().length() > 0;
+        return hasBytes ? "the record at " + step.offset() + " cannot be decoded"
+            : "no copy has an intact record at offset " + step.offset();
     }
 
     /** Static voters as a set: only their ids are known. */
     static VoterSet fixedSet(List<Integer> ids) {
         return new VoterSet(ids.stream().map(id -> new Voter(id, DirectoryId.ZERO, List.of(), new VersionRange(0, 0))).toList());
-    }
-
-    /**
-     * The spans of one branch. The value at high watermark h is the value at offset {@code h - 1}, so a step at offset o
-     * begins a span at {@code o + 1}.
-     *
-     * @param history      provides statuses and the copies that hold the beginning of a span; its branches have no spans yet
-     * @param firstOffset  steps below it are skipped; -1 for the main branch
-     * @param endOffset    last high watermark, inclusive
-     * @param fromTheFirst whether a span begins at {@code firstOffset} even without a step
-     */
-    static List<VoterSpan> of(CaptureHistory history, Branch branch, long firstOffset, long endOffset, boolean fromTheFirst) {
-        Steps<VoterSet> voters = branch.state().voters();
-        Steps<Integer> levels = branch.state().kraftVersion();
-        TreeSet<Long> borders = new TreeSet<>();
-        voters.steps().forEach(step -> borders.add(step.offset()));
-        // After the first voters record, a change of kraft.version does not change the set.
-        levels.steps().stream().filter(step -> voters.at(step.offset()).value().isEmpty())
-            .forEach(step -> borders.add(step.offset()));
-        NavigableMap<Long, StaticVoters.Claim> fixed = StaticVoterFinder.history(history, branch);
-        fixed.keySet().stream().filter(offset -> isStatic(branch, offset)).forEach(borders::add);
-        if (fromTheFirst) {
-            borders.add(firstOffset);
-        }
-        List<Long> offsets = borders.stream().filter(o -> o >= firstOffset && o < endOffset || o == -1 && firstOffset == -1)
-            .toList();
-        List<VoterSpan> spans = new ArrayList<>();
-        for (int i = 0; i < offsets.size(); i++) {
-            long to = i + 1 < offsets.size() ? offsets.get(i + 1) : endOffset;
-            VoterSpan span = span(history, branch, offsets.get(i), to, fixed.floorEntry(offsets.get(i)).getValue());
-            VoterSpan last = spans.isEmpty() ? null : spans.get(spans.size() - 1);
-            boolean sameGap = last != null && last.record().equals(span.record()) && last.source() == span.source()
-                && last.why().equals(span.why()) && last.voters().equals(span.voters());
-            if (sameGap) {
-                spans.set(spans.size() - 1, ProvenVoters.cut(last, last.from(), span.to()));
-            } else {
-                spans.add(span);
-            }
-        }
-        return spans;
-    }
-
-    private static VoterSpan span(CaptureHistory history, Branch branch, long offset, long to, StaticVoters.Claim fixed) {
-        Step<VoterSet> step = branch.state().voters().at(offset);
-        Step<Integer> level = branch.state().kraftVersion().at(offset);
-        OptionalInt kraftVersion = level.known() ? OptionalInt.of(level.value().orElse(0)) : OptionalInt.empty();
-        long from = offset + 1;
-        Optional<String> stale = StaleVoters.contradiction(branch.state(), step,
-            branch.copies().stream().flatMap(name -> history.copy(name).stream()));
-        if (step.value().isPresent() && stale.isEmpty()) {
-            Cause cause = step.cause();
-            boolean record = cause.kind() == Cause.Kind.RECORD;
-            Status status = cause.kind() == Cause.Kind.ZERO_CHECKPOINT ? Status.UNPROVEN
-                : record ? history.status(cause.offset(), cause.epoch()) : statusOfCheckpoint(branch, cause);
-            return new VoterSpan(from, to, record ? VoterSource.VOTERS_RECORD : VoterSource.CHECKPOINT, Optional.of(status),
-                proofKinds(history, branch, cause, status), step.value(), Optional.of(cause), kraftVersion,
-                cause.offset() < offset && offset == branch.forkOffset().orElse(-1) ? branch.holders()
-                    : holders(history, branch, cause), "");
-        }
-        if (isStatic(branch, offset)) {
-            return new VoterSpan(from, to, VoterSource.STATIC, Optional.empty(), List.of(),
-                fixed.ids().isEmpty() ? Optional.empty() : Optional.of(fixedSet(fixed.ids())), Optional.empty(), kraftVersion,
-                branch.copies(), fixed.source());
-        }
-        String why = step.known() ? "kraft.version " + kraftVersion.orElse(0) + " without a voters record so far"
-            : why(branch, step);
-        return new VoterSpan(from, to, VoterSource.UNKNOWN, Optional.empty(), List.of(), Optional.empty(), Optional.empty(),
-            kraftVersion, branch.copies(), stale.orElse(why));
-    }
-
-    /** Whether the quorum was static when the value at an offset began. It stays static until the first voters record. */
-    private static boolean isStatic(Branch branch, long offset) {
-        Step<VoterSet> voters = branch.state().voters().at(offset);
-        return voters.known() && voters.value().isEmpty() && branch.state().kraftVersion().within(-1, offset + 1).stream()
-            .anyMatch(step -> step.known() && step.value().orElse(0) == 0);
-    }
-
-    private static String why(Branch branch, Step<VoterSet> step) {
-        if (step.offset() == -1) {
-            return branch.held().startOffset() == 0 && !branch.held().isEmpty()
-                ? "no voters record so far, and no zero checkpoint of the first leader names them"
-                : "no copy shows what came before the first offset";
-        }
-        return step.cause().place().length() > 0 ? "the record at " + step.offset() + " cannot be decoded"
-            : "no copy has an intact record at offset " + step.offset();
-    }
-
-    private static Status statusOfCheckpoint(Branch branch, Cause cause) {
-        // If a checkpoint is ahead of every log, its name proves what it says, whatever happens to the log below.
-        return ahead(branch, cause) || cause.offset() < branch.provenEnd() ? Status.PROVEN : Status.UNPROVEN;
-    }
-
-    private static boolean ahead(Branch branch, Cause cause) {
-        return cause.kind() == Cause.Kind.CHECKPOINT && cause.offset() >= branch.held().endOffset();
-    }
-
-    private static List<ProofKind> proofKinds(CaptureHistory history, Branch branch, Cause cause, Status status) {
-        if (status == Status.UNPROVEN) {
-            return List.of();
-        }
-        if (status == Status.PROVEN && !branch.proofsOf(cause.offset()).isEmpty()) {
-            return branch.proofsOf(cause.offset()).stream().map(Proof::kind).toList();
-        }
-        if (ahead(branch, cause)) {
-            return List.of(ProofKind.CHECKPOINT);
-        }
-        // For a lost record, or one that is proven through another branch, use the proofs of that branch.
-        return history.branches().stream()
-            .filter(other -> other != branch && (status == Status.LOST ? other.excludes(cause.offset(), cause.epoch())
-                : other.held().epochAt(cause.offset()).equals(OptionalInt.of(cause.epoch()))))
-            .flatMap(other -> other.proofs().stream())
-            .filter(proof -> status == Status.PROVEN ? proof.endOffset() > cause.offset()
-            : proof.epoch().orElse(-1) > cause.epoch() || proof.endOffset() > cause.offset())
-            .map(Proof::kind).distinct().sorted().toList();
-    }
-
-    private static List<String> holders(CaptureHistory history, Branch branch, Cause cause) {
-        if (cause.kind() == Cause.Kind.ZERO_CHECKPOINT) {
-            return List.of(cause.copy());
-        }
-        List<String> holders = history.copies().stream()
-            .filter(r -> r.held().epochAt(cause.offset()).equals(OptionalInt.of(cause.epoch()))
-                || r.checkpoints().stream().anyMatch(c -> c.id().endOffset() - 1 == cause.offset()
-                && c.id().epoch() == cause.epoch()))
-            .map(r -> r.id().name()).toList();
-        return holders.isEmpty() ? branch.copies() : holders;
     }
 }

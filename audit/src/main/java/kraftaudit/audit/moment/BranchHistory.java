@@ -53,11 +53,11 @@ final class BranchHistory {
             Optional<Change> change = changeAt(highWatermark, voters);
             return new QuorumAnswer(Asked.HIGH_WATERMARK, Optional.of(branch), committed(voters), change,
                 change.map(Change::to).or(voters::ids), leaderOf(branch.held().epochAt(highWatermark - 1)),
-                new HighWatermark(proven, highWatermark, highWatermark, highWatermark), clusterIdCheck(highWatermark));
+                HighWatermark.exactly(highWatermark, proven), clusterIdCheck(highWatermark));
         });
     }
 
-    /** The change that a leader had written when this was its high watermark. */
+    /** The change that a leader had written at this high watermark. A stall that has ended held it at only one value. */
     private Optional<Change> changeAt(long highWatermark, VoterAnswer voters) {
         Optional<Stall> stall = watermarks.stallAt(highWatermark + 1)
             .filter(stalled -> stalled.isOngoing() || stalled.highWatermark() == highWatermark);

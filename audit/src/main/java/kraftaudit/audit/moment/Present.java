@@ -64,17 +64,23 @@ final class Present {
             history.clusterIdCheck(range.atMost()));
     }
 
-    /** If a checkpoint ahead of the log does not name the voters, those at the end of the proven log are the last known ones. */
+    /**
+     * The voters at the end of the final records, or below a change that has stalled. If that end is a checkpoint ahead of the
+     * log which does not name the voters, those at the end of the proven log are the last known ones.
+     */
     private Optional<VoterAnswer> lastCommitted() {
-        long committedEnd = Math.min(finalEnd, stall.map(Stall::highWatermark).orElse(Long.MAX_VALUE));
         if (finalEnd == 0) {
             return Optional.empty();
         }
-        Optional<VoterAnswer> last = history.onBranchOrMain(committedEnd);
-        boolean isAnswered = last.filter(voters -> voters.ids().isPresent() || voters.span().source() == VoterSource.STATIC
-            || committedEnd < finalEnd).isPresent();
-        return isAnswered ? last : history.onBranchOrMain(branch.provenEnd())
-            .filter(voters -> branch.provenEnd() > 0 && voters.ids().isPresent()).or(() -> last);
+        if (stall.isPresent() && stall.get().highWatermark() < finalEnd) {
+            return history.onBranchOrMain(stall.get().highWatermark());
+        }
+        Optional<VoterAnswer> atEnd = history.onBranchOrMain(finalEnd);
+        if (atEnd.filter(voters -> voters.ids().isPresent() || voters.span().source() == VoterSource.STATIC).isPresent()) {
+            return atEnd;
+        }
+        Optional<VoterAnswer> inLog = branch.provenEnd() > 0 ? history.onBranchOrMain(branch.provenEnd()) : Optional.empty();
+        return inLog.filter(voters -> voters.ids().isPresent()).or(() -> atEnd);
     }
 
     private Committed voters(Optional<VoterAnswer> committed, Optional<VoterAnswer> written) {
@@ -94,7 +100,7 @@ final class Present {
         return voters.proviso(Proviso.Until.class).isPresent() ? voters : inLineage(voters);
     }
 
-    /** A record that repeats the voters changes nothing, so the answer names the one that first set them. */
+    /** A record that repeats the voters changes nothing, so the answer names the first of the equal, proven records. */
     private VoterAnswer firstOfSame(VoterAnswer last) {
         List<VoterSpan> spans = history.withSameNodes(last);
         VoterSpan first = last.span();

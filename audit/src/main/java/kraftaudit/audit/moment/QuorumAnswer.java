@@ -40,6 +40,10 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
      */
     public record HighWatermark(long proven, long atLeast, long atMost, long logEnd) {
         static final HighWatermark UNKNOWN = new HighWatermark(0, 0, 0, 0);
+
+        static HighWatermark exactly(long asked, long proven) {
+            return new HighWatermark(proven, asked, asked, asked);
+        }
     }
 
     /**

@@ -122,17 +122,27 @@ public final class CommitTimes {
         if (change.time().isEmpty()) {
             return widened(records.at(lastHeldBelow(change.offset())), seen, false);
         }
-        long written = change.time().getAsLong();
         Arrivals arrivals = new Arrivals(change, leaderOf(change.epoch()), ofVoters(change));
+        long start = earliestStart(change, arrivals, seen);
+        Optional<Commit> end = earliest(Stream.concat(seen.stream(), inferredCommits(change, arrivals, start)));
+        long from = Math.min(start, end.map(Commit::time).orElse(start));
+        return widened(OptionalLong.of(from), end, start > change.time().getAsLong());
+    }
+
+    /** When the change was written, or later if it had to wait for a majority or for the next leader. */
+    private long earliestStart(WrittenChange change, Arrivals arrivals, Optional<Commit> seen) {
+        long written = change.time().orElseThrow();
         long heldUpUntil = Math.max(arrivals.earliestMajority(), endOfStall(change).orElse(written));
         // What a node has seen committed overrules what the others seem to have lacked.
-        long from = seen.filter(commit -> commit.time() < heldUpUntil).isPresent() ? written : heldUpUntil;
+        return seen.filter(commit -> commit.time() < heldUpUntil).isPresent() ? written : heldUpUntil;
+    }
+
+    /** The commits that no node shows, but that follow from a majority's lines or from the leader's timeout. */
+    private Stream<Commit> inferredCommits(WrittenChange change, Arrivals arrivals, long start) {
         FetchTimeout timeout = FetchTimeout.of(analysis, leaderOf(change.epoch()), change.voters());
         Optional<Commit> byMajority = arrivals.commit(time -> stillLed(change, time, timeout));
-        Optional<Commit> byTimeout = outlastedTimeout(change, Math.max(from, arrivals.earliestLoggedMajority()), timeout);
-        Optional<Commit> by = earliest(Stream.of(seen, byMajority, byTimeout).flatMap(Optional::stream)
-            .filter(commit -> commit.time() >= from || seen.equals(Optional.of(commit))));
-        return widened(OptionalLong.of(Math.min(from, by.map(Commit::time).orElse(from))), by, from > written);
+        Optional<Commit> byTimeout = outlastedTimeout(change, Math.max(start, arrivals.earliestLoggedMajority()), timeout);
+        return Stream.concat(byMajority.stream(), byTimeout.stream()).filter(commit -> commit.time() >= start);
     }
 
     private TookEffect widened(OptionalLong from, Optional<Commit> by, boolean wasHeldUp) {

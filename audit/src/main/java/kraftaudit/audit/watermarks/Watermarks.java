@@ -18,10 +18,12 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.traces.StaticList;
 
 /**
  * The {@link VoterAnswer} for every high watermark of one branch. It is the span of voters that contains the high watermark,
- * together with what the proofs say about the last record below it.
+ * together with what the proofs say about the last record below it. {@link Stalls} decides which changes were final, but could
+ * not be committed.
  */
 public final class Watermarks {
     private final CaptureHistory cluster;
@@ -32,6 +34,7 @@ public final class Watermarks {
     private final LogEnds logEnds;
     /** The first offset at which another quorum committed other records. */
     private final long disputedFrom;
+    /** What that other log is: the other side of a split, or the log before or after a restore. */
     private final Rivalry rivalry;
     /** The offset of the voters record in the first batch of the log; -1 if there is none. */
     private final long firstVoters;
@@ -97,12 +100,15 @@ public final class Watermarks {
 
     private VoterAnswer answer(VoterSpan span, long highWatermark) {
         Status below = statuses.below(highWatermark);
+        // A record can be final before any leader has moved its high watermark past it, which is called exposing it.
         boolean isExposed = statuses.isExposed(highWatermark);
         Rivalry rival = highWatermark > disputedFrom ? rivalry : Rivalry.NONE;
         boolean isBootstrap = highWatermark <= firstVoters;
         boolean isStalled = stallAt(highWatermark).filter(Stall::isOngoing).isPresent();
-        return new VoterAnswer(branch, span, below, isExposed, rival, isBootstrap, epochs.basis(span, highWatermark),
-            epochs.actedOn(span, highWatermark), isStalled);
+        Optional<StaticList.Basis> sourceOfStaticList = epochs.basis(span, highWatermark);
+        Optional<List<Integer>> olderVotersOfLeader = epochs.actedOn(span, highWatermark);
+        return new VoterAnswer(branch, span, below, isExposed, rival, isBootstrap, sourceOfStaticList, olderVotersOfLeader,
+            isStalled);
     }
 
     Optional<VoterSpan> spanAt(long highWatermark) {

@@ -1,5 +1,6 @@
 package kraftaudit.replay.clusterid;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -76,12 +77,17 @@ public final class ClusterIdSpans {
         ids = branch.state().clusterId();
         isConfluent = branch.state().features().containsKey(CONFLUENT_LEVEL);
         isOlderConfluent = isConfluent && requirement.isBeyondReleasesOf(cluster);
-        branch.state().events().of(Event.ClusterId.class, Event.FeatureLevel.class).stream().map(LogState.Sourced::event)
-            .filter(event -> !(event instanceof Event.FeatureLevel level) || level.name().equals(LogState.METADATA_VERSION))
-            .map(Event::at).collect(Collectors.groupingBy(RecordAt::baseOffset)).values()
-            .forEach(batch -> batch.forEach(at -> lastInBatch.put(at.offset(), batch.get(batch.size() - 1).offset())));
+        for (List<RecordAt> batch : idsAndLevelsByBatch(branch.state())) {
+            batch.forEach(record -> lastInBatch.put(record.offset(), batch.get(batch.size() - 1).offset()));
+        }
         Stream.concat(levels.steps().stream(), ids.steps().stream())
             .forEach(step -> borders.addAll(List.of(step.offset() + 1, takesEffectAt(step.offset()))));
+    }
+
+    private static Collection<List<RecordAt>> idsAndLevelsByBatch(LogState log) {
+        return log.events().of(Event.ClusterId.class, Event.FeatureLevel.class).stream().map(LogState.Sourced::event)
+            .filter(event -> !(event instanceof Event.FeatureLevel level) || level.name().equals(LogState.METADATA_VERSION))
+            .map(Event::at).collect(Collectors.groupingBy(RecordAt::baseOffset)).values();
     }
 
     /** The check of a bootstrap file before any node has run. The first leader can still write a record that the file lacks. */
@@ -119,6 +125,29 @@ public final class ClusterIdSpans {
         Optional<Exemption> exemption = levelKnown || id.isPresent() ? Optional.empty() : exemption(offset);
         Optional<Boolean> required = levelKnown ? requirement.isRequiredAt(level.value().orElse(0)) : exemption.map(any -> false);
         return new InForce(level.value(), required, id, check(required, offset), exemption);
+    }
+
+    /** What KIP-1262 demands: one id, equal to that of every node, wherever the level requires it and not before. */
+    private ClusterIdCheck check(Optional<Boolean> required, long offset) {
+        Step<String> id = ids.at(offset);
+        boolean notRequired = required.equals(Optional.of(false));
+        if (id.value().isEmpty() && notRequired) {
+            return ClusterIdCheck.NOT_REQUIRED;
+        }
+        if (id.value().isEmpty()) {
+            return required.isPresent() && lacksRecord(offset) ? ClusterIdCheck.MISSING : ClusterIdCheck.UNKNOWN;
+        }
+        Stream<String> earlier = ids.within(-1, id.offset()).stream().flatMap(step -> step.value().stream());
+        if (!Stream.concat(earlier, cluster.clusterIds().stream()).allMatch(id.value().get()::equals)) {
+            return ClusterIdCheck.DIFFERS;
+        }
+        if (notRequired && isPremature(id)) {
+            return ClusterIdCheck.PREMATURE;
+        }
+        if (!UnnamedVoters.of(cluster).isEmpty()) {
+            return ClusterIdCheck.UNKNOWN;
+        }
+        return cluster.clusterIds().isEmpty() ? ClusterIdCheck.RECORDED : ClusterIdCheck.MATCHES;
     }
 
     public Optional<ClusterIdProblem> problemAt(long highWatermark) {
@@ -210,27 +239,5 @@ public final class ClusterIdSpans {
 
     private long lastChange(long offset) {
         return Math.max(ids.at(offset).offset(), levels.at(offset).offset());
-    }
-
-    private ClusterIdCheck check(Optional<Boolean> required, long offset) {
-        Step<String> id = ids.at(offset);
-        boolean notRequired = required.equals(Optional.of(false));
-        if (id.value().isEmpty() && notRequired) {
-            return ClusterIdCheck.NOT_REQUIRED;
-        }
-        if (id.value().isEmpty()) {
-            return required.isPresent() && lacksRecord(offset) ? ClusterIdCheck.MISSING : ClusterIdCheck.UNKNOWN;
-        }
-        Stream<String> earlier = ids.within(-1, id.offset()).stream().flatMap(step -> step.value().stream());
-        if (!Stream.concat(earlier, cluster.clusterIds().stream()).allMatch(id.value().get()::equals)) {
-            return ClusterIdCheck.DIFFERS;
-        }
-        if (notRequired && isPremature(id)) {
-            return ClusterIdCheck.PREMATURE;
-        }
-        if (!UnnamedVoters.of(cluster).isEmpty()) {
-            return ClusterIdCheck.UNKNOWN;
-        }
-        return cluster.clusterIds().isEmpty() ? ClusterIdCheck.RECORDED : ClusterIdCheck.MATCHES;
     }
 }
