@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Profiles;
@@ -58,6 +59,8 @@ final class MomentScript {
             case "rewind" -> log = log.upTo(Long.parseLong(rest));
             case "copy" -> ids(rest).forEach(this::copy);
             case "checkpoint" -> checkpoint(words);
+            case "bootstrap" -> node(words[1]).file("bootstrap.checkpoint", Checkpoints.bootstrap(records(words)));
+            case "delete" -> node(words[1]).without("__cluster_metadata-0/00000000000000000000.log");
             case "cluster.id" -> node(words[1]).file("meta.properties", NodeFiles.metaPropertiesV2(
                 Optional.of(OTHER_ID).filter(any -> words[2].equals("OTHER")), Integer.parseInt(words[1]),
                 Optional.of(WrittenVoter.directory(Integer.parseInt(words[1]), 1))));
@@ -87,10 +90,14 @@ final class MomentScript {
 
     /** Such as {@code checkpoint 1 mv=34 records=2}, at the end of the log. */
     private void checkpoint(String[] words) {
+        node(words[1]).checkpoint(log.endOffset(), log.lastEpoch(), Checkpoints.dynamic(log.lastEpoch(), WrittenLog.START,
+            WrittenLog.START, log.voters(), records(words)));
+    }
+
+    private static byte[][] records(String[] words) {
         List<byte[]> values = new ArrayList<>(List.of(DataValues.metadataVersion(Integer.parseInt(words[2].substring(3)))));
         values.addAll(Collections.nCopies(Integer.parseInt(words[3].substring(8)), DataValues.clusterId(30, WrittenCapture.ID)));
-        node(words[1]).checkpoint(log.endOffset(), log.lastEpoch(), Checkpoints.dynamic(log.lastEpoch(), WrittenLog.START,
-            WrittenLog.START, log.voters(), values.toArray(byte[][]::new)));
+        return values.toArray(byte[][]::new);
     }
 
     /** Such as {@code logged 2 7.1s voters 1,2 7}. */
@@ -111,8 +118,8 @@ final class MomentScript {
 
     private String answer(String[] words) throws Exception {
         textLogs.forEach((id, lines) -> lines.addTo(copies.get("node" + id)));
-        ClusterReport report = WrittenCapture.of(copies).with(options).under(Profiles.find("kip-1262")).audit(folder).clusters()
-            .get(0);
+        AuditReport audit = WrittenCapture.of(copies).with(options).under(Profiles.find("kip-1262")).audit(folder);
+        ClusterReport report = audit.clusters().get(0);
         QuorumHistory history = QuorumAnswers.of(report);
         Stream<String> lines = switch (words[0]) {
             case "present" -> Stream.of(printed(history.present()));
@@ -122,12 +129,17 @@ final class MomentScript {
             case "describe" -> described(report, words);
             case "check" -> Stream.concat(QuorumTable.of(report).clusterIdCheck().stream()
                     .map(span -> span.first() + ".." + span.last() + " " + span.result()),
-                report.findings().stream().filter(finding -> finding.severity() != Severity.NOTE).map(Finding::ruleId)
-                    .filter(id -> id.matches("M1[0-7]")).distinct().sorted());
+                clusterIdRules(audit, false));
+            case "notes" -> clusterIdRules(audit, true);
             default -> throw new IllegalArgumentException("no such command: " + words[0]);
         };
         String printed = lines.collect(Collectors.joining("\n"));
         return printed.isEmpty() ? "nothing" : printed;
+    }
+
+    private static Stream<String> clusterIdRules(AuditReport audit, boolean notes) {
+        return audit.findings().stream().filter(finding -> notes == (finding.severity() == Severity.NOTE)).map(Finding::ruleId)
+            .filter(id -> id.matches("M1[0-7]")).distinct().sorted();
     }
 
     private static String printed(QuorumAnswer answer) {
