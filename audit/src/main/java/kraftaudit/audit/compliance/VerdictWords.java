@@ -26,11 +26,13 @@ import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.UndoneChanges;
+import kraftaudit.audit.timing.Blackouts;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Interval;
 
@@ -162,8 +164,17 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
             .toList();
     }
 
+    private static List<Interval> blackoutsIn(QuorumTable period) {
+        return period.parts().stream().flatMap(part -> Blackouts.of(part.cluster().analysis()).stream()
+            .filter(silence -> extent(silence).overlaps(part.period().extent()))).map(Blackouts::time).distinct().toList();
+    }
+
+    private static Extent extent(Episode silence) {
+        return new Extent(silence.from().offset() + 1, silence.ended().orElseThrow().at().offset(), Blackouts.time(silence));
+    }
+
     private Optional<String> blackouts() {
-        List<Interval> times = rulings.verdict() == Result.PASS ? Blackouts.in(rulings.period()) : List.of();
+        List<Interval> times = rulings.verdict() == Result.PASS ? blackoutsIn(rulings.period()) : List.of();
         if (times.isEmpty()) {
             return Optional.empty();
         }

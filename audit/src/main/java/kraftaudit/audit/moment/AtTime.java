@@ -13,6 +13,7 @@ import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
 import kraftaudit.audit.moment.QuorumAnswer.Leadership;
+import kraftaudit.audit.timing.Blackouts;
 import kraftaudit.audit.timing.Commit;
 import kraftaudit.audit.timing.CommitTimes;
 import kraftaudit.audit.timing.Skew;
@@ -51,9 +52,9 @@ final class AtTime {
 
     /**
      * @param commits       what shows the lower bound
-     * @param restsOnLines  whether only text logs show that the upper bound is below the end of the log
+     * @param needsTextLogs whether only text logs show that the upper bound is below the end of the log
      */
-    private record Range(List<Commit> commits, long atMost, boolean restsOnLines) {
+    private record Range(List<Commit> commits, long atMost, boolean needsTextLogs) {
         long atLeast() {
             return commits.stream().mapToLong(Commit::highWatermark).max().orElse(0);
         }
@@ -71,20 +72,23 @@ final class AtTime {
 
     /** Empty if the records of that time were lost, or if the branch had not yet left the main one. */
     Optional<QuorumAnswer> answer() throws IOException {
+        // The three ends are equal unless the leader's clock, which dates the records, disagrees with the others.
+        long earliestEnd = logEnds.at(time - skew.behind());
         long logEnd = logEnds.at(time);
         long latestEnd = logEnds.at(time + skew.ahead());
         long proven = times.provenBy(time, logEnd).map(Commit::highWatermark).orElse(0L);
-        Optional<Stall> stall = watermarks.stallAt(logEnds.at(time - skew.behind()))
+        Optional<Stall> stall = watermarks.stallAt(earliestEnd)
             .filter(stalled -> stalled.covers(latestEnd) && stalled.highWatermark() >= proven);
         Range range = range(latestEnd, stall);
         Optional<VoterAnswer> latest = watermarks.at(range.atMost());
         if (latest.isEmpty()) {
             return Optional.empty();
         }
-        Committed committed = committed(range, latest.get()).with(provisos(latestEnd));
+        Optional<Leadership> leader = leader(logEnd);
+        Committed committed = committed(range, latest.get()).with(provisos(latestEnd, leader));
         Optional<Change> change = stall.isPresent() ? stall.map(Change::of) : change(committed, latest.get(), logEnd);
         return Optional.of(new QuorumAnswer(Asked.TIME, Optional.of(branch), committed, change,
-            currentVoters(change, latest.get()), leader(logEnd),
+            currentVoters(change, latest.get()), leader,
             new HighWatermark(proven, range.atLeast(), range.atMost(), logEnd), history.clusterIdCheck(range.atMost())));
     }
 
@@ -92,7 +96,7 @@ final class AtTime {
 
     private Range range(long logEnd, Optional<Stall> stall) {
         long atMost = stall.map(Stall::highWatermark).orElse(logEnd);
-        boolean restsOnLines = stall.filter(stalled -> !stalled.isOngoing()).isPresent();
+        boolean needsTextLogs = stall.filter(stalled -> !stalled.isOngoing()).isPresent();
         List<Commit> commits = new ArrayList<>();
         times.provenBy(time - skew.behind(), logEnd).ifPresent(commits::add);
         long proven = commits.isEmpty() ? 0 : commits.get(0).highWatermark();
@@ -101,14 +105,14 @@ final class AtTime {
             TookEffect effect = times.of(change);
             if (effect.beginsAfter(time) && effect.wasHeldUp()) {
                 atMost = change.offset();
-                restsOnLines = true;
+                needsTextLogs = true;
             } else if (effect.hasEndedBy(time) && branch.isProven(change.offset())) {
                 commits.add(effect.by().orElseThrow());
                 break;
             }
         }
         long limit = atMost;
-        return new Range(commits.stream().filter(commit -> commit.highWatermark() <= limit).toList(), atMost, restsOnLines);
+        return new Range(commits.stream().filter(commit -> commit.highWatermark() <= limit).toList(), atMost, needsTextLogs);
     }
 
     private List<WrittenChange> changesNewestFirst(long from, long to) {
@@ -130,7 +134,7 @@ final class AtTime {
         Optional<TimeBasis> basis = range.commits().stream().filter(commit -> commit.highWatermark() >= first.from())
             .map(Commit::basis).min(Comparator.naturalOrder());
         if (basis.isPresent() || !beginsWithChange(first)) {
-            return last.timedBy(range.restsOnLines() ? Optional.of(orTextLogs(basis)) : basis);
+            return last.timedBy(range.needsTextLogs() ? Optional.of(orTextLogs(basis)) : basis);
         }
         Certainty certainty = last.certainty() == Certainty.PROVEN ? Certainty.CHANGING : last.certainty();
         return new Committed(certainty, candidates(range, latest), last.source(), Optional.empty(), last.provisos());
@@ -163,16 +167,24 @@ final class AtTime {
         }
     }
 
-    private List<Proviso> provisos(long logEnd) {
+    private List<Proviso> provisos(long logEnd, Optional<Leadership> leader) {
         List<Proviso> provisos = new ArrayList<>();
         // Whatever was committed by then comes before a committed record that was written later.
         if (!branch.isProven(logEnd)) {
             provisos.add(Proviso.Plain.MAY_MISS_A_CHANGE);
         }
+        if (leader.isEmpty() && branch.isMain() && isInBlackout()) {
+            provisos.add(Proviso.Plain.IN_BLACKOUT);
+        }
         if (skew.widest() > 0) {
             provisos.add(new Proviso.ClocksDisagree(skew));
         }
         return provisos;
+    }
+
+    private boolean isInBlackout() {
+        return Blackouts.of(history.analysis()).stream().map(Blackouts::time)
+            .anyMatch(silence -> silence.first() < time && time < silence.last());
     }
 
     // ---- what the leader was doing ----
@@ -187,9 +199,8 @@ final class AtTime {
             return Optional.of(new Change(Change.State.TAKING_EFFECT, to, Optional.empty(),
                 changesNewestFirst(from - 1, from).stream().findFirst().map(times::of)));
         }
-        Optional<Branch> tail = watermarks.tail(logEnd);
-        Watermarks leaders = Watermarks.of(history.analysis(), tail.orElse(branch));
-        return leaders.evenIfLost(leaders.logEnds().at(time)).flatMap(written -> history.pending(written, latest))
+        Watermarks leadersLog = Watermarks.of(history.analysis(), watermarks.tail(logEnd).orElse(branch));
+        return leadersLog.evenIfLost(leadersLog.logEnds().at(time)).flatMap(written -> history.pending(written, latest))
             .or(() -> truncated(logEnd));
     }
 

@@ -18,7 +18,9 @@ public sealed interface Proviso {
         /** The files show that the log went on after the end of every copy. */
         END_IS_MISSING,
         /** The next record is not proven, so another leader can have changed the voters without a trace in these copies. */
-        MAY_MISS_A_CHANGE
+        MAY_MISS_A_CHANGE,
+        /** The log is silent at that time. It would look the same if all machines had gone back to snapshots. */
+        IN_BLACKOUT
     }
 
     /** No copy has the records of the time. */

@@ -1,11 +1,9 @@
-package kraftaudit.audit.compliance;
+package kraftaudit.audit.timing;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.quorum.Extent;
-import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -20,9 +18,9 @@ import kraftaudit.replay.traces.RaftMessage;
 
 /**
  * The times in which the log is silent and no node is shown to have kept running. If all machines go back to snapshots, their
- * files show nothing but such a time, so a PASS cannot rule that out.
+ * files show nothing but such a time, so no answer can rule that out.
  */
-final class Blackouts {
+public final class Blackouts {
     /** A node that finds another log than its own halts within this time. */
     private static final long HALTS_WITHIN_MS = 10_000;
     private static final long REGISTERS_WITHIN_MS = 30_000;
@@ -36,24 +34,22 @@ final class Blackouts {
     }
 
     /** The oldest first. */
-    static List<Interval> in(QuorumTable period) {
-        return period.parts().stream().filter(part -> part.cluster().cluster().main().isPresent())
-            .flatMap(part -> new Blackouts(part.cluster().analysis()).within(part.period().extent()).stream()).distinct()
-            .toList();
+    public static List<Episode> of(Analysis analysis) {
+        record Found(List<Episode> silences) {
+        }
+        return analysis.derived(Found.class,
+            whole -> new Found(whole.cluster().main().isEmpty() ? List.of() : new Blackouts(whole).all())).silences();
     }
 
-    private List<Interval> within(Extent period) {
-        return QuorumHealth.withoutLeader(analysis.cluster()).stream().filter(silence -> extent(silence).overlaps(period))
+    private List<Episode> all() {
+        return QuorumHealth.withoutLeader(analysis.cluster()).stream()
             .filter(silence -> !hasLeaderKeptRunning(silence.ended().orElseThrow()) && !hasWitness(silence))
-            .map(Blackouts::time).filter(time -> !isExplained(time)).toList();
+            .filter(silence -> !isExplained(time(silence))).toList();
     }
 
-    private static Interval time(Episode silence) {
+    /** From the last record before the silence to the first one after it. */
+    public static Interval time(Episode silence) {
         return new Interval(silence.began().time(), silence.ended().orElseThrow().time());
-    }
-
-    private static Extent extent(Episode silence) {
-        return new Extent(silence.from().offset() + 1, silence.ended().orElseThrow().at().offset(), time(silence));
     }
 
     /** Whether the leader that ended the silence went on without registering, as only an old process does. */
