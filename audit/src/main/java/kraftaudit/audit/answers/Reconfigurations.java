@@ -80,7 +80,8 @@ public final class Reconfigurations {
         Stream.concat(recorded, logged.all().stream()).forEach(one -> written.merge(one.identity(), one, Attempt::orBetter));
         List<Attempt> attempts = new ArrayList<>(written.values());
         attempts.addAll(AbortedAdditions.of(cluster, logged.aborts()));
-        return new Reconfigurations(listed(inOrder(attempts, main), main), logged.blindSpots(), cluster.branches(), records);
+        List<Reconfiguration> all = listed(inOrder(attempts, main, breaks), main);
+        return new Reconfigurations(all, logged.blindSpots(), cluster.branches(), records);
     }
 
     /** The oldest first. */
@@ -157,10 +158,12 @@ public final class Reconfigurations {
         };
     }
 
-    /** Offsets order the committed changes, whatever the clocks say. The others go between them by their time, if it is known. */
-    private static List<Attempt> inOrder(List<Attempt> attempts, Branch main) {
+    /** Offsets order the changes of this log, whatever the clocks say. The others go between them by their time, if known. */
+    private static List<Attempt> inOrder(List<Attempt> attempts, Branch main, List<Break> breaks) {
+        Predicate<Attempt> isUndone = one -> one.source() == Reconfiguration.Source.TEXT_LOG
+            && breaks.stream().anyMatch(event -> event.undid(one.place(), one.latest()));
         Predicate<Attempt> byTime = one -> one.timestamp().isPresent()
-            && Set.of(Outcome.LOST, Outcome.ABORTED).contains(one.fate().outcome());
+            && (Set.of(Outcome.LOST, Outcome.ABORTED).contains(one.fate().outcome()) || isUndone.test(one));
         Deque<Attempt> failed = attempts.stream().filter(byTime).sorted(Comparator.comparingLong(Attempt::latest))
             .collect(Collectors.toCollection(ArrayDeque::new));
         Comparator<Attempt> byOffset = Comparator.comparingLong((Attempt one) -> placeOnMain(one, main))
