@@ -108,7 +108,7 @@ public final class Describe {
         for (QuorumAnswer then : all.stream().filter(answer -> answer.branch().isPresent()).toList()) {
             Describe describe = new Describe(report.analysis(), then.branch().get());
             if (then.outside().isEmpty()) {
-                answers.add(describe.byThen(describe.atTime(time, then), then.highWatermark().proven()));
+                answers.add(describe.byThen(describe.atTime(time, then), time, then.highWatermark().proven()));
             } else if (all.size() == 1) {
                 answers.add(describe.unknown(Standing.NOT_EXAMINED.word() + ": " + then.outside().get().why()));
             }
@@ -190,12 +190,12 @@ public final class Describe {
     }
 
     /** What a later leader or a checkpoint proves may have been committed only after that time. */
-    private Description byThen(Description ever, long proven) {
+    private Description byThen(Description ever, long time, long proven) {
         Description.Bounds bounds = new Description.Bounds(proven, ever.bounds().durableEnd(), span(proven),
             ever.bounds().durableVoters(), ever.bounds().durableProofs());
         return new Description(ever.branch(), ever.asked(), ever.highWatermark(), ever.status().map(later -> Status.UNPROVEN),
-            List.of(), bounds, ever.leaderEpoch(), ever.leader(), ever.committed(), ever.current(), ever.nodes(),
-            ever.logEndOffset(), ever.pending());
+            List.of(), bounds, ever.leaderEpoch(), ever.leader(), ever.committed(), ever.current(),
+            DescribedNodes.existingAt(time, ever.nodes(), history), ever.logEndOffset(), ever.pending());
     }
 
     private Description withoutHighWatermark(Description plain, OptionalInt epoch, String why) {

@@ -66,6 +66,13 @@ final class DescribedNodes {
         return states;
     }
 
+    /** Leaves out the observers whose disks were formatted after a time. */
+    static List<NodeState> existingAt(long time, List<NodeState> nodes, CaptureHistory history) {
+        return nodes.stream().filter(node -> node.role() != NodeState.Role.OBSERVER || node.copies().isEmpty()
+            || node.copies().stream().flatMap(name -> history.copy(name).stream())
+                .anyMatch(copy -> EmptiedVoters.formatted(copy) <= time)).toList();
+    }
+
     private static boolean same(NodeState observer, Voter voter) {
         return observer.id() == voter.id() && (voter.directoryId().isZero() || observer.directoryId().isEmpty()
             || observer.directoryId().get().equals(voter.directoryId()));
