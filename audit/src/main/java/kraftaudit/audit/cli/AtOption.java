@@ -11,8 +11,13 @@ import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.AskedFor;
+import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.typed.MomentNotes;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Option;
 
@@ -74,6 +79,10 @@ final class AtOption {
                 + " clusters are here, and each has its own clock; give an offset, or the copies of one cluster");
         }
         long high = at.get().highWatermark(logs.get(0));
+        if (at.get().equals(Moment.END)) {
+            high = Stalls.of(logs.get(0)).stream().filter(Stall::isOngoing).mapToLong(Stall::highWatermark)
+                .reduce(high, Math::min);
+        }
         // The voters at the end of a gap can be known. Those at a time within it are not.
         return OptionalLong.of(isInGap(logs.get(0)) ? high - 1 : high);
     }
@@ -100,6 +109,29 @@ final class AtOption {
             }
         }
         return new AskedFor(highWatermark, List.of());
+    }
+
+    /** A sentence if a whole second was asked for, and the voters changed within it. */
+    List<String> withinSecond(List<ClusterReport> generations) throws IOException {
+        List<String> sentences = new ArrayList<>();
+        for (ClusterReport generation : generations) {
+            OptionalLong end = time(generation.cluster());
+            OptionalLong start = end.isPresent() ? at.orElseThrow().time(generation.cluster()) : end;
+            if (!start.equals(end)) {
+                QuorumHistory history = QuorumAnswers.of(generation);
+                List<String> first = voters(history, start.getAsLong());
+                if (!first.isEmpty() && !first.equals(voters(history, end.getAsLong()))) {
+                    sentences.add("This answer is for the end of that second. At its beginning, the committed voters were "
+                        + first.get(0) + ".");
+                }
+            }
+        }
+        return sentences;
+    }
+
+    private static List<String> voters(QuorumHistory history, long time) throws IOException {
+        return history.atTime(time).stream().limit(1).filter(answer -> !answer.committed().candidates().isEmpty())
+            .map(AnswerWords::voters).toList();
     }
 
     private boolean isInGap(CaptureHistory cluster) throws IOException {

@@ -63,6 +63,7 @@ final class DescribeCommand extends CaptureCommand {
             described.add(time.isPresent() ? cluster.atTime(time.getAsLong(), cluster.report().analysis()) : cluster);
         }
         tellOfMissing(at.outside(capture.clusters()));
+        tellOfMissing(at.withinSecond(described.stream().map(Described::report).toList()));
         print(switch (format.format()) {
             case TEXT -> text(described, high, capture);
             case CSV -> DescribeCsv.render(described, output().csvRaw());

@@ -100,6 +100,7 @@ final class VotersCommand extends CaptureCommand {
         AuditReport report = QuorumFindings.of(chosen.capture());
         List<QuorumTable> tables = tables(report);
         AskedFor asked = at.asked(report.clusters(), high);
+        tellOfMissing(at.withinSecond(report.clusters()));
         List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(asked)),
             report.sharedFindings().stream()));
         if (format.format() != FormatOption.Format.TEXT) {

@@ -87,7 +87,7 @@ public final class AnswerWords {
         return switch (answer.certainty()) {
             case PROVEN, SPLIT, CHANGING -> proven(answer);
             case UNDECIDED -> undecided(answer.committed());
-            case STALLED -> Standing.STALLED.word();
+            case STALLED -> "not reached, because that change has " + Standing.STALLED.word();
             case AS_FORMATTED -> Standing.AS_FORMATTED.word();
             case BY_THE_SETTINGS -> Standing.BY_THE_SETTINGS.word();
             case AS_STATED -> Standing.AS_STATED.word();
@@ -163,6 +163,16 @@ public final class AnswerWords {
             return Optional.of("The files do not prove that the high watermark reached " + Names.number(range.atMost()) + ".");
         }
         return Optional.empty();
+    }
+
+    /** A sentence on the cluster id check at that moment. */
+    public static String clusterIdCheck(QuorumAnswer answer) {
+        return "Cluster id check: " + switch (answer.clusterIdCheck()) {
+            case PASS -> "passes.";
+            case FAIL -> "FAILS (`voters` says why).";
+            case NOT_APPLICABLE -> "not applicable.";
+            case UNDECIDED -> "undecided.";
+        };
     }
 
     /** What Kafka can have broken without a trace, if only such a proof shows that the voters were committed by then. */

@@ -25,7 +25,7 @@ public final class EffectWords {
         return interval(effect, effect.until().orElse(-1));
     }
 
-    /** Such as {@code between 09:44:23.120Z and 09:44:23.640Z}, without the date if it is that of a time that was just named. */
+    /** Such as {@code between 09:44:23.120Z and 09:44:23.640Z}. The date is left out if the named time has the same one. */
     public static String interval(TookEffect effect, long named) {
         OptionalLong from = effect.from();
         OptionalLong until = effect.until();
@@ -45,7 +45,7 @@ public final class EffectWords {
     /** What the ends of the interval rest on. */
     public static String evidence(TookEffect effect) {
         List<String> clauses = new ArrayList<>();
-        clauses.add(effect.by().map(EffectWords::shownBy).orElse("the files end before they show the commit"));
+        clauses.add(effect.by().map(EffectWords::shownBy).orElse("no file shows by when"));
         if (effect.skew().widest() > 0) {
             clauses.add("the nodes' clocks differ by about " + TimeWords.lasted(effect.skew().widest()));
         }

@@ -118,10 +118,12 @@ public final class DescribeText {
         String subject = switch (quorum.asked()) {
             case PRESENT -> "The " + voters + " are ";
             case TIME -> "At that time, the " + voters + " were ";
-            case HIGH_WATERMARK -> "At high watermark " + Names.number(answer.highWatermark()) + ", the " + voters + " were ";
+            case HIGH_WATERMARK -> "At high watermark " + Names.number(answer.highWatermark()) + ", the " + voters
+                + (quorum.certainty() == Certainty.STALLED ? " would be " : " were ");
         };
         Optional<String> change = AnswerWords.change(quorum).filter(any -> quorum.asked() != QuorumAnswer.Asked.PRESENT);
-        page.line(0, 2, subject + AnswerWords.withReason(quorum) + "." + change.map(" "::concat).orElse("")).blank();
+        page.line(0, 2, subject + AnswerWords.withReason(quorum) + "." + change.map(" "::concat).orElse(""));
+        page.line(0, 2, AnswerWords.clusterIdCheck(quorum)).blank();
     }
 
     // ---- --status ----
@@ -186,11 +188,14 @@ public final class DescribeText {
             boolean isPresent = quorum.asked() == QuorumAnswer.Asked.PRESENT;
             return Optional.of(isPresent ? "last known: " + AnswerWords.withReason(quorum) : "(" + empty.why() + ")");
         } else if (answer.committed() instanceof Description.Fixed fixed && answer.committedVoters().isEmpty()) {
-            return Optional.of("(by the settings: " + QuorumWords.voters(fixed.span()) + ")");
+            boolean isKnown = fixed.span().voters().isPresent();
+            return Optional.of("(" + (isKnown ? "by the settings: " + QuorumWords.voters(fixed.span())
+                : AnswerWords.reason(quorum)) + ")");
         } else if (quorum.committed().candidates().size() > 1) {
             return Optional.of("(" + AnswerWords.voters(quorum) + ")");
         }
-        return mayNotBeReached(answer, quorum) ? Optional.of("(if this high watermark was reached)") : Optional.empty();
+        boolean isHypothetical = mayNotBeReached(answer, quorum) || quorum.certainty() == Certainty.STALLED;
+        return isHypothetical ? Optional.of("(if this high watermark was reached)") : Optional.empty();
     }
 
     /** Without a known leader, any voter can have been it. */
