@@ -13,6 +13,7 @@ import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.Rivalry;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -27,7 +28,7 @@ import kraftaudit.replay.traces.StaticList;
 public record HistoryRow(Optional<String> from, Optional<String> until, OptionalLong highWatermarkFrom,
     OptionalLong highWatermarkTo, Optional<List<Integer>> committedVoters, String change, Outcome outcome,
     Optional<String> metadataVersion, Optional<Result> clusterIdCheck, String evidence, int generation,
-    Optional<String> event) {
+    Optional<String> event, Optional<String> effectiveFrom, Optional<String> effectiveUntil) {
 
     /** What became of the voters or the change in a row. A restore or a wipe is LOST, and {@code event} says which. */
     public enum Outcome { COMMITTED, LOST, ABORTED, UNDECIDED, SPLIT, NOT_EXAMINED }
@@ -39,8 +40,9 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
         }
         String undone = line.cause().flatMap(verdict.history()::undoing).map(event -> "; undone by " + BreakWords.name(event))
             .orElse("");
+        Optional<TookEffect> effect = line.cause().flatMap(verdict.history()::effectOf);
         if (line.row().isEmpty()) {
-            return ofChange(line.cause().orElseThrow(), verdict.acceptance(line) + undone, generation);
+            return ofChange(line.cause().orElseThrow(), verdict.acceptance(line) + undone, generation, effect);
         }
         QuorumRow row = line.row().get();
         Optional<Facts> facts = row.facts();
@@ -52,27 +54,37 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
             facts.filter(known -> known.level().isPresent()).map(Facts::levelName),
             facts.map(known -> check(row)),
             facts.isPresent() ? evidence(line, row, verdict.history().partWith(row)) + undone : line.change(), generation,
-            Optional.empty());
+            Optional.empty(), from(effect), until(effect));
+    }
+
+    private static Optional<String> from(Optional<TookEffect> effect) {
+        return effect.flatMap(known -> Times.iso(known.from()));
+    }
+
+    private static Optional<String> until(Optional<TookEffect> effect) {
+        return effect.flatMap(known -> Times.iso(known.until()));
     }
 
     private static HistoryRow ofBreak(Break event, int generation) {
         Outcome outcome = event.cause().isSuccession() ? Outcome.LOST : Outcome.SPLIT;
         return new HistoryRow(Times.iso(event.time()), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
             Optional.empty(), BreakWords.clause(event), event.isCertain() ? outcome : Outcome.UNDECIDED, Optional.empty(),
-            Optional.empty(), BreakWords.evidence(event), generation, Optional.of(BreakWords.label(event)));
+            Optional.empty(), BreakWords.evidence(event), generation, Optional.of(BreakWords.label(event)), Optional.empty(),
+            Optional.empty());
     }
 
     static HistoryRow notExamined(String reason) {
         return new HistoryRow(Optional.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(), Optional.empty(),
-            "", Outcome.NOT_EXAMINED, Optional.empty(), Optional.empty(), reason, 1, Optional.empty());
+            "", Outcome.NOT_EXAMINED, Optional.empty(), Optional.empty(), reason, 1, Optional.empty(), Optional.empty(),
+            Optional.empty());
     }
 
-    private static HistoryRow ofChange(Reconfiguration change, String remarks, int generation) {
+    private static HistoryRow ofChange(Reconfiguration change, String remarks, int generation, Optional<TookEffect> effect) {
         Outcome outcome = Outcome.valueOf(change.outcome().name());
         return new HistoryRow(Times.iso(change.timestamp()), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
             outcome == Outcome.COMMITTED ? Optional.of(change.after()) : Optional.empty(), change.summary(), outcome,
             Optional.empty(), Optional.empty(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence()
-                + remarks, generation, Optional.empty());
+                + remarks, generation, Optional.empty(), from(effect), until(effect));
     }
 
     private static Outcome outcome(VoterAnswer answer) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Reconfiguration;
@@ -113,13 +114,18 @@ final class ChangesCompleted implements PeriodControl {
 
     @Override
     public String passed(QuorumTable period) {
-        List<String> sentences = new ArrayList<>(List.of(QuorumWords.outcomes(period.allChanges())));
+        Optional<PeriodEdge> unsettled = PeriodEdge.end(period).filter(end -> end.isUnsettled() && end.ofRow().isPresent());
+        List<String> sentences = new ArrayList<>();
+        if (unsettled.isEmpty() || !period.allChanges().isEmpty()) {
+            sentences.add(QuorumWords.outcomes(period.allChanges()));
+        }
         LostChanges.of(period).forEach(lost -> Reconfigurations.of(analysis).retryOf(lost)
             .filter(retry -> retry.outcome() == Outcome.COMMITTED).ifPresent(retry -> sentences.add("The lost change ("
                 + lost.summary() + ") was repeated successfully" + When.text(" at ", retry.timestamp().orElse(-1))
                 + (period.allChanges().contains(retry) ? "." : ", outside the period."))));
-        PeriodEdge.end(period).filter(PeriodEdge::isUnsettled).ifPresent(end -> sentences.add("The last change "
-            + (end.answer().committed().voters().isPresent() ? "took" : "may have taken") + " effect only after the period."));
+        unsettled.ifPresent(end -> sentences.add("The change to " + English.list(end.ofRow().orElseThrow())
+            + (end.answer().committed().voters().isPresent() ? " was still" : " may still have been")
+            + " in progress at the end of the period, and was committed later."));
         caveat(period).ifPresent(sentences::add);
         return String.join(" ", sentences);
     }

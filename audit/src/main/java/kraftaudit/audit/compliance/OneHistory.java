@@ -13,6 +13,7 @@ import kraftaudit.audit.compliance.Majorities.Majority;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.HistoryCoverage;
+import kraftaudit.audit.quorum.PeriodEdge;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -112,7 +113,8 @@ final class OneHistory implements PeriodControl {
         }
         String tail = majority.reach() >= last ? "" : ", except for its last " + Names.count(last - majority.reach(), "record")
             + " (" + TOLERANCE.toMinutes() + " minutes without a voter change are tolerated)";
-        return "A majority of the " + voters + " voters has the same log" + tail + "."
+        String which = PeriodEdge.end(period).filter(PeriodEdge::isUnsettled).isPresent() ? " new" : "";
+        return "A majority of the " + voters + which + " voters has the same log" + tail + "."
             + (missing.isEmpty() ? "" : " No copied log is from the disk of " + Names.nodes("voter", missing) + ".");
     }
 }

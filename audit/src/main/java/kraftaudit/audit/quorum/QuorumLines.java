@@ -23,6 +23,7 @@ import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.watermarks.Rivalry;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
 
@@ -134,6 +135,9 @@ public final class QuorumLines {
             outcome += " then";
         } else if (standing == Standing.UNDECIDED && cause.isEmpty() && facts.nodesAreKnown()) {
             outcome = "same voters, if reached";
+        } else if (standing == Standing.COMMITTED && cause.isPresent()) {
+            outcome += table.delayOf(cause.get()).map(effect -> " after " + TimeWords.second(effect.from().orElseThrow(),
+                row.from())).orElse("");
         }
         boolean unproven = atBound(first, facts.voters().branch()).orElseThrow().voters().below() != Status.PROVEN;
         if (unproven && (standing == Standing.FAILS || standing == Standing.SPLIT)) {

@@ -126,8 +126,13 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         QuorumTable own = partWith(row);
         Optional<Cause> record = row.facts().flatMap(facts -> facts.voters().span().record());
         return own.changes.stream().filter(change -> record.filter(its -> change.offset().equals(OptionalLong.of(its.offset()))
-            && change.epoch().equals(OptionalInt.of(its.epoch()))).isPresent()).findFirst().flatMap(own::effectOf)
-            .filter(effect -> effect.wasHeldUp() && effect.beginsAfter(record.orElseThrow().timestamp() + NOTICEABLE_MS));
+            && change.epoch().equals(OptionalInt.of(its.epoch()))).isPresent()).findFirst().flatMap(own::delayOf);
+    }
+
+    /** The same for a change. */
+    Optional<TookEffect> delayOf(Reconfiguration change) {
+        return effectOf(change).filter(effect -> effect.wasHeldUp() && change.timestamp().isPresent()
+            && effect.beginsAfter(change.timestamp().getAsLong() + NOTICEABLE_MS));
     }
 
     /** The cluster id check of nodes that were only formatted. No row has it, because there is no record yet. */

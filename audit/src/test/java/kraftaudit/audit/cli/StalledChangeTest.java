@@ -74,11 +74,40 @@ class StalledChangeTest {
     void aPeriodWithAnEdgeInTheStallSaysSo() {
         String ending = run("afterwards", "check", "--until=21:16:00").flat();
         assertTrue(ending.contains("At the end, the voters were 1, 2, 3"), ending);
-        assertTrue(ending.contains("The last change took effect only after the period."), ending);
+        assertTrue(ending.contains("The change to 1, 2 was still in progress at the end of the period"), ending);
+        assertTrue(ending.contains("A majority of the 2 new voters"), ending);
         for (String option : List.of("--history", "--color=never")) {
             String beginning = run("afterwards", "check", "--since=21:17:00", option).flat();
             assertTrue(beginning.contains("At the beginning, the voters were 1, 2, 3"), beginning);
         }
+    }
+
+    @Test
+    void theHistorySaysThatTheChangeTookEffectLater() throws Exception {
+        String text = run("afterwards", "check", "--history").flat();
+        assertTrue(text.contains("removed controller 3 committed after 21:17:14Z"), text);
+        CSVRecord row = run("afterwards", "check", "--history", "--format=csv").csv().get(2);
+        assertEquals(List.of("2027-01-02T21:15:50", "2027-01-02T21:17:14", "2027-01-02T21:17:14"),
+            cells(row, "from", "effective_from", "effective_until").stream().map(time -> time.substring(0, 19)).toList());
+    }
+
+    @Test
+    void theEndOfTheLogHasTheLiveAnswer() throws Exception {
+        JsonNode answer = described(run("stopped", "describe", "--format=json", "--stopped", "--at=end"));
+        assertEquals(46, answer.get("highWatermark").asLong());
+        assertEquals(OLD_VOTERS, ids(answer.get("committedVoters")));
+    }
+
+    @Test
+    void aHighWatermarkAboveTheStallWasNotReached() {
+        String text = run("stopped", "describe", "--stopped", "--at=77").flat();
+        assertTrue(text.contains("the committed voters would be 1, 2 (not reached"), text);
+    }
+
+    @Test
+    void aSecondInWhichTheVotersChangedHasBothAnswers() {
+        Ran ran = run("afterwards", "voters", "--at=21:17:14");
+        assertTrue(ran.err().contains("At its beginning, the committed voters were 1, 2, 3."), ran.err());
     }
 
     @Test
