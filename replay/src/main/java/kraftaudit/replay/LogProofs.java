@@ -128,7 +128,7 @@ final class LogProofs {
                         Assumption.NOT_EDITED);
                 }
                 if (!earlier.isEmpty()) {
-                    before(earlier, sourced, change, epoch.get());
+                    provePrevious(earlier.get(earlier.size() - 1), sourced, epoch.get());
                 }
             }
             earlier.add(sourced);
@@ -136,33 +136,55 @@ final class LogProofs {
     }
 
     /** The proof that a change gives for the voters record before it. */
-    private void before(List<LogState.Sourced> earlier, LogState.Sourced sourced, Event.Voters change, EpochSpan epoch) {
-        RecordAt last = earlier.get(earlier.size() - 1).event().at();
-        if (last.baseOffset() == change.at().baseOffset() && last.epoch() == change.at().epoch()) {
-            // Records of one batch are appended together, so neither waited for the other.
+    private void provePrevious(LogState.Sourced previous, LogState.Sourced next, EpochSpan epoch) {
+        RecordAt last = previous.event().at();
+        Event.Voters change = (Event.Voters) next.event();
+        VoterChange step = set(previous).changeTo(set(next));
+        // Records of one batch are appended together, so neither waited for the other.
+        boolean isSameBatch = last.baseOffset() == change.at().baseOffset() && last.epoch() == change.at().epoch();
+        if (isSameBatch || !step.isOneStep() || !heldBetween(last.offset(), change.at().offset())) {
             return;
         }
-        VoterChange step = set(earlier.get(earlier.size() - 1)).changeTo(new VoterSet(change.voters()));
-        if (!step.isOneStep() || !heldBetween(last.offset(), change.at().offset())) {
-            return;
-        }
-        boolean beforeItLed = epoch.startIsHere() && last.offset() < epoch.firstBatchEnd();
-        boolean fromLast = beforeItLed || onlyFromLast(last, change);
-        // A voter is added to whatever set is the latest when it answers, not to the one that the request was checked against.
-        QueuedChange queued = beforeItLed || fromLast && step.added().isEmpty() ? QueuedChange.RULED_OUT
+        // A leader commits the first batch of its epoch, and so everything before it, before it accepts any change.
+        boolean isFromBeforeItLed = epoch.startIsHere() && last.offset() < epoch.firstBatchEnd();
+        Optional<List<Assumption>> assumed = isFromBeforeItLed ? Optional.of(List.of(Assumption.NOT_EDITED))
+            : assumedWithinEpoch(last, change, step);
+        assumed.ifPresent(all ->
+            add(ProofKind.LATER_CHANGE, last.offset() + 1, change.at(), next.copy(), all.toArray(Assumption[]::new)));
+    }
+
+    /**
+     * A leader can write a change without having waited for the previous one, in two ways. The proof assumes that neither
+     * happened, unless the log rules it out.
+     *
+     * <ul>
+     * <li>The previous record was still <i>queued</i>. For example, a leader accepts the addition of voter 4, and pauses before
+     *     it writes the record. The request times out, the leader accepts another change, and then it writes both.
+     * <li>The leader had <i>missed</i> the previous record, because it had read its log up to there before a truncation.
+     * </ul>
+     *
+     * @return empty if the log has the pause of a queued record, so that the change proves nothing
+     */
+    private Optional<List<Assumption>> assumedWithinEpoch(RecordAt last, Event.Voters change, VoterChange step) {
+        boolean buildsOnLast = onlyFromLast(last, change);
+        // An addition always builds on the latest set, even if its request was checked against an older one.
+        boolean wasCheckedAgainstLast = buildsOnLast && step.added().isEmpty();
+        QueuedChange queued = wasCheckedAgainstLast ? QueuedChange.RULED_OUT
             : QueuedChange.between(branch.state().voters(), last.offset(), change.at().offset(), times);
-        // The batch of an upgrade to kraft.version 1 comes from the controller's thread, which is not stalled then.
-        if (queued == QueuedChange.TRACED && last.offset() == last.baseOffset()) {
-            return;
+        // In an upgrade to kraft.version 1, the voters are not the first record of their batch. The controller's own thread
+        // writes that batch, so a pause after it shows no queue.
+        boolean isOfUpgrade = last.offset() != last.baseOffset();
+        if (queued == QueuedChange.TRACED && !isOfUpgrade) {
+            return Optional.empty();
         }
         List<Assumption> assumptions = new ArrayList<>(List.of(Assumption.NOT_EDITED));
         if (queued != QueuedChange.RULED_OUT) {
             assumptions.add(Assumption.NO_QUEUED_CHANGE);
         }
-        if (votersCanBeMissed && !fromLast) {
+        if (votersCanBeMissed && !buildsOnLast) {
             assumptions.add(Assumption.LATEST_VOTERS);
         }
-        add(ProofKind.LATER_CHANGE, last.offset() + 1, change.at(), sourced.copy(), assumptions.toArray(Assumption[]::new));
+        return Optional.of(assumptions);
     }
 
     /**

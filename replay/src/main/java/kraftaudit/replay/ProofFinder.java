@@ -97,7 +97,8 @@ final class ProofFinder {
 
     /**
      * If the nodes were copied at several times, the copies of each time are also judged by themselves. What a quorum could no
-     * longer lose then stays committed, whatever its voters hold later.
+     * longer lose then stays committed, whatever its voters hold later. The other kinds of proof have been found already. The
+     * recursion ends there, because the copies of one time have no further captures.
      */
     private List<Proof> byMajoritiesOfEachCapture() {
         if (branches.isEmpty()) {
@@ -121,8 +122,11 @@ final class ProofFinder {
 
     /** The value of {@code --high-watermark}, unless it alone would make two branches committed. */
     private Optional<Proof> byOperator(List<Proof> others) {
-        return options.highWatermark().flatMap(this::supplied)
-            .filter(proof -> ProofReach.conflict(others) || !ProofReach.conflict(with(others, List.of(proof))));
+        return options.highWatermark().flatMap(this::supplied).filter(proof -> !createsConflict(proof, others));
+    }
+
+    private static boolean createsConflict(Proof proof, List<Proof> others) {
+        return !ProofReach.conflict(others) && ProofReach.conflict(with(others, List.of(proof)));
     }
 
     /** Empty unless the high watermark identifies one branch. */

@@ -18,7 +18,8 @@ import kraftaudit.replay.traces.StaleVoters;
 
 /**
  * Turns the voters that were appended into the committed voters of every high watermark. A high watermark h commits the offsets
- * below h, so voters that were written at offset n are the committed ones from high watermark n + 1 on.
+ * below h, so voters that were written at offset n are the committed ones from high watermark n + 1 on. With records at offsets
+ * 2 and 40, the first set holds from high watermark 3 to 40, and the second from 41.
  */
 final class VoterSpans {
     /** The offset of what holds before the first record. */
@@ -45,7 +46,7 @@ final class VoterSpans {
      * @param history      provides statuses and the copies that hold the beginning of a span; its branches have no spans yet
      * @param firstOffset  changes below it are skipped; -1 for the main branch
      * @param endOffset    last high watermark, inclusive
-     * @param fromTheFirst whether a span begins at {@code firstOffset} even without a change
+     * @param fromTheFirst whether a span begins at {@code firstOffset} even without a change, as on a branch from its fork
      */
     static List<VoterSpan> of(CaptureHistory history, Branch branch, long firstOffset, long endOffset, boolean fromTheFirst) {
         VoterSpans finder = new VoterSpans(history, branch);
@@ -109,6 +110,7 @@ final class VoterSpans {
         Cause cause = step.cause();
         VoterEvidence evidence = new VoterEvidence(history, branch, cause);
         VoterSource source = cause.kind() == Cause.Kind.RECORD ? VoterSource.VOTERS_RECORD : VoterSource.CHECKPOINT;
+        // All branches have a record from before the fork, so only the copies of this branch stand for this span.
         boolean continuesAcrossFork = cause.offset() < offset && offset == branch.forkOffset().orElse(-1);
         List<String> copies = continuesAcrossFork ? branch.holders() : evidence.holders();
         return new VoterSpan(offset + 1, to, source, Optional.of(evidence.status()), evidence.proofs(), step.value(),

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
-import kraftaudit.audit.moment.QuorumAnswer.Leadership;
 import kraftaudit.audit.timing.Blackouts;
 import kraftaudit.audit.timing.Commit;
 import kraftaudit.audit.timing.CommitTimes;
@@ -20,7 +20,6 @@ import kraftaudit.audit.timing.Skew;
 import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.timing.WrittenChange;
-import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -37,84 +36,106 @@ import kraftaudit.replay.copy.Cause;
  *     most the end of the log, and below any change that could not take effect yet.
  * <li>Look up the voters in that range. If they are the same throughout, the answer is definite.
  * </ol>
+ *
+ * <p>The leader's clock dates the records. If it disagrees with the other clocks, the lower bound is taken at the earliest time
+ * that the clock can have shown, and the upper bound at the latest.
  */
 final class AtTime {
-    /** An idle leader writes twice a second. */
-    private static final long SILENCE_MS = 1000;
-
     private final BranchHistory history;
     private final Branch branch;
     private final Watermarks watermarks;
-    private final LogEnds logEnds;
     private final CommitTimes times;
     private final long time;
     private final Skew skew;
+    private final long earliestTime;
+    /** The end of the log at the time, at the earliest time, and at the latest. */
+    private final long logEnd;
+    private final long earliestLogEnd;
+    private final long latestLogEnd;
 
     /**
-     * @param commits       what shows the lower bound
+     * @param commits       the evidence for the lower bound
      * @param needsTextLogs whether only text logs show that the upper bound is below the end of the log
      */
     private record Range(List<Commit> commits, long atMost, boolean needsTextLogs) {
         long atLeast() {
             return commits.stream().mapToLong(Commit::highWatermark).max().orElse(0);
         }
+
+        /** The strongest evidence that a high watermark had been reached; empty if there is none. */
+        Optional<TimeBasis> showsReached(long highWatermark) {
+            return commits.stream().filter(commit -> commit.highWatermark() >= highWatermark).map(Commit::basis)
+                .min(Comparator.naturalOrder());
+        }
     }
 
-    AtTime(BranchHistory history, long time) {
+    AtTime(BranchHistory history, long time) throws IOException {
         this.history = history;
         this.time = time;
         branch = history.branch();
         watermarks = history.watermarks();
-        logEnds = watermarks.logEnds();
         times = CommitTimes.of(history.analysis(), branch);
         skew = times.skewAt(time);
+        earliestTime = time - skew.behind();
+        logEnd = watermarks.logEnds().at(time);
+        earliestLogEnd = watermarks.logEnds().at(earliestTime);
+        latestLogEnd = watermarks.logEnds().at(time + skew.ahead());
     }
 
     /** Empty if the records of that time were lost, or if the branch had not yet left the main one. */
     Optional<QuorumAnswer> answer() throws IOException {
-        // The three ends are equal unless the leader's clock, which dates the records, disagrees with the others.
-        long earliestEnd = logEnds.at(time - skew.behind());
-        long logEnd = logEnds.at(time);
-        long latestEnd = logEnds.at(time + skew.ahead());
         long proven = times.provenBy(time, logEnd).map(Commit::highWatermark).orElse(0L);
-        Optional<Stall> stall = watermarks.stallAt(earliestEnd)
-            .filter(stalled -> stalled.covers(latestEnd) && stalled.highWatermark() >= proven);
-        Range range = range(latestEnd, stall);
-        Optional<VoterAnswer> latest = watermarks.at(range.atMost());
-        if (latest.isEmpty()) {
+        // A stall counts if it lasted from the earliest time to the latest, and no record proves a commit beyond it.
+        Optional<Stall> stall = watermarks.stallAt(earliestLogEnd)
+            .filter(stalled -> stalled.covers(latestLogEnd) && stalled.highWatermark() >= proven);
+        Range range = range(stall);
+        Optional<VoterAnswer> atUpperBound = watermarks.at(range.atMost());
+        if (atUpperBound.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Leadership> leader = leader(logEnd);
-        Committed committed = committed(range, latest.get()).with(provisos(latestEnd, leader));
-        Optional<Change> change = stall.isPresent() ? stall.map(Change::of) : change(committed, latest.get(), logEnd);
+        VoterAnswer latest = atUpperBound.get();
+        LeaderAtTime leader = new LeaderAtTime(history, time, skew, logEnd);
+        Committed committed = committed(range, latest).with(provisos(leader));
+        Optional<Change> change = stall.isPresent() ? stall.map(Change::of) : change(committed, latest, leader);
         return Optional.of(new QuorumAnswer(Asked.TIME, Optional.of(branch), committed, change,
-            currentVoters(change, latest.get()), leader,
+            leader.currentVoters(change, latest), leader.leadership(),
             new HighWatermark(proven, range.atLeast(), range.atMost(), logEnd), history.clusterIdCheck(range.atMost())));
     }
 
-    // ---- the high watermark ----
+    // ---- step 1: the range of the high watermark ----
 
-    private Range range(long logEnd, Optional<Stall> stall) {
-        long atMost = stall.map(Stall::highWatermark).orElse(logEnd);
-        boolean needsTextLogs = stall.filter(stalled -> !stalled.isOngoing()).isPresent();
-        List<Commit> commits = new ArrayList<>();
-        times.provenBy(time - skew.behind(), logEnd).ifPresent(commits::add);
-        long proven = commits.isEmpty() ? 0 : commits.get(0).highWatermark();
-        times.loggedBy(time - skew.behind(), logEnd).ifPresent(commits::add);
-        for (WrittenChange change : changesNewestFirst(proven, atMost)) {
-            TookEffect effect = times.of(change);
-            if (effect.beginsAfter(time) && effect.wasHeldUp()) {
-                atMost = change.offset();
-                needsTextLogs = true;
-            } else if (effect.hasEndedBy(time) && branch.isProven(change.offset())) {
-                commits.add(effect.by().orElseThrow());
-                break;
-            }
-        }
-        long limit = atMost;
-        return new Range(commits.stream().filter(commit -> commit.highWatermark() <= limit).toList(), atMost, needsTextLogs);
+    private Range range(Optional<Stall> stall) {
+        Optional<Commit> byRecord = times.provenBy(earliestTime, latestLogEnd);
+        long ceiling = stall.map(Stall::highWatermark).orElse(latestLogEnd);
+        // No record proves these changes yet. Their intervals narrow the range from both sides.
+        List<WrittenChange> unproven = changesNewestFirst(byRecord.map(Commit::highWatermark).orElse(0L), ceiling);
+
+        // The upper bound: a high watermark cannot pass a change that still waits for its majority.
+        OptionalLong waiting = unproven.stream().takeWhile(change -> !hasTakenEffect(change)).filter(this::isWaiting)
+            .mapToLong(WrittenChange::offset).min();
+        long atMost = waiting.orElse(ceiling);
+
+        // The lower bound: what a record proves, what a node has logged, and the last change that has taken effect.
+        Optional<Commit> byLine = times.loggedBy(earliestTime, latestLogEnd);
+        Optional<Commit> byChange = unproven.stream().filter(this::hasTakenEffect).findFirst()
+            .flatMap(change -> times.of(change).by());
+        List<Commit> commits = Stream.of(byRecord, byLine, byChange).flatMap(Optional::stream)
+            .filter(commit -> commit.highWatermark() <= atMost).toList();
+
+        boolean isPastStall = stall.isPresent() && !stall.get().isOngoing();
+        return new Range(commits, atMost, isPastStall || waiting.isPresent());
     }
 
+    private boolean hasTakenEffect(WrittenChange change) {
+        return times.of(change).hasEndedBy(time) && branch.isProven(change.offset());
+    }
+
+    private boolean isWaiting(WrittenChange change) {
+        TookEffect effect = times.of(change);
+        return effect.wasHeldUp() && effect.beginsAfter(time);
+    }
+
+    /** The voters records from one offset up to another, which is left out. */
     private List<WrittenChange> changesNewestFirst(long from, long to) {
         return branch.state().voters().steps().stream()
             .filter(step -> from <= step.offset() && step.offset() < to && step.cause().kind() == Cause.Kind.RECORD)
@@ -123,24 +144,26 @@ final class AtTime {
             .sorted(Comparator.comparingLong(WrittenChange::offset).reversed()).toList();
     }
 
-    // ---- the voters ----
+    // ---- step 2: the voters in that range ----
 
+    /** @param latest the voters at the upper bound. They are definite if they already held at the lower bound */
     private Committed committed(Range range, VoterAnswer latest) {
-        Committed last = history.committed(latest);
+        Committed voters = history.committed(latest);
         if (latest.ids().isEmpty() || latest.assumed()) {
-            return last;
+            return voters;
         }
-        VoterSpan first = history.withSameNodes(latest).get(0);
-        Optional<TimeBasis> basis = range.commits().stream().filter(commit -> commit.highWatermark() >= first.from())
-            .map(Commit::basis).min(Comparator.naturalOrder());
-        if (basis.isPresent() || !beginsWithChange(first)) {
-            return last.timedBy(range.needsTextLogs() ? Optional.of(orTextLogs(basis)) : basis);
+        VoterSpan since = history.withSameNodes(latest).get(0);
+        Optional<TimeBasis> basis = range.showsReached(since.from());
+        boolean isDefinite = basis.isPresent() || !beginsWithChange(since);
+        if (isDefinite) {
+            return voters.timedBy(range.needsTextLogs() ? Optional.of(atBestTextLogs(basis)) : basis);
         }
-        Certainty certainty = last.certainty() == Certainty.PROVEN ? Certainty.CHANGING : last.certainty();
-        return new Committed(certainty, candidates(range, latest), last.source(), Optional.empty(), last.provisos());
+        Certainty certainty = voters.certainty() == Certainty.PROVEN ? Certainty.CHANGING : voters.certainty();
+        return new Committed(certainty, candidates(range, latest), voters.source(), Optional.empty(), voters.provisos());
     }
 
-    private static TimeBasis orTextLogs(Optional<TimeBasis> basis) {
+    /** An answer rests on the weaker evidence of its two bounds. */
+    private static TimeBasis atBestTextLogs(Optional<TimeBasis> basis) {
         return basis.filter(TimeBasis.FETCH_TIMEOUT::equals).orElse(TimeBasis.TEXT_LOGS);
     }
 
@@ -167,13 +190,13 @@ final class AtTime {
         }
     }
 
-    private List<Proviso> provisos(long logEnd, Optional<Leadership> leader) {
+    private List<Proviso> provisos(LeaderAtTime leader) {
         List<Proviso> provisos = new ArrayList<>();
-        // Whatever was committed by then comes before a committed record that was written later.
-        if (!branch.isProven(logEnd)) {
+        // If the next record is committed, no other leader can have committed a change by then that these copies lack.
+        if (!branch.isProven(latestLogEnd)) {
             provisos.add(Proviso.Plain.MAY_MISS_A_CHANGE);
         }
-        if (leader.isEmpty() && branch.isMain() && isInBlackout()) {
+        if (leader.leadership().isEmpty() && branch.isMain() && isInBlackout()) {
             provisos.add(Proviso.Plain.IN_BLACKOUT);
         }
         if (skew.widest() > 0) {
@@ -187,49 +210,17 @@ final class AtTime {
             .anyMatch(silence -> silence.first() < time && time < silence.last());
     }
 
-    // ---- what the leader was doing ----
-
-    private Optional<Change> change(Committed committed, VoterAnswer latest, long logEnd) throws IOException {
-        if (committed.candidates().size() > 1) {
-            List<Integer> to = latest.ids().orElseThrow();
-            if (committed.certainty() == Certainty.UNDECIDED) {
-                return Optional.of(Change.of(Change.State.UNDECIDED, to));
-            }
-            long from = history.withSameNodes(latest).get(0).from();
-            return Optional.of(new Change(Change.State.TAKING_EFFECT, to, Optional.empty(),
-                changesNewestFirst(from - 1, from).stream().findFirst().map(times::of)));
+    /** The change between the candidates. If the voters are definite, it is one that the leader had written beyond them. */
+    private Optional<Change> change(Committed committed, VoterAnswer latest, LeaderAtTime leader) throws IOException {
+        if (committed.candidates().size() < 2) {
+            return leader.pendingChange(latest);
         }
-        Watermarks leadersLog = Watermarks.of(history.analysis(), watermarks.tail(logEnd).orElse(branch));
-        return leadersLog.evenIfLost(leadersLog.logEnds().at(time)).flatMap(written -> history.pending(written, latest))
-            .or(() -> truncated(logEnd));
-    }
-
-    /** Where the clocks disagree, it can be open whether the leader had written a change yet. */
-    private Optional<List<Integer>> currentVoters(Optional<Change> change, VoterAnswer latest) throws IOException {
-        Optional<List<Integer>> earliest = watermarks.evenIfLost(logEnds.at(time - skew.behind()))
-            .flatMap(VoterAnswer::ids);
-        Optional<List<Integer>> last = watermarks.evenIfLost(logEnds.at(time + skew.ahead())).flatMap(VoterAnswer::ids);
-        return earliest.isEmpty() || earliest.equals(last) ? change.map(Change::to).or(latest::ids) : Optional.empty();
-    }
-
-    /** A lost change that no copy has. It was in progress from its time until the next election. */
-    private Optional<Change> truncated(long logEnd) {
-        OptionalInt epoch = branch.held().epochAt(logEnd - 1);
-        if (branch.held().epochAt(logEnd).equals(epoch)) {
-            return Optional.empty();
+        List<Integer> to = latest.ids().orElseThrow();
+        if (committed.certainty() == Certainty.UNDECIDED) {
+            return Optional.of(Change.of(Change.State.UNDECIDED, to));
         }
-        return history.lost().stream().filter(change -> change.offset() >= logEnd && change.epoch().equals(epoch))
-            .filter(change -> change.written().orElse(Long.MAX_VALUE) <= time).reduce((earlier, later) -> later)
-            .map(change -> Change.of(Change.State.LOST, change.voters()));
-    }
-
-    /** Between two epochs, the old leader is only known to be there while it writes, even if its records were lost later. */
-    private Optional<Leadership> leader(long logEnd) {
-        OptionalInt epoch = branch.held().epochAt(logEnd - 1);
-        boolean goesOn = branch.held().epochAt(logEnd).equals(epoch);
-        boolean isSilent = history.analysis().cluster().copies().stream().flatMap(copy -> copy.epochs().stream())
-            .filter(span -> epoch.equals(OptionalInt.of(span.epoch())))
-            .allMatch(span -> span.lastTimestamp() + SILENCE_MS < time);
-        return !goesOn && isSilent ? Optional.empty() : history.leaderOf(epoch);
+        long offset = history.withSameNodes(latest).get(0).from() - 1;
+        Optional<TookEffect> effect = changesNewestFirst(offset, offset + 1).stream().findFirst().map(times::of);
+        return Optional.of(new Change(Change.State.TAKING_EFFECT, to, Optional.empty(), effect));
     }
 }

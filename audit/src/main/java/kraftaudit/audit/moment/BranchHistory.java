@@ -26,6 +26,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
+import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.traces.StaticList;
 
@@ -70,7 +71,8 @@ final class BranchHistory {
     /** The change that leads to some written voters, unless it keeps the same nodes. */
     Optional<Change> pending(VoterAnswer written, VoterAnswer committed) {
         Status outcome = isLost(written.span()) ? Status.LOST : written.span().status().orElse(written.below());
-        return written.ids().filter(ids -> !committed.ids().orElse(ids).equals(ids)).map(ids -> Change.pending(outcome, ids));
+        boolean areOtherNodes = committed.ids().isPresent() && !committed.ids().equals(written.ids());
+        return written.ids().filter(ids -> areOtherNodes).map(ids -> Change.pending(outcome, ids));
     }
 
     private boolean isLost(VoterSpan span) {
@@ -144,6 +146,7 @@ final class BranchHistory {
             Stream.ofNullable(leaders.get(known)).mapToInt(Elected::id).findFirst())).findFirst();
     }
 
+    /** The rows have the result of {@link ClusterIdSpans}, and also fail if a rule about the cluster id is broken there. */
     synchronized ClusterIdCheck.Result clusterIdCheck(long highWatermark) {
         if (rows == null) {
             rows = new QuorumRows(report, branch).undated();

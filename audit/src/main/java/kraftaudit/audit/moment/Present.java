@@ -53,15 +53,18 @@ final class Present {
         long end = Math.max(0, history.watermarks().end());
         Optional<VoterAnswer> written = history.watermarks().evenIfLost(end);
         Optional<VoterAnswer> committed = lastCommitted();
-        Optional<Change> change = stall.map(Change::of).or(() -> committed.flatMap(voters -> written
-            .filter(last -> last.span().status().equals(Optional.of(Status.UNPROVEN)))
-            .flatMap(last -> history.pending(last, voters))));
-        long atMost = Math.min(end, Stalls.highestPossible(cluster, branch));
-        HighWatermark range = new HighWatermark(branch.exposedEnd(), branch.exposedEnd(), Math.max(atMost, branch.exposedEnd()),
-            end);
+        Optional<Change> change = stall.map(Change::of).or(() -> undecidedChange(committed, written));
+        long atLeast = branch.exposedEnd();
+        long atMost = Math.max(atLeast, Math.min(end, Stalls.highestPossible(cluster, branch)));
+        HighWatermark range = new HighWatermark(atLeast, atLeast, atMost, end);
         return new QuorumAnswer(Asked.PRESENT, Optional.of(branch), voters(committed, written), change,
             written.flatMap(VoterAnswer::ids), history.leaderOf(Leaders.latestEpoch(cluster, branch)), range,
             history.clusterIdCheck(range.atMost()));
+    }
+
+    private Optional<Change> undecidedChange(Optional<VoterAnswer> committed, Optional<VoterAnswer> written) {
+        boolean isUnproven = written.flatMap(last -> last.span().status()).equals(Optional.of(Status.UNPROVEN));
+        return committed.isPresent() && isUnproven ? history.pending(written.get(), committed.get()) : Optional.empty();
     }
 
     /**
@@ -97,6 +100,7 @@ final class Present {
             provisos.add(Proviso.Plain.END_IS_MISSING);
         }
         Committed voters = history.committed(firstOfSame(committed.get())).with(provisos);
+        // If this log is known to have ended, the lineage has nothing to add.
         return voters.proviso(Proviso.Until.class).isPresent() ? voters : inLineage(voters);
     }
 
@@ -126,7 +130,8 @@ final class Present {
 
     private Committed inLineage(Committed voters) {
         Lineage lineage = analysis.lineage();
-        if (lineage.present().history() != cluster) {
+        boolean isEarlierGeneration = lineage.present().history() != cluster;
+        if (isEarlierGeneration) {
             return voters;
         }
         Optional<Break> replacing = SecondLogs.replacing(analysis);

@@ -39,6 +39,8 @@ import kraftaudit.replay.traces.RaftMessage;
  * <p>A voter change cannot take effect before it is written, during a stall, or before a majority of the new voters has it.
  * It has taken effect by the earliest of these: a later record that proves it, a logged high watermark above it, the fetches
  * after a majority has logged it, and the time at which its leader would have resigned without a majority.
+ *
+ * <p>A {@link Witness} is the text log of one node, and {@link Arrivals} says when the new voters logged a record.
  */
 public final class CommitTimes {
     /** A fetch that was already waiting can extend the leader's time once more. */
@@ -179,12 +181,12 @@ public final class CommitTimes {
     private List<Witness> ofVoters(WrittenChange change) {
         Step<VoterSet> step = branch.state().voters().at(change.offset());
         List<Integer> replaced = step.value().filter(set -> step.offset() == change.offset()).stream()
-            .flatMap(set -> set.voters().stream()).filter(voter -> wasReplaced(voter, change.time().orElseThrow()))
+            .flatMap(set -> set.voters().stream()).filter(voter -> hadNewDisk(voter, change.time().orElseThrow()))
             .map(Voter::id).toList();
         return witnesses.stream().filter(witness -> !replaced.contains(witness.node())).toList();
     }
 
-    private boolean wasReplaced(Voter voter, long time) {
+    private boolean hadNewDisk(Voter voter, long time) {
         Series series = analysis.cluster().series();
         return series.of(voter.id()).stream().filter(copy -> series.isCurrent(copy.id().name()))
             .anyMatch(copy -> !Standings.isOf(voter, copy) && EmptiedVoters.formatted(copy) < time);

@@ -22,8 +22,11 @@ import kraftaudit.replay.traces.StaticList;
 
 /**
  * The {@link VoterAnswer} for every high watermark of one branch. It is the span of voters that contains the high watermark,
- * together with what the proofs say about the last record below it. {@link Stalls} decides which changes were final, but could
- * not be committed.
+ * together with what the proofs say about the last record below it.
+ *
+ * <p>A record is <i>proven</i>, or final, if it can no longer be lost. It is <i>exposed</i> once a leader's high watermark has
+ * passed it. A voter change <i>stalls</i> while a majority of its new voters lacks it, which {@link Stalls} decides. It can be
+ * final then, but it is not committed.
  */
 public final class Watermarks {
     private final CaptureHistory cluster;
@@ -100,7 +103,6 @@ public final class Watermarks {
 
     private VoterAnswer answer(VoterSpan span, long highWatermark) {
         Status below = statuses.below(highWatermark);
-        // A record can be final before any leader has moved its high watermark past it, which is called exposing it.
         boolean isExposed = statuses.isExposed(highWatermark);
         Rivalry rival = highWatermark > disputedFrom ? rivalry : Rivalry.NONE;
         boolean isBootstrap = highWatermark <= firstVoters;

@@ -24,7 +24,8 @@ import kraftaudit.replay.copy.Steps;
 
 /**
  * The cluster id check at every high watermark of one branch. As with the voters, what is in force at high watermark h was
- * written at an offset below h.
+ * written at an offset below h. A level <i>supports</i> the record if it is at least the first level of the profile. It also
+ * <i>requires</i> the record, unless that first level is only a guess.
  */
 public final class ClusterIdSpans {
     /** Confluent Server numbers its levels under this name, and they cannot be compared with Apache Kafka's. */
@@ -144,6 +145,7 @@ public final class ClusterIdSpans {
         if (notRequired && isPremature(id)) {
             return ClusterIdCheck.PREMATURE;
         }
+        // A voter whose meta.properties has no cluster.id cannot be compared.
         if (!UnnamedVoters.of(cluster).isEmpty()) {
             return ClusterIdCheck.UNKNOWN;
         }
@@ -228,7 +230,7 @@ public final class ClusterIdSpans {
         return supports(levels.at(offset)) && id.known() && id.value().isEmpty();
     }
 
-    /** The last offset that counts at a high watermark. Part of a batch does not. */
+    /** The last offset that counts at a high watermark. Part of a batch does not, so this steps back over such records. */
     private long lastInEffect(long highWatermark) {
         long offset = highWatermark - 1;
         while (lastInBatch.getOrDefault(lastChange(offset), -1L) > offset) {
