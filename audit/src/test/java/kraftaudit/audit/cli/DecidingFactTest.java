@@ -32,6 +32,7 @@ class DecidingFactTest {
         addresses-swapped | DOWN Node 1 > answers at kafka3:23093 > running, but fenced > What to do > Restart node 1 | Start node
         broker-has-leaders-id | node12/data has the node.id of controller 3 > unused node.id > Controller 3 leading | 3 failed
         broker-has-leaders-id | DOWN The broker in | Start controller
+        broker-given-own-id | OVER Broker 12 failed to start > No action is needed > Controller 3 leading | Start controller
         controller-change-not-shown | Not examined > the earlier settings of controller 1 | changed:
         override-is-no-change | DOWN Broker 2 failed to start > not formatted | changed:
         sidecar-stops-first | 3 full shutdowns | killed

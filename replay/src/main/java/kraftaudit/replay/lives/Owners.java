@@ -60,6 +60,9 @@ final class Owners {
             adoptMistakenStarts(ofFile);
             adoptRetriedStarts(ofFile, folders.nodeOf(ofFile.get(0).line.file()).map(NodeFolders.Node::id));
         }
+        for (List<Run> ofLog : grouped(ofProcesses, run -> new Scope(place(run), run.writer))) {
+            folders.nodeOf(ofLog.get(0).line.file()).ifPresent(owner -> adoptStartsUnderFormerId(ofLog, owner.id()));
+        }
         inherit(ofProcesses, run -> new Scope(run.line.file(), run.writer), false);
         inherit(ofProcesses, run -> new Scope(ownFolder(run) + family(run), run.writer), false);
         inherit(ofProcesses, run -> new Scope(ownFolder(run), run.writer), true);
@@ -109,6 +112,22 @@ final class Owners {
             }
             between.clear();
             previous = start.node;
+        }
+    }
+
+    /**
+     * A node that could not start with one id, and was then given another, is still that node. The first id can be that of a
+     * healthy node elsewhere, which has nothing to do with those starts.
+     */
+    private static void adoptStartsUnderFormerId(List<Run> ofLog, int node) {
+        Comparator<Run> byBeginning = Comparator.comparingLong(run -> run.first.written());
+        List<Run> former = ofLog.stream().filter(run -> run.node != Context.NO_NODE && run.node != node).toList();
+        boolean neverRan = former.stream().min(byBeginning).filter(first -> first.hasStart).isPresent()
+            && former.stream().noneMatch(run -> run.has(Life.READY));
+        boolean wasRenumbered = ofLog.stream().filter(run -> run.node == node && run.hasStart)
+            .anyMatch(start -> former.stream().allMatch(run -> run.last.written() < start.first.written()));
+        if (neverRan && wasRenumbered) {
+            former.forEach(run -> run.node = node);
         }
     }
 
