@@ -84,17 +84,17 @@ public final class MemberSymptoms {
         if (members.isBeingRecovered() || !concerned.isEmpty() && explainsLostLeader(members)) {
             return isAboutPeer || LOGGED.contains(event.kind()) || event.is("ELECTION") || event.is("PRE_VOTE_FAILED");
         }
+        // A node only calls its bootstrap servers until it has found the leader.
+        boolean hasStopped = event.last().utc().stream()
+            .anyMatch(last -> last + Addresses.SETTLES_MS < members.analysis().last().timestamp());
+        if (follows && (hasStopped || !concerned.isEmpty()) && event.is("NODE_UNREACHABLE") && peer.isEmpty()) {
+            return true;
+        }
         if (MemberAdvice.isOnlyAbsence(members)) {
             return peer.filter(quorum.voters(voter -> voter.isAway() && voter.disk() == Disk.NOT_COPIED)::contains).isPresent();
         }
         boolean isOwn = log.nodeId().stream().allMatch(concerned::contains) && !concerned.isEmpty();
-        // A node only calls its bootstrap servers until it has found the leader.
-        boolean hasStopped = event.last().utc().stream()
-            .anyMatch(last -> last + Addresses.SETTLES_MS < members.analysis().last().timestamp());
-        boolean isOfBootstrapServer = follows && (hasStopped || !concerned.isEmpty()) && event.is("NODE_UNREACHABLE")
-            && peer.isEmpty();
-        return peer.filter(concerned::contains).isPresent() || isOfBootstrapServer || isOwn
-            && (isAboutPeer || LOGGED.contains(event.kind()));
+        return peer.filter(concerned::contains).isPresent() || isOwn && (isAboutPeer || LOGGED.contains(event.kind()));
     }
 
     /** Whether the calls to a voter that works stopped failing when the voters record last changed, or earlier. */
