@@ -2,11 +2,15 @@ package kraftaudit.audit.rules;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.logs.trouble.LogTrouble;
+import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
 
@@ -14,15 +18,43 @@ import kraftaudit.replay.cluster.NodeLog;
 final class FailedRegistrations {
     /** A release that does try again has done so by then. */
     private static final long RETRIED_WITHIN_MS = 30_000;
+    /** Kafka waits at most this long between two attempts to connect. */
+    private static final long LAST_CALL_WITHIN_MS = 2_000;
 
     private FailedRegistrations() {
     }
 
     /** @param voter one that has never registered */
     static Optional<Assessment> of(int voter, Analysis analysis) {
-        return analysis.textLogs().ofNode(voter).stream()
-            .flatMap(log -> lastTimeout(log).stream()).filter(timeout -> hadLeaderSince(timeout, analysis)).findFirst()
-            .map(timeout -> assess(voter, timeout));
+        return analysis.textLogs().ofNode(voter).stream().flatMap(log -> finalTimeout(log, analysis)
+            .map(timeout -> assess(voter, timeout, failedCalls(log, timeout))).stream()).findFirst();
+    }
+
+    /** Whether a complaint is about the calls of an attempt that this class reports. They stopped when the voter gave up. */
+    static boolean includes(LogTrouble trouble, ClusterInput input) {
+        return trouble.kind() == LogTrouble.Kind.ONGOING
+            && trouble.node().nodeId().stream().anyMatch(id -> isUnregisteredVoter(id, input))
+            && finalTimeout(trouble.node(), input.analysis())
+                .filter(timeout -> trouble.events().stream().allMatch(event -> endsWith(event, timeout))).isPresent();
+    }
+
+    private static boolean isUnregisteredVoter(int id, ClusterInput input) {
+        return Nodes.of(input.analysis()).quorum().voters().contains(id)
+            && input.registrations().filter(known -> known.whyNot().isEmpty()
+                && known.all().stream().noneMatch(one -> one.controller() && one.node() == id)).isPresent();
+    }
+
+    private static Optional<LogEvent> finalTimeout(NodeLog log, Analysis analysis) {
+        return lastTimeout(log).filter(timeout -> hadLeaderSince(timeout, analysis));
+    }
+
+    private static Optional<LogEvent> failedCalls(NodeLog log, LogEvent timeout) {
+        return log.current().stream().flatMap(process -> process.reported().stream())
+            .filter(event -> endsWith(event, timeout) && !event.mayBeForged()).findFirst();
+    }
+
+    private static boolean endsWith(LogEvent event, LogEvent timeout) {
+        return event.is("NODE_UNREACHABLE") && Math.abs(event.last().millis() - timeout.last().millis()) <= LAST_CALL_WITHIN_MS;
     }
 
     /** Of the process that is still running. */
@@ -37,11 +69,15 @@ final class FailedRegistrations {
         return timeout.last().utc().stream().anyMatch(time -> analysis.last().timestamp() - time > RETRIED_WITHIN_MS);
     }
 
-    private static Assessment assess(int voter, LogEvent timeout) {
+    private static Assessment assess(int voter, LogEvent timeout, Optional<LogEvent> failedCalls) {
         return Assessment.of(Urgency.AT_RISK, RootCause.own(FailedRegistrations.class, voter), "Controller " + voter
                 + " has never registered, so Kafka's tools cannot find it with --bootstrap-controller while it leads.")
             .as(Assessment.Role.CAUSE).about(List.of(voter)).at(timeout.last().millis())
             .because("Its attempt to register timed out (" + timeout.line() + "), and it has not tried again.")
+            .because(failedCalls.stream()
+                .map(calls -> "Until then it logged: " + LogWords.complaint(calls) + " (" + calls.line() + ").").toList())
+            .needs(failedCalls.stream().map(any -> Action.of(Action.Type.CHECK, List.of(voter),
+                "Check that the node can now connect to the address that the leader advertises.")).toList())
             .needs(Action.restart(List.of(voter)));
     }
 }

@@ -151,7 +151,8 @@ final class LoggedTrouble {
             broken(verdict, Severity.IRREGULAR, trouble, List.of(startedTwice.get()));
             return;
         }
-        if (sameEvent.isOfFormerLog(trouble) || sameEvent.isFaultOfPeer(trouble) || sameEvent.isOfStuckVoter(trouble)) {
+        if (sameEvent.isOfFormerLog(trouble) || sameEvent.isFaultOfPeer(trouble) || sameEvent.isOfStuckVoter(trouble)
+            || FailedRegistrations.includes(trouble, input)) {
             broken(verdict, Severity.NOTE, trouble, List.of());
             return;
         }

@@ -29,6 +29,7 @@ class DecidingFactTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
         controller-unregistered | AT RISK Controller 100 has never registered > Restart > has no leader | No problem
+        registration-refused | AT RISK Controller 1 has never registered > 127.0.0.1:27251 > can now connect > Restart | [H10]
         restored-voter-absent | What to do > On controller 2: Do not start Kafka > controller 2 does not answer | node is running
         addresses-swapped | DOWN Node 1 > answers at kafka3:23093 > running, but fenced > What to do > Restart node 1 | Start node
         broker-has-leaders-id | node12/data has the node.id of controller 3 > unused node.id > Controller 3 leading | 3 failed
