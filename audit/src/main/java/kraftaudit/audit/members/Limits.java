@@ -101,6 +101,9 @@ record Limits(Members members, Route route) {
     }
 
     private String correction(Move move, String who) {
+        if (move.nodes().stream().allMatch(members.addresses()::hasLoopbackOnlyInRecord)) {
+            return "put the host name of " + who + " into the listeners of the file for add-controller";
+        }
         if (!first().voters().equals(route.target().voters()) || move.nodes().size() > 1) {
             return "correct the settings of " + who;
         }

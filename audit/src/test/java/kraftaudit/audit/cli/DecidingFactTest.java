@@ -40,6 +40,7 @@ class DecidingFactTest {
         sidecar-stops-first | 3 full shutdowns | killed
         epoch-file-garbage | leader-epoch-checkpoint > [H10 I03] > What to do > Move > Start node 1 | no longer show
         added-as-localhost | localhost:23093 in the voters record > add-controller > What to do | advertised.listeners, and
+        added-as-localhost | remove controller 101 > the file for add-controller > add controller 101 | correct the settings
         three-files-only | UNCERTAIN The metadata log is not among the copied files > kraft-audit collect | format
         id-last-letter | DOWN > NzQ1YjNlMDk4ZmMxNGQ2Yz > NzQ1YjNlMDk4ZmMxNGQ2Yw | No problem
         grown-one-to-three | has split > Stop Kafka now > stop kafka-0 > recover | kafka-0..2
