@@ -40,6 +40,8 @@ public final class UnusedSettings {
     private final List<ServerSettings> inUse;
     /** What the used files say, each on its own. A further file that says the same adds nothing. */
     private final Set<Map<String, String>> examined;
+    /** The nodes that were only copied before a restore or a wipe. The report asks for their later settings. */
+    private final Set<Integer> onlyBeforeBreak;
 
     private record Words(List<String> phrases) {
     }
@@ -77,6 +79,9 @@ public final class UnusedSettings {
             .flatMap(cluster -> cluster.settings().values().stream()).toList();
         examined = readings.stream().filter(this::isUsed).flatMap(file -> file.value().stream()).map(ServerSettings::values)
             .collect(Collectors.toSet());
+        onlyBeforeBreak = analysis.lineage().earlier().stream().filter(earlier -> !earlier.isSideOfSplit())
+            .flatMap(earlier -> earlier.history().copies().stream()).flatMap(copy -> copy.id().nodeId().stream().boxed())
+            .filter(id -> analysis.cluster().series().of(id).isEmpty()).collect(Collectors.toSet());
     }
 
     /** The name of its file, and that of its service or workload if it has one. */
@@ -182,6 +187,9 @@ public final class UnusedSettings {
         boolean hasNoOwner = file.kind() == FileKind.FOREIGN || use.withoutOwner().contains(file.name());
         if (hasNoOwner) {
             return Optional.of(Reason.NO_OWNER);
+        }
+        if (own.nodeId().stream().anyMatch(onlyBeforeBreak::contains)) {
+            return Optional.empty();
         }
         boolean hasRival = readings.stream().filter(other -> other != reading).flatMap(other -> other.value().stream())
             .anyMatch(other -> own.nodeId().isEmpty() || other.nodeId().equals(own.nodeId()));

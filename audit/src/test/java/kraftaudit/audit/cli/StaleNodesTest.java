@@ -1,6 +1,8 @@
 package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +36,14 @@ class StaleNodesTest {
     void theVoterThatWasNotSeenSinceTheRestoreIsHeld(String folders, String command) throws Exception {
         assertEquals(Set.of(), views(folders).started(command));
         assertEquals(Set.of(2), views(folders).nodesIn(command, Set.of("HOLD")));
+    }
+
+    @Test
+    void itsOnlySettingsFileIsNotSaidToDifferFromAnother() {
+        String capture = CollectedBesideDisksTest.history("restore-starts-stale-voter");
+        String said = Ran.run("audit", capture + "/before", capture + "/now").flat();
+        assertTrue(said.contains("settings of controller 2 since the restore"), said);
+        assertFalse(said.contains("node2/server.properties"), said);
     }
 
     @Test
