@@ -3,6 +3,8 @@ package kraftaudit.audit.status;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,6 +68,12 @@ public record NodeStatus(FolderStatus folder, LastRound.Node node, State state, 
     /** The last round that looked for this node, whether or not it failed. */
     Instant lastRound() {
         return lastRound(folder, node);
+    }
+
+    /** Whether the month of its newest record is sealed, as it is after {@code collect --seal}. */
+    boolean isSealedToTheEnd() {
+        return folder.lastSeal().flatMap(seal -> node.newest()
+            .filter(record -> !YearMonth.from(record.time().atOffset(ZoneOffset.UTC)).isAfter(seal.month()))).isPresent();
     }
 
     public static boolean allWork(List<NodeStatus> nodes) {

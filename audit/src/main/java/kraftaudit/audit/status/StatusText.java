@@ -41,8 +41,10 @@ public final class StatusText {
             case PARTIAL -> Optional.of("The metadata records are collected, but something else is not.");
             case STUCK -> Optional.of("No records are collected. Fix the problem before Kafka deletes them.");
             case STALE -> Optional.of(node.lastRound().isAfter(now) ? "The last round is in the future, so a clock is wrong."
-                : "There was no round in the last " + TimeWords.lasted(node.maxAge().toMillis())
-                    + " (--max-age). Check that the collector runs, and that it can write to this folder.");
+                : "There was no round in the last " + TimeWords.lasted(node.maxAge().toMillis()) + " (--max-age). "
+                    + (node.isSealedToTheEnd() ? "Its last month is sealed. If the controller is gone for good, keep this "
+                        + "folder for `check`, and leave it out of --status. Otherwise start the collector again."
+                        : "Check that the collector runs, and that it can write to this folder."));
         };
     }
 

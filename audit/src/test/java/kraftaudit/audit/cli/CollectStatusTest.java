@@ -56,6 +56,16 @@ class CollectStatusTest {
     }
 
     @Test
+    void theSealedFolderOfARetiredControllerIsNotTakenForABrokenCollector() throws Exception {
+        write(1, 10);
+        follow(1, now.minus(Duration.ofMinutes(10)));
+        assertTrue(Ran.run("collect", "--status", evidence()).flat().contains("Check that the collector runs"));
+        assertEquals(0, Ran.run("collect", "--into", evidence() + "/host1", "--seal").code());
+        assertState("STALE", 1);
+        assertTrue(Ran.run("collect", "--status", evidence()).flat().contains("Its last month is sealed"));
+    }
+
+    @Test
     void anOldGapIsShownAndDoesNotFail() throws Exception {
         write(1, 10);
         follow(1, now);
