@@ -116,8 +116,7 @@ public final class Sentences {
         if (loss.conflict()) {
             lines.add("""
                 LOST: the copies have two histories that were both committed, so the quorum was split,
-                    a controller was restored from an older
-                disk, or files were edited.
+                a controller was restored from an older disk, or files were edited.
                 Whatever you start from, the other history is lost; `kraft-audit compare` shows both.""" + harmless);
         }
         loss.minority().ifPresent(leader -> lines.add("""
