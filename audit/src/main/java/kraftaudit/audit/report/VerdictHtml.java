@@ -36,7 +36,8 @@ final class VerdictHtml {
             page.open("figcaption", "small").text(NOT_JUDGED + CoverageSentences.notDrawn(verdicts.get(0).history().coverage())
                 .map(" "::concat).orElse("")).close("figcaption").close("figure");
             if (verdicts.get(0).history().parts().size() > 1) {
-                page.open("p", "small").text("The lanes show one metadata log. The history below has all of them.").close("p");
+                page.open("p", "small").text("The cluster had more than one metadata log, and the picture shows one of them. "
+                    + "The history of the quorum has them all.").close("p");
             }
         });
         page.facts(PageOneHtml.particulars(caseFile));
