@@ -29,14 +29,18 @@ class DecidingFactTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
         controller-unregistered | AT RISK Controller 100 has never registered > Restart > has no leader | No problem
+        registration-refused | AT RISK Controller 1 has never registered > 127.0.0.1:27251 > can now connect > Restart | [H10]
+        restored-voter-absent | What to do > On controller 2: Do not start Kafka > controller 2 does not answer | node is running
         addresses-swapped | DOWN Node 1 > answers at kafka3:23093 > running, but fenced > What to do > Restart node 1 | Start node
         broker-has-leaders-id | node12/data has the node.id of controller 3 > unused node.id > Controller 3 leading | 3 failed
         broker-has-leaders-id | DOWN The broker in | Start controller
+        broker-given-own-id | OVER Broker 12 failed to start > No action is needed > Controller 3 leading | Start controller
         controller-change-not-shown | Not examined > the earlier settings of controller 1 | changed:
         override-is-no-change | DOWN Broker 2 failed to start > not formatted | changed:
         sidecar-stops-first | 3 full shutdowns | killed
         epoch-file-garbage | leader-epoch-checkpoint > [H10 I03] > What to do > Move > Start node 1 | no longer show
         added-as-localhost | localhost:23093 in the voters record > add-controller > What to do | advertised.listeners, and
+        added-as-localhost | remove controller 101 > the file for add-controller > add controller 101 | correct the settings
         three-files-only | UNCERTAIN The metadata log is not among the copied files > kraft-audit collect | format
         id-last-letter | DOWN > NzQ1YjNlMDk4ZmMxNGQ2Yz > NzQ1YjNlMDk4ZmMxNGQ2Yw | No problem
         grown-one-to-three | has split > Stop Kafka now > stop kafka-0 > recover | kafka-0..2
