@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.LongPredicate;
+import java.util.OptionalLong;
 
 /** When the new voters got the record of a change, as far as their text logs show it. */
 final class Arrivals {
@@ -36,7 +36,7 @@ final class Arrivals {
     }
 
     /** No majority had the record before this time. A follower without a text log can have had it from the beginning. */
-    long earliestMajority() {
+    long noMajorityBefore() {
         List<Long> lateFirst = logged.stream().filter(Witness.Arrival::isFirst).map(Witness.Arrival::earliest)
             .sorted(Comparator.reverseOrder()).toList();
         int dispensable = followers - followersNeeded;
@@ -51,19 +51,20 @@ final class Arrivals {
     }
 
     /** The earliest time for the last line of that majority; the time of the record if there is none. */
-    long earliestLoggedMajority() {
+    long majorityLoggedAfter() {
         return majority().stream().flatMap(List::stream).mapToLong(Witness.Arrival::earliest).reduce(written, Math::max);
     }
 
-    /** @param stillLed whether the leader is shown to have led after a time, so that it can have got their reports */
-    Optional<Commit> commit(LongPredicate stillLed) {
-        List<Witness.Arrival> majority = majority().orElse(List.of());
-        long complete = majority.stream().mapToLong(Witness.Arrival::latest).reduce(written, Math::max);
-        if (majority.isEmpty() || !stillLed.test(complete)) {
-            return Optional.empty();
-        }
+    /** The latest time for that line; empty if no majority logged the record. */
+    OptionalLong majorityLoggedBy() {
+        return majority().stream().flatMap(List::stream).mapToLong(arrival -> Math.max(written, arrival.latest())).max();
+    }
+
+    /** The commit by the next fetches of that majority, which must exist. */
+    Commit nextFetches() {
+        long complete = majorityLoggedBy().orElseThrow();
         long report = Math.min(SLOWEST_REPORT_MS, Math.max(QUICKEST_REPORT_MS, complete - written));
-        return Optional.of(new Commit.ByMajority(change.offset() + 1, complete + report,
-            majority.stream().map(Witness.Arrival::line).toList()));
+        return new Commit.ByMajority(change.offset() + 1, complete + report,
+            majority().orElseThrow().stream().map(Witness.Arrival::line).toList());
     }
 }

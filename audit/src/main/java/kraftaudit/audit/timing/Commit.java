@@ -1,6 +1,9 @@
 package kraftaudit.audit.timing;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.cluster.LogLine;
 
@@ -11,6 +14,11 @@ public sealed interface Commit {
     long time();
 
     TimeBasis basis();
+
+    /** At the same time, the stronger evidence wins. */
+    static Optional<Commit> earliest(Stream<Commit> commits) {
+        return commits.min(Comparator.comparingLong(Commit::time).thenComparing(Commit::basis));
+    }
 
     /** A later record proves it. */
     record ByRecord(Proof proof) implements Commit {

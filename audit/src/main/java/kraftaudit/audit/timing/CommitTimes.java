@@ -9,7 +9,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.Generations;
@@ -34,18 +33,10 @@ import kraftaudit.replay.traces.EmptiedVoters;
 import kraftaudit.replay.traces.RaftMessage;
 
 /**
- * Dates the commits of one branch.
- *
- * <p>A voter change cannot take effect before it is written, during a stall, or before a majority of the new voters has it.
- * It has taken effect by the earliest of these: a later record that proves it, a logged high watermark above it, the fetches
- * after a majority has logged it, and the time at which its leader would have resigned without a majority.
- *
- * <p>A {@link Witness} is the text log of one node, and {@link Arrivals} says when the new voters logged a record.
+ * What the records and the text logs of one branch show about the times of its commits. A {@link Witness} is the text log of one
+ * node. {@link ChangeInterval} dates a voter change from this.
  */
 public final class CommitTimes {
-    /** A fetch that was already waiting can extend the leader's time once more. */
-    private static final long LAST_FETCH_MS = 1000;
-
     private final Analysis analysis;
     private final Branch branch;
     private final RecordTimes records;
@@ -115,62 +106,50 @@ public final class CommitTimes {
 
     /** When a change took effect, provided that it was committed. */
     public TookEffect of(WrittenChange change) {
-        return effects.computeIfAbsent(change, this::date);
+        return effects.computeIfAbsent(change, first -> new ChangeInterval(this, change).find());
     }
 
-    private TookEffect date(WrittenChange change) {
-        Optional<Commit> seen = earliest(Stream.concat(firstProof(change).stream(),
-            witnesses.stream().flatMap(witness -> witness.firstAbove(change.offset()).stream())));
-        if (change.time().isEmpty()) {
-            return widened(records.at(lastHeldBelow(change.offset())), seen, false);
-        }
-        Arrivals arrivals = new Arrivals(change, leaderOf(change.epoch()), ofVoters(change));
-        long start = earliestStart(change, arrivals, seen);
-        Optional<Commit> end = earliest(Stream.concat(seen.stream(), inferredCommits(change, arrivals, start)));
-        long from = Math.min(start, end.map(Commit::time).orElse(start));
-        return widened(OptionalLong.of(from), end, start > change.time().getAsLong());
+    // ---- the evidence about one change ----
+
+    /** The earliest proof or logged high watermark that covers an offset. */
+    Optional<Commit> firstCommitAbove(long offset) {
+        Predicate<Proof> coversIt = proof -> proof.endOffset() > offset;
+        Optional<Proof> own = DatedProofs.of(branch).filter(coversIt).min(Comparator.comparingLong(Proof::shownAt));
+        Stream<Commit> proven = Stream.concat(own.stream(), ofOtherBranches().filter(coversIt)).map(Commit.ByRecord::new);
+        Stream<Commit> logged = witnesses.stream().flatMap(witness -> witness.firstAbove(offset).stream());
+        return Commit.earliest(Stream.concat(proven, logged));
     }
 
-    /** When the change was written, or later if it had to wait for a majority or for the next leader. */
-    private long earliestStart(WrittenChange change, Arrivals arrivals, Optional<Commit> seen) {
-        long written = change.time().orElseThrow();
-        long heldUpUntil = Math.max(arrivals.earliestMajority(), endOfStall(change).orElse(written));
-        // What a node has seen committed overrules what the others seem to have lacked.
-        return seen.filter(commit -> commit.time() < heldUpUntil).isPresent() ? written : heldUpUntil;
+    boolean wasSeenCommitted(long offset, int epoch) {
+        return witnesses.stream().anyMatch(witness -> witness.sawCommitted(offset, epoch));
     }
 
-    /** The commits that no node shows, but that follow from a majority's lines or from the leader's timeout. */
-    private Stream<Commit> inferredCommits(WrittenChange change, Arrivals arrivals, long start) {
-        FetchTimeout timeout = FetchTimeout.of(analysis, leaderOf(change.epoch()), change.voters());
-        Optional<Commit> byMajority = arrivals.commit(time -> stillLed(change, time, timeout));
-        Optional<Commit> byTimeout = outlastedTimeout(change, Math.max(start, arrivals.earliestLoggedMajority()), timeout);
-        return Stream.concat(byMajority.stream(), byTimeout.stream()).filter(commit -> commit.time() >= start);
-    }
-
-    private TookEffect widened(OptionalLong from, Optional<Commit> by, boolean wasHeldUp) {
-        Skew skew = LongStream.concat(from.stream(), by.stream().mapToLong(Commit::time)).mapToObj(clocks::at)
-            .reduce(Skew.NONE, Skew::orWider);
-        return new TookEffect(from.stream().map(time -> time - skew.ahead()).findFirst(), by, wasHeldUp, skew);
-    }
-
-    private static Optional<Commit> earliest(Stream<Commit> commits) {
-        return commits.min(Comparator.comparingLong(Commit::time).thenComparing(Commit::basis));
-    }
-
-    private Optional<Commit> firstProof(WrittenChange change) {
-        Predicate<Proof> provesIt = proof -> proof.endOffset() > change.offset();
-        Optional<Proof> own = DatedProofs.of(branch).filter(provesIt).min(Comparator.comparingLong(Proof::shownAt));
-        return earliest(Stream.concat(own.stream(), ofOtherBranches().filter(provesIt)).map(Commit.ByRecord::new));
-    }
-
-    private long lastHeldBelow(long offset) {
+    /** The time of the last copied record below an offset. */
+    OptionalLong lastRecordBelow(long offset) {
         boolean hasEarlier = !branch.held().isEmpty() && branch.held().startOffset() < offset;
-        return hasEarlier ? Math.min(offset, branch.held().endBelow(offset)) - 1 : -1;
+        return records.at(hasEarlier ? Math.min(offset, branch.held().endBelow(offset)) - 1 : -1);
     }
 
-    private OptionalLong endOfStall(WrittenChange change) {
+    /** The time of an epoch's last record; -1 if no copy has it. */
+    long lastRecordOf(int epoch) {
+        return records.lastOf(epoch).orElse(-1);
+    }
+
+    boolean hasLaterEpoch(int epoch) {
+        return branch.held().lastEpoch().orElse(epoch) > epoch;
+    }
+
+    OptionalLong endOfStall(WrittenChange change) {
         return Watermarks.of(analysis, branch).stallAt(change.offset() + 1).flatMap(Stall::nextElection).stream()
             .mapToLong(RecordAt::timestamp).findFirst();
+    }
+
+    FetchTimeout timeoutOf(WrittenChange change) {
+        return FetchTimeout.of(analysis, leaderOf(change.epoch()), change.voters());
+    }
+
+    Arrivals arrivalsOf(WrittenChange change) {
+        return new Arrivals(change, leaderOf(change.epoch()), ofVoters(change));
     }
 
     private OptionalInt leaderOf(OptionalInt epoch) {
@@ -190,22 +169,5 @@ public final class CommitTimes {
         Series series = analysis.cluster().series();
         return series.of(voter.id()).stream().filter(copy -> series.isCurrent(copy.id().name()))
             .anyMatch(copy -> !Standings.isOf(voter, copy) && EmptiedVoters.formatted(copy) < time);
-    }
-
-    /**
-     * A follower can fail between its line and its next fetch, and the leader then goes on for one more timeout. So a leader that
-     * was replaced has to have outlasted that, unless a node saw it commit the record.
-     */
-    private boolean stillLed(WrittenChange change, long time, FetchTimeout timeout) {
-        int epoch = change.epoch().orElse(-1);
-        boolean wasReplaced = branch.held().lastEpoch().orElse(epoch) > epoch;
-        return records.lastOf(epoch).orElse(-1) > time + (wasReplaced ? timeout.patience() : 0)
-            || witnesses.stream().anyMatch(witness -> witness.sawCommitted(change.offset(), epoch));
-    }
-
-    private Optional<Commit> outlastedTimeout(WrittenChange change, long since, FetchTimeout timeout) {
-        long wouldResign = since + timeout.patience();
-        boolean wentOn = records.lastOf(change.epoch().orElse(-1)).orElse(-1) > wouldResign + LAST_FETCH_MS;
-        return wentOn ? Optional.of(new Commit.ByTimeout(change.offset() + 1, wouldResign, timeout)) : Optional.empty();
     }
 }
