@@ -87,6 +87,9 @@ final class ClusterIdSame implements PeriodControl {
         if (byId.isEmpty()) {
             return (unreadable.isEmpty() ? withoutId("any copy", "") : unreadable.get(0).judgement()).during(Extent.ALWAYS);
         }
+        if (period.isOutsideCopies()) {
+            return Judgement.notApplicable("No copy is from this period.").during(Extent.ALWAYS);
+        }
         return Judgement.supportedBy(evidence.get(0)).during(Extent.ALWAYS);
     }
 

@@ -119,6 +119,10 @@ final class RuleControls {
         if (RuleId.C12.is(finding.ruleId())) {
             return "The disk" + copy + " was formatted with other initial voters or directory ids than the rest of the quorum.";
         }
+        if (RuleId.V22.is(finding.ruleId())) {
+            return "The voters were set by editing the log" + When.text(" at ", finding.where().timestamp().orElse(-1))
+                + ", as in a forced recovery.";
+        }
         if (subject == Subject.CLUSTER_ID && fails(finding)) {
             return ClusterIdWords.sentence(RuleId.of(finding.ruleId()));
         }

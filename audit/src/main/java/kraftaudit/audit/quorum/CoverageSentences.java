@@ -66,6 +66,9 @@ public final class CoverageSentences {
     /** About the text logs, unless they only end with a quiet time. */
     static Optional<String> blindSpots(QuorumTable table) {
         HistoryCoverage coverage = table.coverage();
+        if (coverage.isOutsideCopies()) {
+            return Optional.empty();
+        }
         return textLogs(table, coverage.blindSpots().stream().filter(spot -> spot.reason() != BlindSpot.Reason.ENDS_EARLIER
             || spot.time().first() < coverage.until() - QUIET_MS).toList());
     }
@@ -113,6 +116,8 @@ public final class CoverageSentences {
         OptionalDouble percent = coverage.percent();
         if (percent.isEmpty()) {
             return "a part";
+        } else if (coverage.examined().isEmpty()) {
+            return "none";
         }
         return percent.getAsDouble() > 0 ? String.format(Locale.ROOT, "%.1f%%", percent.getAsDouble()) : "a tiny part";
     }
@@ -144,18 +149,20 @@ public final class CoverageSentences {
         }
         Map<BlindSpot.Reason, List<BlindSpot>> byReason = spots.stream()
             .collect(Collectors.groupingBy(BlindSpot::reason, TreeMap::new, Collectors.toList()));
-        if (byReason.keySet().equals(Set.of(BlindSpot.Reason.NO_LOG))) {
+        // After a restore or a wipe, a node can have a text log for one generation only.
+        boolean hasPast = table.cluster().analysis().generations().size() > 1;
+        if (!hasPast && byReason.keySet().equals(Set.of(BlindSpot.Reason.NO_LOG))) {
             return Optional.of("Without the server.log of " + controllers(spots) + ", " + MAY_NOT_SHOW);
         }
-        return Optional.of(byReason.values().stream().map(CoverageSentences::sentence).collect(Collectors.joining(" "))
+        return Optional.of(byReason.values().stream().map(alike -> sentence(alike, hasPast)).collect(Collectors.joining(" "))
             + " Where lines are missing, " + MAY_NOT_SHOW);
     }
 
-    private static String sentence(List<BlindSpot> alike) {
+    private static String sentence(List<BlindSpot> alike, boolean hasPast) {
         Interval all = alike.stream().map(BlindSpot::time).reduce(Interval::with).orElseThrow();
         String times = times(all.first(), all.last());
         return "The server.log of " + controllers(alike) + switch (alike.get(0).reason()) {
-            case NO_LOG -> " is missing.";
+            case NO_LOG -> hasPast ? " does not cover the whole history." : " is missing.";
             case BEGINS_LATER, ENDS_EARLIER -> " does not cover " + (alike.size() > 1 ? "all of " : "") + times + ".";
             case GAP -> " has " + Names.count(alike.size(), "gap") + " from " + times + ".";
             case MISSING_LINES -> " lacks the lines around the election at " + When.text(all.first()) + ".";
@@ -166,6 +173,6 @@ public final class CoverageSentences {
     }
 
     private static String controllers(List<BlindSpot> spots) {
-        return QuorumWords.controllers(spots.stream().map(BlindSpot::node).distinct().toList());
+        return QuorumWords.controllers(spots.stream().map(BlindSpot::node).distinct().sorted().toList());
     }
 }

@@ -137,6 +137,11 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
         return OptionalDouble.of(Math.min(99.9, Math.floor(1000.0 * duration(examined) / Math.max(1, until() - from())) / 10));
     }
 
+    /** Whether a period was asked for, and the copies have no record of it. */
+    public boolean isOutsideCopies() {
+        return examined.isEmpty() && !period.equals(AskedPeriod.UNBOUNDED);
+    }
+
     /** In milliseconds, of the rows whose times are known. */
     public static long duration(List<QuorumRow> rows) {
         return rows.stream().filter(row -> row.from() >= 0 && row.until() > row.from()).mapToLong(row -> row.until() - row.from())

@@ -136,4 +136,11 @@ class CheckOutputTest {
         }
         assertTrue(controls.get(0).get("details").contains("from 2026-12-25 11:28:29Z to 2026-12-31"));
     }
+
+    @Test
+    void nothingPassesInAQuarterBeforeTheCopies() throws Exception {
+        assertEquals(List.of("INCOMPLETE", "NOT_APPLICABLE"), Ran.run("check", "../samples/short-retention",
+            "--since=2026-07-01", "--until=2026-09-30", "--format=csv").csv().stream().map(control -> control.get("result"))
+            .distinct().toList());
+    }
 }

@@ -30,6 +30,12 @@ class ForcedRecoveryTest {
         assertTrue(Instant.parse(outages.get(0).get("until")).isAfter(Instant.parse("2027-01-02T" + elected + "Z")));
     }
 
+    @Test
+    void theVerdictNamesTheRecovery() {
+        String said = Ran.run("check", CollectedBesideDisksTest.history("forced-recovery-passes/input")).flat();
+        assertTrue(said.startsWith("FAIL The voters were set by editing the log at 2027-01-02 18:59:03Z"), said);
+    }
+
     /** The other two controllers were killed. */
     @Test
     void theSurvivorWasNotCutOff() {
