@@ -109,9 +109,13 @@ final class ProofFinder {
             boolean wasStopped = options.stopped() && capture.stream().noneMatch(ProofFinder::wasRunning);
             ReplayOptions then = new ReplayOptions(wasStopped, Optional.empty(), options.staticVoters());
             proofs(capture, BranchFinder.of(capture, branches.get(0).clusterIdKey()), then).stream()
-                .filter(proof -> !proof.kind().exposed()).forEach(proofs::add);
+                .filter(ProofFinder::isByMajority).forEach(proofs::add);
         }
         return proofs;
+    }
+
+    private static boolean isByMajority(Proof proof) {
+        return proof.kind() == ProofKind.MAJORITY || proof.kind() == ProofKind.WHOLE_QUORUM;
     }
 
     /** Daily captures of running nodes can lie beside the one that was taken after they stopped. */

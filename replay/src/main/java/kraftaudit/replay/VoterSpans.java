@@ -45,21 +45,21 @@ final class VoterSpans {
      *
      * @param history      provides statuses and the copies that hold the beginning of a span; its branches have no spans yet
      * @param firstOffset  changes below it are skipped; -1 for the main branch
-     * @param endOffset    last high watermark, inclusive
+     * @param end          the last high watermark, inclusive
      * @param fromTheFirst whether a span begins at {@code firstOffset} even without a change, as on a branch from its fork
      */
-    static List<VoterSpan> of(CaptureHistory history, Branch branch, long firstOffset, long endOffset, boolean fromTheFirst) {
+    static List<VoterSpan> of(CaptureHistory history, Branch branch, long firstOffset, long end, boolean fromTheFirst) {
         VoterSpans finder = new VoterSpans(history, branch);
         TreeSet<Long> changes = finder.changes();
         if (fromTheFirst) {
             changes.add(firstOffset);
         }
         changes.removeIf(offset -> offset < firstOffset);
-        changes.removeIf(offset -> offset >= endOffset && offset != BEFORE_LOG);
+        changes.removeIf(offset -> offset >= end && offset != BEFORE_LOG);
 
         List<VoterSpan> spans = new ArrayList<>();
         for (long offset : changes) {
-            long lastHighWatermark = Objects.requireNonNullElse(changes.higher(offset), endOffset);
+            long lastHighWatermark = Objects.requireNonNullElse(changes.higher(offset), end);
             append(spans, finder.span(offset, lastHighWatermark));
         }
         return spans;

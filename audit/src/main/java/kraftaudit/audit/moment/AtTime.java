@@ -37,13 +37,18 @@ import kraftaudit.replay.copy.Cause;
  * <li>Look up the voters in that range. If they are the same throughout, the answer is definite.
  * </ol>
  *
+ * <p>For example, the log ended at 60 at that time, the records until then prove high watermark 20, and offset 40 adds a voter.
+ * If a text log shows that this change had taken effect, the range is 41 to 60, and the new voters hold. If the change still
+ * waited for its majority, the range is 20 to 40, and the old ones hold. Otherwise it is 20 to 60, and the voters were changing.
+ *
  * <p>The leader's clock dates the records. If it disagrees with the other clocks, the lower bound is taken at the earliest time
- * that the clock can have shown, and the upper bound at the latest.
+ * that the clock can have shown, and the upper bound at the latest. The interval of a change already allows for that.
  */
 final class AtTime {
     private final BranchHistory history;
     private final Branch branch;
     private final Watermarks watermarks;
+    /** It gets the interval of a change from {@code ChangeInterval}. */
     private final CommitTimes times;
     private final long time;
     private final Skew skew;
@@ -84,6 +89,7 @@ final class AtTime {
 
     /** Empty if the records of that time were lost, or if the branch had not yet left the main one. */
     Optional<QuorumAnswer> answer() throws IOException {
+        // This is what the records prove by the leader's own clock. The range can be lower, if that clock is in doubt.
         long proven = times.provenBy(time, logEnd).map(Commit::highWatermark).orElse(0L);
         // A stall counts if it lasted from the earliest time to the latest, and no record proves a commit beyond it.
         Optional<Stall> stall = watermarks.stallAt(earliestLogEnd)
@@ -105,25 +111,44 @@ final class AtTime {
     // ---- step 1: the range of the high watermark ----
 
     private Range range(Optional<Stall> stall) {
-        Optional<Commit> byRecord = times.provenBy(earliestTime, latestLogEnd);
-        long ceiling = stall.map(Stall::highWatermark).orElse(latestLogEnd);
-        // No record proves these changes yet. Their intervals narrow the range from both sides.
-        List<WrittenChange> unproven = changesNewestFirst(byRecord.map(Commit::highWatermark).orElse(0L), ceiling);
-
-        // The upper bound: a high watermark cannot pass a change that still waits for its majority.
-        OptionalLong waiting = unproven.stream().takeWhile(change -> !hasTakenEffect(change)).filter(this::isWaiting)
-            .mapToLong(WrittenChange::offset).min();
-        long atMost = waiting.orElse(ceiling);
-
-        // The lower bound: what a record proves, what a node has logged, and the last change that has taken effect.
-        Optional<Commit> byLine = times.loggedBy(earliestTime, latestLogEnd);
-        Optional<Commit> byChange = unproven.stream().filter(this::hasTakenEffect).findFirst()
-            .flatMap(change -> times.of(change).by());
-        List<Commit> commits = Stream.of(byRecord, byLine, byChange).flatMap(Optional::stream)
-            .filter(commit -> commit.highWatermark() <= atMost).toList();
-
+        long end = stall.map(Stall::highWatermark).orElse(latestLogEnd);
+        List<WrittenChange> changes = unprovenChangesBelow(end);
+        OptionalLong waiting = firstWaiting(changes);
+        long atMost = waiting.orElse(end);
+        List<Commit> commits = commitsByThen(changes).filter(commit -> commit.highWatermark() <= atMost).toList();
         boolean isPastStall = stall.isPresent() && !stall.get().isOngoing();
         return new Range(commits, atMost, isPastStall || waiting.isPresent());
+    }
+
+    /** The upper bound: a high watermark cannot pass a change that still waits for its majority. */
+    private OptionalLong firstWaiting(List<WrittenChange> newestFirst) {
+        OptionalLong offset = OptionalLong.empty();
+        for (WrittenChange change : newestFirst) {
+            if (hasTakenEffect(change)) {
+                // That committed all older changes too.
+                break;
+            }
+            if (isWaiting(change)) {
+                offset = OptionalLong.of(change.offset());
+            }
+        }
+        return offset;
+    }
+
+    /** The lower bound: what a record proves, what a node has logged, and the last change that has taken effect. */
+    private Stream<Commit> commitsByThen(List<WrittenChange> newestFirst) {
+        Optional<Commit> byChange = newestFirst.stream().filter(this::hasTakenEffect).findFirst()
+            .flatMap(change -> times.of(change).by());
+        return Stream.of(provenByThen(), times.loggedBy(earliestTime, latestLogEnd), byChange).flatMap(Optional::stream);
+    }
+
+    /** The log end only rules out evidence about records that cannot have existed yet, so it is the latest one. */
+    private Optional<Commit> provenByThen() {
+        return times.provenBy(earliestTime, latestLogEnd);
+    }
+
+    private List<WrittenChange> unprovenChangesBelow(long end) {
+        return changesNewestFirst(provenByThen().map(Commit::highWatermark).orElse(0L), end);
     }
 
     private boolean hasTakenEffect(WrittenChange change) {
@@ -156,14 +181,14 @@ final class AtTime {
         Optional<TimeBasis> basis = range.showsReached(since.from());
         boolean isDefinite = basis.isPresent() || !beginsWithChange(since);
         if (isDefinite) {
-            return voters.timedBy(range.needsTextLogs() ? Optional.of(atBestTextLogs(basis)) : basis);
+            return voters.timedBy(range.needsTextLogs() ? Optional.of(weakenedToTextLogs(basis)) : basis);
         }
         Certainty certainty = voters.certainty() == Certainty.PROVEN ? Certainty.CHANGING : voters.certainty();
         return new Committed(certainty, candidates(range, latest), voters.source(), Optional.empty(), voters.provisos());
     }
 
-    /** An answer rests on the weaker evidence of its two bounds. */
-    private static TimeBasis atBestTextLogs(Optional<TimeBasis> basis) {
+    /** An answer rests on the weaker evidence of its two bounds. A record is strongest, then text logs, then a timeout. */
+    private static TimeBasis weakenedToTextLogs(Optional<TimeBasis> basis) {
         return basis.filter(TimeBasis.FETCH_TIMEOUT::equals).orElse(TimeBasis.TEXT_LOGS);
     }
 
