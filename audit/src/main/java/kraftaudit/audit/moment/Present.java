@@ -1,13 +1,10 @@
 package kraftaudit.audit.moment;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
@@ -16,20 +13,22 @@ import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.StaticVoters;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.lineage.Lineage;
 
 /**
- * The answer for the end of a branch. It has the voters of the last final record, unless their change has stalled. The lineage
- * then says whether this log is the one that the cluster uses.
+ * The answer for the end of a branch. It has the voters of the last final record, unless their change has stalled. A log has
+ * three ends:
+ *
+ * <pre>
+ * 0 ---------- exposed end ---------- final end ---------- log end
+ *    a leader's high        these records can no      these may still
+ *    watermark got here     longer be lost            be truncated
+ * </pre>
  */
 final class Present {
     private final BranchHistory history;
@@ -50,16 +49,22 @@ final class Present {
     }
 
     QuorumAnswer answer() {
-        long end = Math.max(0, history.watermarks().end());
-        Optional<VoterAnswer> written = history.watermarks().evenIfLost(end);
+        long logEnd = Math.max(0, history.watermarks().end());
+        Optional<VoterAnswer> written = history.watermarks().evenIfLost(logEnd);
         Optional<VoterAnswer> committed = lastCommitted();
         Optional<Change> change = stall.map(Change::of).or(() -> undecidedChange(committed, written));
-        long atLeast = branch.exposedEnd();
-        long atMost = Math.max(atLeast, Math.min(end, Stalls.highestPossible(cluster, branch)));
-        HighWatermark range = new HighWatermark(atLeast, atLeast, atMost, end);
-        return new QuorumAnswer(Asked.PRESENT, Optional.of(branch), voters(committed, written), change,
+        Committed voters = committed.flatMap(VoterAnswer::ids).isPresent() ? known(committed.get()) : unknown(committed, written);
+        HighWatermark range = range(logEnd);
+        return new QuorumAnswer(Asked.PRESENT, Optional.of(branch), voters, change,
             written.flatMap(VoterAnswer::ids), history.leaderOf(Leaders.latestEpoch(cluster, branch)), range,
             history.clusterIdCheck(range.atMost()));
+    }
+
+    /** No text log is used here, so the whole lower bound is proven. No leader got beyond what a majority holds. */
+    private HighWatermark range(long logEnd) {
+        long exposedEnd = branch.exposedEnd();
+        long possible = Math.min(logEnd, Stalls.highestPossible(cluster, branch));
+        return new HighWatermark(exposedEnd, exposedEnd, Math.max(exposedEnd, possible), logEnd);
     }
 
     private Optional<Change> undecidedChange(Optional<VoterAnswer> committed, Optional<VoterAnswer> written) {
@@ -79,29 +84,44 @@ final class Present {
             return history.onBranchOrMain(stall.get().highWatermark());
         }
         Optional<VoterAnswer> atEnd = history.onBranchOrMain(finalEnd);
-        if (atEnd.filter(voters -> voters.ids().isPresent() || voters.span().source() == VoterSource.STATIC).isPresent()) {
-            return atEnd;
-        }
-        Optional<VoterAnswer> inLog = branch.provenEnd() > 0 ? history.onBranchOrMain(branch.provenEnd()) : Optional.empty();
-        return inLog.filter(voters -> voters.ids().isPresent()).or(() -> atEnd);
+        boolean isAnswered = atEnd.filter(voters -> voters.ids().isPresent() || isStatic(voters)).isPresent();
+        return isAnswered ? atEnd : lastInLogItself().or(() -> atEnd);
     }
 
-    private Committed voters(Optional<VoterAnswer> committed, Optional<VoterAnswer> written) {
+    /** The voters at the end of the final records that the segments have, without any checkpoint ahead of them. */
+    private Optional<VoterAnswer> lastInLogItself() {
+        long end = branch.provenEnd();
+        return end == 0 ? Optional.empty() : history.onBranchOrMain(end).filter(voters -> voters.ids().isPresent());
+    }
+
+    private static boolean isStatic(VoterAnswer voters) {
+        return voters.span().source() == VoterSource.STATIC;
+    }
+
+    private Committed known(VoterAnswer committed) {
         List<Proviso> provisos = new ArrayList<>();
-        if (committed.flatMap(VoterAnswer::ids).isEmpty()) {
-            Optional<Proviso> unnamed = committed.or(() -> written).map(voters -> new Proviso.NotNamed(voters.span()));
-            provisos.add(unnamed.filter(any -> finalEnd > 0).orElse(Proviso.Plain.NOTHING_PROVEN));
-            written.flatMap(VoterAnswer::ids).map(Proviso.LastWritten::new).ifPresent(provisos::add);
-            committed.flatMap(this::otherList).ifPresent(provisos::add);
-            return Committed.unknown(Certainty.UNKNOWN, provisos);
-        }
-        otherList(committed.get()).ifPresent(provisos::add);
-        if (LaterRecords.areLikely(cluster, branch.asConfigured(committed.get().span()).voters())) {
+        otherList(committed).ifPresent(provisos::add);
+        // Other files can show that the log went on after the end of every copy.
+        if (LaterRecords.areLikely(cluster, branch.asConfigured(committed.span()).voters())) {
             provisos.add(Proviso.Plain.END_IS_MISSING);
         }
-        Committed voters = history.committed(firstOfSame(committed.get())).with(provisos);
-        // If this log is known to have ended, the lineage has nothing to add.
-        return voters.proviso(Proviso.Until.class).isPresent() ? voters : inLineage(voters);
+        Committed voters = history.committed(firstOfSame(committed)).with(provisos);
+        // After a restore, a wipe or a clone, this need not be the log that the cluster uses.
+        return new LogInUse(analysis).qualify(voters);
+    }
+
+    /** Says why the voters are unknown, and names the last ones that were written. */
+    private Committed unknown(Optional<VoterAnswer> committed, Optional<VoterAnswer> written) {
+        List<Proviso> provisos = new ArrayList<>();
+        Optional<VoterAnswer> last = committed.or(() -> written);
+        if (finalEnd == 0 || last.isEmpty()) {
+            provisos.add(Proviso.Plain.NOTHING_PROVEN);
+        } else {
+            provisos.add(new Proviso.NotNamed(last.get().span()));
+        }
+        written.flatMap(VoterAnswer::ids).map(Proviso.LastWritten::new).ifPresent(provisos::add);
+        committed.flatMap(this::otherList).ifPresent(provisos::add);
+        return Committed.unknown(Certainty.UNKNOWN, provisos);
     }
 
     /** A record that repeats the voters changes nothing, so the answer names the first of the equal, proven records. */
@@ -117,53 +137,13 @@ final class Present {
         return last.from(first);
     }
 
+    /** The settings of a static quorum can have been edited since its last election. */
     private Optional<Proviso> otherList(VoterAnswer committed) {
-        if (committed.span().source() != VoterSource.STATIC) {
+        if (!isStatic(committed)) {
             return Optional.empty();
         }
         Set<Integer> stated = Set.copyOf(cluster.options().staticVoters());
         return branch.staticVoters().claim().map(StaticVoters.Claim::ids).filter(ids -> !committed.ids().equals(Optional.of(ids)))
             .map(ids -> new Proviso.OtherList(ids, stated.equals(Set.copyOf(ids))));
-    }
-
-    // ---- restores, wipes and clones ----
-
-    private Committed inLineage(Committed voters) {
-        Lineage lineage = analysis.lineage();
-        boolean isEarlierGeneration = lineage.present().history() != cluster;
-        if (isEarlierGeneration) {
-            return voters;
-        }
-        Optional<Break> replacing = SecondLogs.replacing(analysis);
-        if (replacing.isPresent()) {
-            return withOnly(voters, new Proviso.Until(replacing.get()));
-        }
-        if (lineage.doubt().isPresent()) {
-            return inEitherLog(voters, lineage.doubt().get());
-        }
-        Optional<Proviso> since = lineage.breaks().stream().filter(event -> event.kind().isSuccession() && event.isCertain())
-            .reduce((earlier, later) -> later).map(Proviso.Since::new);
-        return voters.proviso(Proviso.Since.class).isPresent() ? voters : voters.with(since.stream().toList());
-    }
-
-    /** If it is open which log is in use, the voters are only known where all of those logs have the same. */
-    private Committed inEitherLog(Committed voters, Break doubt) {
-        Set<List<Integer>> candidates = new LinkedHashSet<>(voters.candidates());
-        Stream.concat(analysis.generations().stream(), analysis.neighbours().stream()).map(Analysis::cluster)
-            .flatMap(other -> doubt.sources().stream().flatMap(name -> other.copy(name).stream()))
-            .forEach(copy -> candidates.add(lastVotersOf(copy)));
-        Proviso either = new Proviso.EitherLog(doubt, candidates.stream().filter(ids -> !ids.isEmpty()).toList());
-        boolean areTheSame = candidates.size() == 1 && doubt.basis() != Break.Basis.TEXT_LOG;
-        return areTheSame ? withOnly(voters, either) : Committed.unknown(Certainty.UNDECIDED, List.of(either));
-    }
-
-    private static Committed withOnly(Committed voters, Proviso proviso) {
-        return new Committed(voters.certainty(), voters.candidates(), voters.source(), Optional.empty(), List.of(proviso));
-    }
-
-    private static List<Integer> lastVotersOf(CopyHistory copy) {
-        return copy.state().voters().at(copy.held().endOffset() - 1).value().map(set -> List.copyOf(set.ids()))
-            .orElseGet(() -> copy.scan().quorumState().flatMap(FileReading::value).stream()
-                .flatMap(state -> state.currentVoters().stream()).sorted().toList());
     }
 }

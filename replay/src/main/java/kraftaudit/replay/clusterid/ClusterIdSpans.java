@@ -1,15 +1,11 @@
 package kraftaudit.replay.clusterid;
 
-import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
@@ -24,8 +20,10 @@ import kraftaudit.replay.copy.Steps;
 
 /**
  * The cluster id check at every high watermark of one branch. As with the voters, what is in force at high watermark h was
- * written at an offset below h. A level <i>supports</i> the record if it is at least the first level of the profile. It also
- * <i>requires</i> the record, unless that first level is only a guess.
+ * written at an offset below h.
+ *
+ * <p>No release has KIP-1262, so a <i>profile</i> says which metadata.version is the first that <i>supports</i> the record, such
+ * as 34. From that level on, the record is also <i>required</i>, unless the profile only guesses the number.
  */
 public final class ClusterIdSpans {
     /** Confluent Server numbers its levels under this name, and they cannot be compared with Apache Kafka's. */
@@ -41,8 +39,7 @@ public final class ClusterIdSpans {
     private final Steps<String> ids;
     private final boolean isConfluent;
     private final boolean isOlderConfluent;
-    /** A batch is committed as a whole, so a level and an id in one batch take effect together, after the later of the two. */
-    private final Map<Long, Long> lastInBatch = new HashMap<>();
+    private final WholeBatches batches;
     private final NavigableSet<Long> borders = new TreeSet<>();
 
     /**
@@ -78,18 +75,79 @@ public final class ClusterIdSpans {
         ids = branch.state().clusterId();
         isConfluent = branch.state().features().containsKey(CONFLUENT_LEVEL);
         isOlderConfluent = isConfluent && requirement.isBeyondReleasesOf(cluster);
-        for (List<RecordAt> batch : idsAndLevelsByBatch(branch.state())) {
-            batch.forEach(record -> lastInBatch.put(record.offset(), batch.get(batch.size() - 1).offset()));
-        }
+        batches = new WholeBatches(branch.state(), levels);
         Stream.concat(levels.steps().stream(), ids.steps().stream())
             .forEach(step -> borders.addAll(List.of(step.offset() + 1, takesEffectAt(step.offset()))));
     }
 
-    private static Collection<List<RecordAt>> idsAndLevelsByBatch(LogState log) {
-        return log.events().of(Event.ClusterId.class, Event.FeatureLevel.class).stream().map(LogState.Sourced::event)
-            .filter(event -> !(event instanceof Event.FeatureLevel level) || level.name().equals(LogState.METADATA_VERSION))
-            .map(Event::at).collect(Collectors.groupingBy(RecordAt::baseOffset)).values();
+    /** Whether the level at a high watermark needs the record. */
+    private enum Demand { REQUIRED, NOT_REQUIRED, UNKNOWN }
+
+    // ---- the check ----
+
+    public InForce at(long highWatermark) {
+        long offset = batches.lastInEffect(highWatermark);
+        Optional<String> id = ids.at(offset).value();
+        Optional<Exemption> exemption = isLevelKnown(offset) || id.isPresent() ? Optional.empty() : exemption(offset);
+        Demand demand = exemption.isPresent() ? Demand.NOT_REQUIRED : demand(offset);
+        ClusterIdCheck check = id.isEmpty() ? withoutRecord(demand, offset) : withRecord(demand, ids.at(offset));
+        Optional<Boolean> required = demand == Demand.UNKNOWN ? Optional.empty() : Optional.of(demand == Demand.REQUIRED);
+        return new InForce(levels.at(offset).value(), required, id, check, exemption);
     }
+
+    private boolean isLevelKnown(long offset) {
+        return levels.at(offset).known() && !isConfluent;
+    }
+
+    private Demand demand(long offset) {
+        if (!isLevelKnown(offset)) {
+            return Demand.UNKNOWN;
+        }
+        return requirement.isRequiredAt(levels.at(offset).value().orElse(0))
+            .map(isRequired -> isRequired ? Demand.REQUIRED : Demand.NOT_REQUIRED).orElse(Demand.UNKNOWN);
+    }
+
+    /** No id is known. That is only a failure if the log is known to have none, and not where its records are missing. */
+    private ClusterIdCheck withoutRecord(Demand demand, long offset) {
+        return switch (demand) {
+            case NOT_REQUIRED -> ClusterIdCheck.NOT_REQUIRED;
+            case REQUIRED -> lacksRecord(offset) ? ClusterIdCheck.MISSING : ClusterIdCheck.UNKNOWN;
+            case UNKNOWN -> ClusterIdCheck.UNKNOWN;
+        };
+    }
+
+    /** The id must equal every earlier one and the cluster.id of every node, and must not be written before its level. */
+    private ClusterIdCheck withRecord(Demand demand, Step<String> id) {
+        Stream<String> earlier = ids.within(-1, id.offset()).stream().flatMap(step -> step.value().stream());
+        if (!Stream.concat(earlier, cluster.clusterIds().stream()).allMatch(id.value().orElseThrow()::equals)) {
+            return ClusterIdCheck.DIFFERS;
+        }
+        if (demand == Demand.NOT_REQUIRED && isPremature(id)) {
+            return ClusterIdCheck.PREMATURE;
+        }
+        // A voter whose meta.properties has no cluster.id cannot be compared.
+        if (!UnnamedVoters.of(cluster).isEmpty()) {
+            return ClusterIdCheck.UNKNOWN;
+        }
+        return cluster.clusterIds().isEmpty() ? ClusterIdCheck.RECORDED : ClusterIdCheck.MATCHES;
+    }
+
+    /** Why no record is needed although the level is unknown. */
+    private Optional<Exemption> exemption(long offset) {
+        if (requirement.firstLevel() == ClusterIdRequirement.NO_LEVEL) {
+            // The operator has stated that no level needs it.
+            return Optional.of(Exemption.OPERATOR);
+        }
+        if (isOlderConfluent) {
+            // No node's release knows a level that supports it.
+            return Optional.of(Exemption.CONFLUENT_RELEASE);
+        }
+        // A later level does not support it yet, and Kafka refuses a downgrade across a new type of record.
+        return levels.steps().stream().filter(step -> step.offset() > offset && step.value().isPresent()).findFirst()
+            .filter(next -> !isConfluent && !supports(next)).map(next -> Exemption.LATER_LEVEL);
+    }
+
+    // ---- details for the rules and the reports, which the answer does not need ----
 
     /** The check of a bootstrap file before any node has run. The first leader can still write a record that the file lacks. */
     public static ClusterIdCheck asFormatted(CaptureHistory cluster, CheckpointFacts file, Profile profile) {
@@ -115,41 +173,7 @@ public final class ClusterIdSpans {
 
     /** The first high watermark at which the record at an offset counts. */
     public long takesEffectAt(long offset) {
-        return lastInBatch.getOrDefault(offset, offset) + 1;
-    }
-
-    public InForce at(long highWatermark) {
-        long offset = lastInEffect(highWatermark);
-        Step<Integer> level = levels.at(offset);
-        boolean levelKnown = level.known() && !isConfluent;
-        Optional<String> id = ids.at(offset).value();
-        Optional<Exemption> exemption = levelKnown || id.isPresent() ? Optional.empty() : exemption(offset);
-        Optional<Boolean> required = levelKnown ? requirement.isRequiredAt(level.value().orElse(0)) : exemption.map(any -> false);
-        return new InForce(level.value(), required, id, check(required, offset), exemption);
-    }
-
-    /** What KIP-1262 demands: one id, equal to that of every node, wherever the level requires it and not before. */
-    private ClusterIdCheck check(Optional<Boolean> required, long offset) {
-        Step<String> id = ids.at(offset);
-        boolean notRequired = required.equals(Optional.of(false));
-        if (id.value().isEmpty() && notRequired) {
-            return ClusterIdCheck.NOT_REQUIRED;
-        }
-        if (id.value().isEmpty()) {
-            return required.isPresent() && lacksRecord(offset) ? ClusterIdCheck.MISSING : ClusterIdCheck.UNKNOWN;
-        }
-        Stream<String> earlier = ids.within(-1, id.offset()).stream().flatMap(step -> step.value().stream());
-        if (!Stream.concat(earlier, cluster.clusterIds().stream()).allMatch(id.value().get()::equals)) {
-            return ClusterIdCheck.DIFFERS;
-        }
-        if (notRequired && isPremature(id)) {
-            return ClusterIdCheck.PREMATURE;
-        }
-        // A voter whose meta.properties has no cluster.id cannot be compared.
-        if (!UnnamedVoters.of(cluster).isEmpty()) {
-            return ClusterIdCheck.UNKNOWN;
-        }
-        return cluster.clusterIds().isEmpty() ? ClusterIdCheck.RECORDED : ClusterIdCheck.MATCHES;
+        return batches.lastOfBatch(offset) + 1;
     }
 
     public Optional<ClusterIdProblem> problemAt(long highWatermark) {
@@ -165,17 +189,6 @@ public final class ClusterIdSpans {
     Optional<String> unconfirmedId() {
         return branch.state().events().only(Event.Lookalike.class).flatMap(record -> record.clusterId().stream())
             .filter(GENERATED_ID.asMatchPredicate()).findFirst();
-    }
-
-    private Optional<Exemption> exemption(long offset) {
-        if (requirement.firstLevel() == ClusterIdRequirement.NO_LEVEL) {
-            return Optional.of(Exemption.OPERATOR);
-        }
-        if (isOlderConfluent) {
-            return Optional.of(Exemption.CONFLUENT_RELEASE);
-        }
-        return levels.steps().stream().filter(step -> step.offset() > offset && step.value().isPresent()).findFirst()
-            .filter(next -> !isConfluent && !supports(next)).map(next -> Exemption.LATER_LEVEL);
     }
 
     /** The check for high watermarks whose records are missing. A recorded id cannot be changed or removed in between. */
@@ -194,12 +207,12 @@ public final class ClusterIdSpans {
     /** The first high watermarks of such a range that lack the record. */
     public Optional<Missing> missingIn(ClusterIdWrites.Support range) {
         NavigableSet<Long> inRange = borders.subSet(range.from().offset(), false, range.end(), true);
-        Optional<Long> from = inRange.stream().filter(first -> lacksRecord(lastInEffect(first))).findFirst();
+        Optional<Long> from = inRange.stream().filter(first -> lacksRecord(batches.lastInEffect(first))).findFirst();
         if (from.isEmpty()) {
             return Optional.empty();
         }
         for (long next : inRange.tailSet(from.get())) {
-            long offset = lastInEffect(next);
+            long offset = batches.lastInEffect(next);
             if (!lacksRecord(offset)) {
                 Step<String> id = ids.at(offset);
                 return Optional.of(new Missing(from.get(), next - 1, id.value().map(recorded -> id.record().offset())));
@@ -228,18 +241,5 @@ public final class ClusterIdSpans {
     private boolean lacksRecord(long offset) {
         Step<String> id = ids.at(offset);
         return supports(levels.at(offset)) && id.known() && id.value().isEmpty();
-    }
-
-    /** The last offset that counts at a high watermark. Part of a batch does not, so this steps back over such records. */
-    private long lastInEffect(long highWatermark) {
-        long offset = highWatermark - 1;
-        while (lastInBatch.getOrDefault(lastChange(offset), -1L) > offset) {
-            offset = lastChange(offset) - 1;
-        }
-        return offset;
-    }
-
-    private long lastChange(long offset) {
-        return Math.max(ids.at(offset).offset(), levels.at(offset).offset());
     }
 }
