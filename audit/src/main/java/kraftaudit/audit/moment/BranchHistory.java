@@ -30,7 +30,12 @@ import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.traces.StaticList;
 
-/** The answer for each high watermark of one branch. The answers for a time and for the present are made of these. */
+/**
+ * The answer for each high watermark of one branch. The answers for a time and for the present are made of these.
+ *
+ * <p>The voters at high watermark 50 that were set at offset 40 have three statuses. {@code span().status()} says whether record
+ * 40 is final, {@code below()} whether record 49 is, and {@code reached()} whether a leader's high watermark got to 50.
+ */
 final class BranchHistory {
     private final ClusterReport report;
     private final Branch branch;
@@ -50,17 +55,22 @@ final class BranchHistory {
     Optional<QuorumAnswer> at(long highWatermark) {
         return watermarks.at(highWatermark).map(voters -> {
             boolean isReached = voters.reached() == Status.PROVEN;
-            long proven = isReached ? highWatermark : Math.min(highWatermark, branch.exposedEnd());
+            long exposed = isReached ? highWatermark : Math.min(highWatermark, branch.exposedEnd());
             Optional<Change> change = changeAt(highWatermark, voters);
+            Optional<List<Integer>> currentVoters = change.map(Change::to).or(voters::ids);
             return new QuorumAnswer(Asked.HIGH_WATERMARK, Optional.of(branch), committed(voters), change,
-                change.map(Change::to).or(voters::ids), leaderOf(branch.held().epochAt(highWatermark - 1)),
-                HighWatermark.exactly(highWatermark, proven), clusterIdCheck(highWatermark));
+                currentVoters, leaderOf(branch.held().epochAt(highWatermark - 1)),
+                HighWatermark.exactly(highWatermark, exposed), clusterIdCheck(highWatermark));
         });
     }
 
-    /** The change that a leader had written at this high watermark. A stall that has ended held it at only one value. */
+    /**
+     * The change that a leader had written at this high watermark. If a change at offset 46 stalled, the high watermark stayed at
+     * 46 while the log ended at 47 or later. Once the stall is over, the higher high watermarks are ordinary ones.
+     */
     private Optional<Change> changeAt(long highWatermark, VoterAnswer voters) {
-        Optional<Stall> stall = watermarks.stallAt(highWatermark + 1)
+        long logEndWithNextRecord = highWatermark + 1;
+        Optional<Stall> stall = watermarks.stallAt(logEndWithNextRecord)
             .filter(stalled -> stalled.isOngoing() || stalled.highWatermark() == highWatermark);
         if (stall.isPresent()) {
             return stall.map(Change::of);
@@ -95,10 +105,13 @@ final class BranchHistory {
     /** Voters stay proven until a record names other nodes, even if the high watermark is not proven that far. */
     private Certainty certainty(VoterAnswer voters) {
         if (voters.rivalry() == Rivalry.SPLIT) {
+            // Another quorum has committed other records below this high watermark.
             return Certainty.SPLIT;
         } else if (voters.bootstrap() || voters.span().isAsFormatted()) {
+            // The first batch of the log is not committed yet, or only the checkpoint of kafka-storage names the voters.
             return Certainty.AS_FORMATTED;
         } else if (voters.assumed()) {
+            // No election shows these static voters. They come from the operator, or from a later setting.
             return voters.restsOn(StaticList.Basis.OPERATOR) ? Certainty.AS_STATED : Certainty.BY_THE_SETTINGS;
         } else if (withSameNodes(voters).stream().anyMatch(this::isProven)) {
             return Certainty.PROVEN;
@@ -106,6 +119,7 @@ final class BranchHistory {
         return voters.stalled() ? Certainty.STALLED : Certainty.UNDECIDED;
     }
 
+    /** Whether the voters are final at the first high watermark of their span. At 0, nothing is committed. */
     private boolean isProven(VoterSpan span) {
         return onBranchOrMain(Math.max(1, span.from())).filter(first -> first.votersAreKnown() && !first.assumed()
             && first.below() == Status.PROVEN).isPresent();
@@ -146,7 +160,10 @@ final class BranchHistory {
             Stream.ofNullable(leaders.get(known)).mapToInt(Elected::id).findFirst())).findFirst();
     }
 
-    /** The rows have the result of {@link ClusterIdSpans}, and also fail if a rule about the cluster id is broken there. */
+    /**
+     * The rows call {@link ClusterIdSpans#at}. MATCHES and RECORDED pass, MISSING, DIFFERS and PREMATURE fail, NOT_REQUIRED is
+     * not applicable, and UNKNOWN is undecided. A row also fails if another rule about the cluster id is broken in it.
+     */
     synchronized ClusterIdCheck.Result clusterIdCheck(long highWatermark) {
         if (rows == null) {
             rows = new QuorumRows(report, branch).undated();

@@ -106,6 +106,7 @@ public final class Watermarks {
         boolean isExposed = statuses.isExposed(highWatermark);
         Rivalry rival = highWatermark > disputedFrom ? rivalry : Rivalry.NONE;
         boolean isBootstrap = highWatermark <= firstVoters;
+        // The log ends at or above the high watermark, so this asks whether a stalled record lies below it.
         boolean isStalled = stallAt(highWatermark).filter(Stall::isOngoing).isPresent();
         Optional<StaticList.Basis> sourceOfStaticList = epochs.basis(span, highWatermark);
         Optional<List<Integer>> olderVotersOfLeader = epochs.actedOn(span, highWatermark);
@@ -130,7 +131,11 @@ public final class Watermarks {
 
     // ---- what the leader had written beyond them ----
 
-    /** What the leader had certainly written before the high watermark moved on, even if this branch lacks those records. */
+    /**
+     * The voters that the leader had certainly written before the high watermark moved on. It moves on from 40 because record 40
+     * is replicated, so that record's batch had been written. If a later leader replaced record 40, the first leader's own
+     * records are on the {@link #tail}.
+     */
     public Optional<VoterAnswer> appendedAt(long highWatermark) {
         Optional<Branch> tail = tail(highWatermark);
         if (tail.isPresent()) {
