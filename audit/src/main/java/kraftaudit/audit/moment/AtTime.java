@@ -42,7 +42,7 @@ import kraftaudit.replay.copy.Cause;
  * waited for its majority, the range is 20 to 40, and the old ones hold. Otherwise it is 20 to 60, and the voters were changing.
  *
  * <p>The leader's clock dates the records. If it disagrees with the other clocks, the lower bound is taken at the earliest time
- * that the clock can have shown, and the upper bound at the latest. The interval of a change already allows for that.
+ * that the clock can have shown, and the upper bound at the latest. Usually the clocks agree, and those are all the same.
  */
 final class AtTime {
     private final BranchHistory history;
@@ -89,12 +89,11 @@ final class AtTime {
 
     /** Empty if the records of that time were lost, or if the branch had not yet left the main one. */
     Optional<QuorumAnswer> answer() throws IOException {
-        // This is what the records prove by the leader's own clock. The range can be lower, if that clock is in doubt.
-        long proven = times.provenBy(time, logEnd).map(Commit::highWatermark).orElse(0L);
+        long proven = provenByThen().map(Commit::highWatermark).orElse(0L);
         // A stall counts if it lasted from the earliest time to the latest, and no record proves a commit beyond it.
         Optional<Stall> stall = watermarks.stallAt(earliestLogEnd)
             .filter(stalled -> stalled.covers(latestLogEnd) && stalled.highWatermark() >= proven);
-        Range range = range(stall);
+        Range range = range(proven, stall);
         Optional<VoterAnswer> atUpperBound = watermarks.at(range.atMost());
         if (atUpperBound.isEmpty()) {
             return Optional.empty();
@@ -110,14 +109,16 @@ final class AtTime {
 
     // ---- step 1: the range of the high watermark ----
 
-    private Range range(Optional<Stall> stall) {
+    private Range range(long proven, Optional<Stall> stall) {
         long end = stall.map(Stall::highWatermark).orElse(latestLogEnd);
-        List<WrittenChange> changes = unprovenChangesBelow(end);
+        // No record proves these changes yet. Their intervals can narrow the range from both sides.
+        List<WrittenChange> changes = changesNewestFirst(proven, end);
         OptionalLong waiting = firstWaiting(changes);
         long atMost = waiting.orElse(end);
         List<Commit> commits = commitsByThen(changes).filter(commit -> commit.highWatermark() <= atMost).toList();
-        boolean isPastStall = stall.isPresent() && !stall.get().isOngoing();
-        return new Range(commits, atMost, isPastStall || waiting.isPresent());
+        // Stopped copies show a stall that is ongoing. One that ended later only shows in its leader's text log.
+        boolean stallEndedLater = stall.isPresent() && !stall.get().isOngoing();
+        return new Range(commits, atMost, stallEndedLater || waiting.isPresent());
     }
 
     /** The upper bound: a high watermark cannot pass a change that still waits for its majority. */
@@ -138,7 +139,7 @@ final class AtTime {
     /** The lower bound: what a record proves, what a node has logged, and the last change that has taken effect. */
     private Stream<Commit> commitsByThen(List<WrittenChange> newestFirst) {
         Optional<Commit> byChange = newestFirst.stream().filter(this::hasTakenEffect).findFirst()
-            .flatMap(change -> times.of(change).by());
+            .flatMap(change -> times.intervalOf(change).by());
         return Stream.of(provenByThen(), times.loggedBy(earliestTime, latestLogEnd), byChange).flatMap(Optional::stream);
     }
 
@@ -147,16 +148,14 @@ final class AtTime {
         return times.provenBy(earliestTime, latestLogEnd);
     }
 
-    private List<WrittenChange> unprovenChangesBelow(long end) {
-        return changesNewestFirst(provenByThen().map(Commit::highWatermark).orElse(0L), end);
-    }
-
+    /** Its interval, which already allows for the clocks, is over. */
     private boolean hasTakenEffect(WrittenChange change) {
-        return times.of(change).hasEndedBy(time) && branch.isProven(change.offset());
+        return times.intervalOf(change).hasEndedBy(time) && branch.isProven(change.offset());
     }
 
+    /** Its interval has not begun, because the text logs show that no majority had it yet. */
     private boolean isWaiting(WrittenChange change) {
-        TookEffect effect = times.of(change);
+        TookEffect effect = times.intervalOf(change);
         return effect.wasHeldUp() && effect.beginsAfter(time);
     }
 
@@ -177,19 +176,25 @@ final class AtTime {
         if (latest.ids().isEmpty() || latest.assumed()) {
             return voters;
         }
-        VoterSpan since = history.withSameNodes(latest).get(0);
-        Optional<TimeBasis> basis = range.showsReached(since.from());
-        boolean isDefinite = basis.isPresent() || !beginsWithChange(since);
-        if (isDefinite) {
-            return voters.timedBy(range.needsTextLogs() ? Optional.of(weakenedToTextLogs(basis)) : basis);
+        VoterSpan since = firstSpanOf(latest);
+        Optional<TimeBasis> lowerBound = range.showsReached(since.from());
+        boolean heldAtLowerBound = lowerBound.isPresent() || !beginsWithChange(since);
+        if (heldAtLowerBound) {
+            return voters.timedBy(weakerOf(lowerBound, range));
         }
         Certainty certainty = voters.certainty() == Certainty.PROVEN ? Certainty.CHANGING : voters.certainty();
         return new Committed(certainty, candidates(range, latest), voters.source(), Optional.empty(), voters.provisos());
     }
 
     /** An answer rests on the weaker evidence of its two bounds. A record is strongest, then text logs, then a timeout. */
-    private static TimeBasis weakenedToTextLogs(Optional<TimeBasis> basis) {
-        return basis.filter(TimeBasis.FETCH_TIMEOUT::equals).orElse(TimeBasis.TEXT_LOGS);
+    private static Optional<TimeBasis> weakerOf(Optional<TimeBasis> lowerBound, Range range) {
+        Stream<TimeBasis> upperBound = range.needsTextLogs() ? Stream.of(TimeBasis.TEXT_LOGS) : Stream.empty();
+        return Stream.concat(lowerBound.stream(), upperBound).max(Comparator.naturalOrder());
+    }
+
+    /** Where these nodes became the voters. Later records can have repeated them, with new addresses for example. */
+    private VoterSpan firstSpanOf(VoterAnswer voters) {
+        return history.withSameNodes(voters).get(0);
     }
 
     /** The first voters of a cluster are no change, and neither are those with which the copied records begin. */
@@ -207,7 +212,7 @@ final class AtTime {
         VoterAnswer voters = latest;
         while (true) {
             sets.addFirst(voters.ids().orElse(List.of()));
-            VoterSpan first = history.withSameNodes(voters).get(0);
+            VoterSpan first = firstSpanOf(voters);
             if (voters.ids().isEmpty() || first.from() <= range.atLeast() || !beginsWithChange(first)) {
                 return List.copyOf(sets);
             }
@@ -244,8 +249,8 @@ final class AtTime {
         if (committed.certainty() == Certainty.UNDECIDED) {
             return Optional.of(Change.of(Change.State.UNDECIDED, to));
         }
-        long offset = history.withSameNodes(latest).get(0).from() - 1;
-        Optional<TookEffect> effect = changesNewestFirst(offset, offset + 1).stream().findFirst().map(times::of);
+        long offset = firstSpanOf(latest).from() - 1;
+        Optional<TookEffect> effect = changesNewestFirst(offset, offset + 1).stream().findFirst().map(times::intervalOf);
         return Optional.of(new Change(Change.State.TAKING_EFFECT, to, Optional.empty(), effect));
     }
 }

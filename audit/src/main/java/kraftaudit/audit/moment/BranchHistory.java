@@ -161,8 +161,8 @@ final class BranchHistory {
     }
 
     /**
-     * The rows call {@link ClusterIdSpans#at}. MATCHES and RECORDED pass, MISSING, DIFFERS and PREMATURE fail, NOT_REQUIRED is
-     * not applicable, and UNKNOWN is undecided. A row also fails if another rule about the cluster id is broken in it.
+     * The rows call {@link ClusterIdSpans#at}. MATCHES passes; MISSING, DIFFERS and PREMATURE fail; NOT_REQUIRED is not
+     * applicable; the rest is undecided. A row also fails if another rule about the cluster id is broken in it.
      */
     synchronized ClusterIdCheck.Result clusterIdCheck(long highWatermark) {
         if (rows == null) {

@@ -49,7 +49,7 @@ public final class QuorumAnswers {
         Branch branch = analysis.cluster().branches().stream()
             .filter(one -> one.held().epochAt(written.offset()).equals(change.epoch())).findFirst()
             .or(analysis.cluster()::main).orElseThrow();
-        return Optional.of(CommitTimes.of(analysis, branch).of(written));
+        return Optional.of(CommitTimes.of(analysis, branch).intervalOf(written));
     }
 
     /** The same answer for the library and for JSON. */

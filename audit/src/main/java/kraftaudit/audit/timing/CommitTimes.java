@@ -105,7 +105,7 @@ public final class CommitTimes {
     }
 
     /** When a change took effect, provided that it was committed. */
-    public TookEffect of(WrittenChange change) {
+    public TookEffect intervalOf(WrittenChange change) {
         return effects.computeIfAbsent(change, first -> new ChangeInterval(this, change).find());
     }
 
