@@ -17,9 +17,7 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.traces.BatchTimes;
 import kraftaudit.replay.traces.ForcedVoters;
-import kraftaudit.replay.traces.QueuedChange;
 
 /**
  * Proofs that records give for earlier records of the same branch: a leader or a broker could write them only after it had
@@ -27,21 +25,21 @@ import kraftaudit.replay.traces.QueuedChange;
  */
 final class LogProofs {
     static final int KAFKA_3_6_LEVEL = 12;
-    /** A change is compared with at most this many older sets. After more, its proof keeps its assumptions. */
-    private static final int MOST_OLDER_SETS = 500;
+    private static final List<Assumption> UNEDITED = List.of(Assumption.NOT_EDITED);
 
     private final BranchRecords branch;
     private final List<EpochRange> gaps;
-    private final boolean votersCanBeMissed;
-    private final BatchTimes times;
+    private final List<ForcedVoters> forced;
+    private final ChangeAssumptions assumptions;
     private final Map<Integer, EpochSpan> spans = new HashMap<>();
     private final List<Proof> proofs = new ArrayList<>();
 
     private LogProofs(BranchRecords branch) {
         this.branch = branch;
         this.gaps = branch.held().gaps();
-        this.votersCanBeMissed = branch.votersCanBeMissed();
-        this.times = new BatchTimes(branch.on());
+        forced = ForcedVoters.in(branch.on());
+        assumptions = new ChangeAssumptions(branch);
+        // A branch is "on" the copies that hold it.
         for (CopyHistory copy : branch.on()) {
             copy.epochs().forEach(span -> spans.merge(span.epoch(), span, LogProofs::reachingFartherBack));
         }
@@ -72,11 +70,11 @@ final class LogProofs {
         return found.proofs;
     }
 
-    private void add(ProofKind kind, long endOffset, RecordAt shown, String copy, Assumption... assumptions) {
+    private void add(ProofKind kind, long endOffset, RecordAt shown, String copy, List<Assumption> assumed) {
         OptionalInt epoch = branch.held().epochAt(endOffset - 1);
         if (endOffset >= 1 && epoch.isPresent()) {
             proofs.add(new Proof(kind, endOffset, epoch, shown.offset(), shown.timestamp(),
-                List.of(new Evidence(copy, shown.place(), OptionalLong.of(shown.offset()))), List.of(assumptions)));
+                List.of(new Evidence(copy, shown.place(), OptionalLong.of(shown.offset()))), assumed));
         }
     }
 
@@ -92,7 +90,7 @@ final class LogProofs {
                 && span.leaderChange().map(change -> change.at().offset() == span.startOffset()).orElse(false);
             if (startsWithLeader && span.firstData().isPresent()) {
                 long end = atLeast36(span) ? span.firstBatchEnd() : span.startOffset();
-                add(ProofKind.EPOCH_DATA, end, span.firstData().get(), copy.id().name(), Assumption.NOT_EDITED);
+                add(ProofKind.EPOCH_DATA, end, span.firstData().get(), copy.id().name(), UNEDITED);
             }
         }
     }
@@ -116,94 +114,50 @@ final class LogProofs {
      * an epoch.
      */
     private void laterChanges() {
-        List<LogState.Sourced> earlier = new ArrayList<>();
-        List<ForcedVoters> forced = ForcedVoters.in(branch.on());
-        for (LogState.Sourced sourced : branch.events().of(Event.Voters.class)) {
-            Event.Voters change = (Event.Voters) sourced.event();
-            Optional<EpochSpan> epoch = Optional.ofNullable(spans.get(change.at().epoch()));
-            boolean isOfLeader = forced.stream().noneMatch(edit -> edit.has(change.at().offset(), change.at().epoch()));
-            if (isOfLeader && epoch.isPresent() && change.at().offset() >= epoch.get().firstBatchEnd()) {
-                if (epoch.get().startIsHere() && epoch.get().leaderChange().isPresent()) {
-                    add(ProofKind.LATER_CHANGE, epoch.get().startOffset() + 1, change.at(), sourced.copy(),
-                        Assumption.NOT_EDITED);
-                }
-                if (!earlier.isEmpty()) {
-                    provePrevious(earlier.get(earlier.size() - 1), sourced, epoch.get());
-                }
+        Optional<LogState.Sourced> previous = Optional.empty();
+        for (LogState.Sourced change : branch.events().of(Event.Voters.class)) {
+            RecordAt at = change.event().at();
+            EpochSpan epoch = spans.get(at.epoch());
+            if (epoch != null && isRequestedChange(at, epoch)) {
+                proveStartOfEpoch(change, epoch);
+                previous.ifPresent(record -> provePrevious(record, change, epoch));
             }
-            earlier.add(sourced);
+            previous = Optional.of(change);
         }
     }
 
-    /** The proof that a change gives for the voters record before it. */
-    private void provePrevious(LogState.Sourced previous, LogState.Sourced next, EpochSpan epoch) {
-        RecordAt last = previous.event().at();
-        Event.Voters change = (Event.Voters) next.event();
-        VoterChange step = set(previous).changeTo(set(next));
+    /** A recovery tool forces voters by appending to the log of a stopped node. Such a record has waited for nothing. */
+    private boolean isRequestedChange(RecordAt at, EpochSpan epoch) {
+        return at.offset() >= epoch.firstBatchEnd() && forced.stream().noneMatch(edit -> edit.has(at.offset(), at.epoch()));
+    }
+
+    private void proveStartOfEpoch(LogState.Sourced change, EpochSpan epoch) {
+        if (epoch.startIsHere() && epoch.leaderChange().isPresent()) {
+            add(ProofKind.LATER_CHANGE, epoch.startOffset() + 1, change.event().at(), change.copy(), UNEDITED);
+        }
+    }
+
+    private void provePrevious(LogState.Sourced previous, LogState.Sourced change, EpochSpan epoch) {
+        RecordAt first = previous.event().at();
+        RecordAt second = change.event().at();
+        VoterChange step = set(previous).changeTo(set(change));
         // Records of one batch are appended together, so neither waited for the other.
-        boolean isSameBatch = last.baseOffset() == change.at().baseOffset() && last.epoch() == change.at().epoch();
-        if (isSameBatch || !step.isOneStep() || !heldBetween(last.offset(), change.at().offset())) {
+        boolean isSameBatch = first.baseOffset() == second.baseOffset() && first.epoch() == second.epoch();
+        if (isSameBatch || !step.isOneStep() || !held(gaps, first.offset(), second.offset())) {
             return;
         }
-        // A leader commits the first batch of its epoch, and so everything before it, before it accepts any change.
-        boolean isFromBeforeItLed = epoch.startIsHere() && last.offset() < epoch.firstBatchEnd();
-        Optional<List<Assumption>> assumed = isFromBeforeItLed ? Optional.of(List.of(Assumption.NOT_EDITED))
-            : assumedWithinEpoch(last, change, step);
-        assumed.ifPresent(all ->
-            add(ProofKind.LATER_CHANGE, last.offset() + 1, change.at(), next.copy(), all.toArray(Assumption[]::new)));
-    }
-
-    /**
-     * A leader can write a change without having waited for the previous one, in two ways. The proof assumes that neither
-     * happened, unless the log rules it out.
-     *
-     * <ul>
-     * <li>The previous record was still <i>queued</i>. For example, a leader accepts the addition of voter 4, and pauses before
-     *     it writes the record. The request times out, the leader accepts another change, and then it writes both.
-     * <li>The leader had <i>missed</i> the previous record, because it had read its log up to there before a truncation.
-     * </ul>
-     *
-     * @return empty if the log has the pause of a queued record, so that the change proves nothing
-     */
-    private Optional<List<Assumption>> assumedWithinEpoch(RecordAt last, Event.Voters change, VoterChange step) {
-        boolean buildsOnLast = onlyFromLast(last, change);
-        // An addition always builds on the latest set, even if its request was checked against an older one.
-        boolean wasCheckedAgainstLast = buildsOnLast && step.added().isEmpty();
-        QueuedChange queued = wasCheckedAgainstLast ? QueuedChange.RULED_OUT
-            : QueuedChange.between(branch.state().voters(), last.offset(), change.at().offset(), times);
-        // In an upgrade to kraft.version 1, the voters are not the first record of their batch. The controller's own thread
-        // writes that batch, so a pause after it shows no queue.
-        boolean isOfUpgrade = last.offset() != last.baseOffset();
-        if (queued == QueuedChange.TRACED && !isOfUpgrade) {
-            return Optional.empty();
+        if (epoch.startIsHere() && first.offset() < epoch.firstBatchEnd()) {
+            // The leader has committed the first batch of its epoch, and so everything before it.
+            add(ProofKind.LATER_CHANGE, first.offset() + 1, second, change.copy(), UNEDITED);
+            return;
         }
-        List<Assumption> assumptions = new ArrayList<>(List.of(Assumption.NOT_EDITED));
-        if (queued != QueuedChange.RULED_OUT) {
-            assumptions.add(Assumption.NO_QUEUED_CHANGE);
-        }
-        if (votersCanBeMissed && !buildsOnLast) {
-            assumptions.add(Assumption.LATEST_VOTERS);
-        }
-        return Optional.of(assumptions);
-    }
-
-    /**
-     * Whether a change can only have been made from the voters record before it, because it is more than one step away from all
-     * older sets. A leader uses an older set if that record is still queued, or if it has missed the record in its own log.
-     */
-    private boolean onlyFromLast(RecordAt last, Event.Voters change) {
-        VoterSet next = new VoterSet(change.voters());
-        List<Step<VoterSet>> older = branch.state().voters().within(-1, last.offset());
-        return older.size() <= MOST_OLDER_SETS && branch.held().startOffset() == 0 && heldBetween(0, change.at().offset())
-            && older.stream().flatMap(step -> step.value().stream()).allMatch(set -> set.changeTo(next).steps() > 1);
+        // Within one epoch, Kafka can fail to wait. The proof then needs more assumptions, or the log shows that there is none.
+        assumptions.of(first, (Event.Voters) change.event(), step)
+            .ifPresent(assumed -> add(ProofKind.LATER_CHANGE, first.offset() + 1, second, change.copy(), assumed));
     }
 
     private static VoterSet set(LogState.Sourced voters) {
         return new VoterSet(((Event.Voters) voters.event()).voters());
-    }
-
-    private boolean heldBetween(long from, long to) {
-        return held(gaps, from, to);
     }
 
     /** Whether there is no gap between two offsets. */
