@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -140,6 +141,8 @@ class ProofCasesTest {
         D; voters 1 2; noop; voters 1; noop 3          | 1 0-7 9-10   | 5
         D; lead 2; voters 1 2 3 4; voters 1 2 3 4 5    | 1            | 6 NO_QUEUED_CHANGE
         D / voters 1 2 3 4; voters 1 2 3 4 5 / lead 2; noop 3 | 1 a; 2 b | agreed
+        D; noop 6; wait 60; voters 1 2; voters 2; lead 2 | 2            | none
+        D; noop 6; voters 1 2; wait 60; voters 2; lead 2 | 2            | 3
         """)
     void aLaterChange(String logs, String copies, String expected) {
         assertProof(ProofKind.LATER_CHANGE, ReplayOptions.NONE, logs, copies, expected);
@@ -244,5 +247,13 @@ class ProofCasesTest {
         """)
     void aHighWatermarkOfTen(String logs, String copies, String expected) {
         assertProof(ProofKind.OPERATOR, Replayed.watermark(10), logs, copies, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 10 epoch=1", "2, 10 epoch=2", "3, none"})
+    void anEpochChoosesTheBranchOfAHighWatermark(int epoch, String expected) {
+        ReplayOptions options = new ReplayOptions(false,
+            Optional.of(new ReplayOptions.OperatorWatermark(10, OptionalInt.of(epoch))), List.of());
+        assertProof(ProofKind.OPERATOR, options, "D; noop 2 / noop 4 / noop 3; lead 2", "1 a; 2 b", expected);
     }
 }
