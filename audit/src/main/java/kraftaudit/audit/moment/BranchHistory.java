@@ -19,7 +19,6 @@ import kraftaudit.audit.quorum.rows.QuorumRows;
 import kraftaudit.audit.watermarks.Elected;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.Rivalry;
-import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
@@ -40,15 +39,15 @@ final class BranchHistory {
     private final ClusterReport report;
     private final Branch branch;
     private final Watermarks watermarks;
-    private final List<DiscardedChange> lost;
+    private final PendingChanges pending;
     private final Map<Integer, Elected> leaders;
     private List<QuorumRow> rows;
 
     BranchHistory(ClusterReport report, Branch branch, List<DiscardedChange> lost) {
         this.report = report;
         this.branch = branch;
-        this.lost = List.copyOf(lost);
         watermarks = Watermarks.of(report.analysis(), branch);
+        pending = new PendingChanges(watermarks, report.cluster(), List.copyOf(lost));
         leaders = Leaders.all(report.analysis(), branch);
     }
 
@@ -56,38 +55,12 @@ final class BranchHistory {
         return watermarks.at(highWatermark).map(voters -> {
             boolean isReached = voters.reached() == Status.PROVEN;
             long exposed = isReached ? highWatermark : Math.min(highWatermark, branch.exposedEnd());
-            Optional<Change> change = changeAt(highWatermark, voters);
+            Optional<Change> change = pending.at(highWatermark, voters);
             Optional<List<Integer>> currentVoters = change.map(Change::to).or(voters::ids);
             return new QuorumAnswer(Asked.HIGH_WATERMARK, Optional.of(branch), committed(voters), change,
                 currentVoters, leaderOf(branch.held().epochAt(highWatermark - 1)),
                 HighWatermark.exactly(highWatermark, exposed), clusterIdCheck(highWatermark));
         });
-    }
-
-    /**
-     * The change that a leader had written at this high watermark. If a change at offset 46 stalled, the high watermark stayed at
-     * 46 while the log ended at 47 or later. Once the stall is over, the higher high watermarks are ordinary ones.
-     */
-    private Optional<Change> changeAt(long highWatermark, VoterAnswer voters) {
-        long logEndWithNextRecord = highWatermark + 1;
-        Optional<Stall> stall = watermarks.stallAt(logEndWithNextRecord)
-            .filter(stalled -> stalled.isOngoing() || stalled.highWatermark() == highWatermark);
-        if (stall.isPresent()) {
-            return stall.map(Change::of);
-        }
-        return watermarks.appendedAt(highWatermark).flatMap(written -> pending(written, voters));
-    }
-
-    /** The change that leads to some written voters, unless it keeps the same nodes. */
-    Optional<Change> pending(VoterAnswer written, VoterAnswer committed) {
-        Status outcome = isLost(written.span()) ? Status.LOST : written.span().status().orElse(written.below());
-        boolean areOtherNodes = committed.ids().isPresent() && !committed.ids().equals(written.ids());
-        return written.ids().filter(ids -> areOtherNodes).map(ids -> Change.pending(outcome, ids));
-    }
-
-    private boolean isLost(VoterSpan span) {
-        return span.record().filter(record -> lost.stream().anyMatch(change -> change.offset() == record.offset()
-            && change.epoch().equals(OptionalInt.of(record.epoch())))).isPresent();
     }
 
     /** The committed voters, if the high watermark was one of those that have this answer. */
@@ -119,10 +92,13 @@ final class BranchHistory {
         return voters.stalled() ? Certainty.STALLED : Certainty.UNDECIDED;
     }
 
-    /** Whether the voters are final at the first high watermark of their span. At 0, nothing is committed. */
+    /**
+     * Whether a span had committed voters at its first high watermark: the record below that is final, and the voters are neither
+     * assumed nor stalled. At high watermark 0, nothing is committed.
+     */
     private boolean isProven(VoterSpan span) {
-        return onBranchOrMain(Math.max(1, span.from())).filter(first -> first.votersAreKnown() && !first.assumed()
-            && first.below() == Status.PROVEN).isPresent();
+        return onBranchOrMain(Math.max(1, span.from())).filter(first -> first.below() == Status.PROVEN && !first.assumed()
+            && first.votersAreKnown()).isPresent();
     }
 
     /** The span of an answer and those before it that have the same nodes, the oldest first. */
@@ -184,7 +160,7 @@ final class BranchHistory {
         return watermarks;
     }
 
-    List<DiscardedChange> lost() {
-        return lost;
+    PendingChanges pending() {
+        return pending;
     }
 }

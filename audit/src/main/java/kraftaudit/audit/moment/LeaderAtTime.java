@@ -45,7 +45,7 @@ final class LeaderAtTime {
     /** A change that it had written, but not committed. */
     Optional<Change> pendingChange(VoterAnswer committed) throws IOException {
         Watermarks ownLog = Watermarks.of(history.analysis(), watermarks.tail(logEnd).orElse(history.branch()));
-        return ownLog.evenIfLost(ownLog.logEnds().at(time)).flatMap(written -> history.pending(written, committed))
+        return ownLog.evenIfLost(ownLog.logEnds().at(time)).flatMap(written -> history.pending().between(written, committed))
             .or(this::truncatedChange);
     }
 
@@ -54,7 +54,8 @@ final class LeaderAtTime {
         if (goesOn) {
             return Optional.empty();
         }
-        return history.lost().stream().filter(change -> change.offset() >= logEnd && change.epoch().equals(epoch))
+        return history.pending().discarded().stream()
+            .filter(change -> change.offset() >= logEnd && change.epoch().equals(epoch))
             .filter(change -> change.written().orElse(Long.MAX_VALUE) <= time).reduce((earlier, later) -> later)
             .map(change -> Change.of(Change.State.LOST, change.voters()));
     }

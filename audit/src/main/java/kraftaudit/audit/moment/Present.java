@@ -69,7 +69,7 @@ final class Present {
 
     private Optional<Change> undecidedChange(Optional<VoterAnswer> committed, Optional<VoterAnswer> written) {
         boolean isUnproven = written.flatMap(last -> last.span().status()).equals(Optional.of(Status.UNPROVEN));
-        return committed.isPresent() && isUnproven ? history.pending(written.get(), committed.get()) : Optional.empty();
+        return committed.filter(any -> isUnproven).flatMap(voters -> history.pending().between(written.get(), voters));
     }
 
     /**

@@ -125,24 +125,12 @@ public final class Watermarks {
         return answer.below() == Status.LOST || answer.below() == Status.UNPROVEN && followsLost;
     }
 
+    /** Whether this is a tail whose first record, at the fork, is already lost. */
     boolean beginsLost() {
         return !spans.isEmpty() && statuses.below(spans.firstKey()) == Status.LOST;
     }
 
-    // ---- what the leader had written beyond them ----
-
-    /**
-     * The voters that the leader had certainly written before the high watermark moved on. It moves on from 40 because record 40
-     * is replicated, so that record's batch had been written. If a later leader replaced record 40, the first leader's own
-     * records are on the {@link #tail}.
-     */
-    public Optional<VoterAnswer> appendedAt(long highWatermark) {
-        Optional<Branch> tail = tail(highWatermark);
-        if (tail.isPresent()) {
-            return new Watermarks(cluster, tail.get()).evenIfLost(tail.get().held().endBelow(highWatermark));
-        }
-        return at(highWatermark).flatMap(committed -> evenIfLost(committed.lastAppended(highWatermark) + 1));
-    }
+    // ---- what a leader had written, but not committed ----
 
     /** The branch on which the leader went on writing after the last of its records that this branch has. */
     public Optional<Branch> tail(long end) {

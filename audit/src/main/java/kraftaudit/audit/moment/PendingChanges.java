@@ -1,0 +1,60 @@
+package kraftaudit.audit.moment;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import kraftaudit.audit.moment.QuorumAnswer.Change;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSpan;
+
+/**
+ * Finds the voter change that a leader had written, but not committed.
+ *
+ * @param discarded the changes that are known to be lost. Text logs can show that where the proofs do not
+ */
+record PendingChanges(Watermarks watermarks, CaptureHistory cluster, List<DiscardedChange> discarded) {
+    /**
+     * The change that a leader had written at this high watermark. If a change at offset 46 stalled, the high watermark stayed at
+     * 46 while the log ended at 47 or later. Once the stall is over, the higher high watermarks are ordinary ones.
+     */
+    Optional<Change> at(long highWatermark, VoterAnswer voters) {
+        long logEndWithNextRecord = highWatermark + 1;
+        Optional<Stall> stall = watermarks.stallAt(logEndWithNextRecord)
+            .filter(stalled -> stalled.isOngoing() || stalled.highWatermark() == highWatermark);
+        if (stall.isPresent()) {
+            return stall.map(Change::of);
+        }
+        return appendedAt(highWatermark).flatMap(written -> between(written, voters));
+    }
+
+    /** The change that leads to some written voters, unless it keeps the same nodes. */
+    Optional<Change> between(VoterAnswer written, VoterAnswer committed) {
+        Status outcome = isDiscarded(written.span()) ? Status.LOST : written.span().status().orElse(written.below());
+        boolean areOtherNodes = committed.ids().isPresent() && !committed.ids().equals(written.ids());
+        return written.ids().filter(ids -> areOtherNodes).map(ids -> Change.pending(outcome, ids));
+    }
+
+    private boolean isDiscarded(VoterSpan span) {
+        return span.record().filter(record -> discarded.stream().anyMatch(change -> change.offset() == record.offset()
+            && change.epoch().equals(OptionalInt.of(record.epoch())))).isPresent();
+    }
+
+    /**
+     * The voters that the leader had certainly written before the high watermark moved on. It moves on from 40 because record 40
+     * is replicated, so that record's batch had been written. If a later leader replaced record 40, the first leader's own
+     * records are on another branch.
+     */
+    private Optional<VoterAnswer> appendedAt(long highWatermark) {
+        Optional<Branch> tail = watermarks.tail(highWatermark);
+        if (tail.isPresent()) {
+            return new Watermarks(cluster, tail.get()).evenIfLost(tail.get().held().endBelow(highWatermark));
+        }
+        return watermarks.at(highWatermark)
+            .flatMap(committed -> watermarks.evenIfLost(committed.lastAppended(highWatermark) + 1));
+    }
+}
