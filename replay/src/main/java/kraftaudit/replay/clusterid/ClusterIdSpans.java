@@ -147,7 +147,7 @@ public final class ClusterIdSpans {
             .filter(next -> !isConfluent && !supports(next)).map(next -> Exemption.LATER_LEVEL);
     }
 
-    // ---- details for the rules and the reports, which the answer does not need ----
+    // ---- details, mostly for the rules and the reports ----
 
     /** The check of a bootstrap file before any node has run. The first leader can still write a record that the file lacks. */
     public static ClusterIdCheck asFormatted(CaptureHistory cluster, CheckpointFacts file, Profile profile) {
