@@ -40,6 +40,8 @@ final class Masker {
         "(\\b(?:Bearer|Basic) )(?![a-z]++(?:\\s|$))[\\w+/=.~-]{8,}+",
         "()\\beyJ[\\w-]{8,}+\\.[\\w.-]++",
         "()\\b(?:AKIA|ASIA)[A-Z0-9]{16}\\b",
+        // The tokens of GitHub, GitLab, Slack and Vault.
+        "()\\b(?:gh[oprsu]_|github_pat_|glpat-|xox[abprs]-|hv[bs]\\.)[\\w-]{20,}+",
         "(-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----).+",
         // Kafka's own ids are shorter, apart from the one in the name of a partition folder that is set aside.
         "()(?<![\\w+/.-])(?!/)(?=[A-Za-z+/]*+[0-9])[A-Za-z0-9+/]{32,}+={0,2}+(?!-(?:delete|stray|future))");

@@ -26,6 +26,7 @@ class MaskerTest {
         "Value not specified for key 'Zq7x' in JAAS config", "GET https://svc:Zq7x@idp.example.com/keys",
         "Authorization: Basic c3ZjOlZq7x", "sent Bearer abcd.Zq7x.efgh", "got eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.Zq7x",
         "SCRAM-SHA-256=[salt=Zq7x,stored_key=Zq7x,server_key=Zq7x]", "-----BEGIN PRIVATE KEY----- Zq7x",
+        "cloning with ghp_aaaabbbbccccddddZq7x", "posting as xoxb-aaaabbbb-ccccddddZq7x", "sent hvs.aaaabbbbccccddddZq7x",
         "signed with wJalrXUtnFEMI/K7MDENG/bPxRfiCYZq7xAMPLEKEY"})
     void aCredentialIsMasked(String line) {
         String masked = masker.masked(line);
