@@ -8,6 +8,9 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.Shortfall;
+import kraftaudit.audit.moment.EffectWords;
+import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.LogLine;
@@ -16,8 +19,11 @@ import kraftaudit.replay.cluster.LogLine;
  * The mark of a row of {@code voters --changes}.
  *
  * @param shortfall empty unless the change was lost
+ * @param effect    empty unless it was committed
+ * @param delay     empty unless it had to wait for a majority
  */
-public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall) implements Figure {
+public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall, Optional<TookEffect> effect,
+    Optional<Delay> delay) implements Figure {
     @Override
     public RowKind kind() {
         return RowKind.VOTER_CHANGE;
@@ -67,6 +73,9 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
             String missed = "lost, missed by " + English.and(missedBy());
             return List.of(what + ": " + missed, missed, what + ": " + outcome(), outcome());
         }
+        if (delay.isPresent()) {
+            return List.of(what + (done ? ", " : ": ") + delay.get().briefly(), delay.get().briefly());
+        }
         return done ? List.of(what) : List.of(what + ": " + outcome(), outcome());
     }
 
@@ -79,6 +88,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
     public List<Figure.Field> fields() {
         List<Figure.Field> fields = new ArrayList<>();
         fields.add(new Figure.Field("Time", TimeWords.second(change.timestamp().orElse(-1))));
+        tookEffect().ifPresent(fields::add);
         String bound = change.source() == Reconfiguration.Source.CHECKPOINT ? "at most " : "";
         change.offset().ifPresent(offset -> fields.add(new Figure.Field("Offset", bound + Names.number(offset))));
         fields.add(new Figure.Field("Voters", ids(change.before()) + " → " + ids(change.after())));
@@ -87,8 +97,20 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
                 + Names.nodes("controller", missedBy()) + " missed it"));
         } else if (!change.reason().isEmpty()) {
             fields.add(new Figure.Field("Why", change.reason()));
+        } else {
+            delay.ifPresent(its -> fields.add(new Figure.Field("Why so late", its.why())));
         }
         return fields;
+    }
+
+    /** The interval in which the answer for a time says that the voters were changing. */
+    public Optional<Figure.Field> tookEffect() {
+        return effect.map(its -> new Figure.Field("Took effect", EffectWords.interval(its, change.timestamp().orElse(-1))));
+    }
+
+    /** Sentences on what shows the outcome. */
+    public String evidence() {
+        return (delay.map(Delay::evidence).orElse("") + " " + IncidentWords.sentence(change.evidence())).strip();
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kraftaudit.audit.English;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -38,6 +39,8 @@ final class CommittedLane {
                 && previous != Standing.UNDECIDED;
             if (set.isPresent() && set.equals(previousSet) && !becomesUndecided) {
                 bars.add(extended(bars.remove(bars.size() - 1), row));
+            } else if (row.standing() == Standing.STALLED && set.isPresent() && !bars.isEmpty()) {
+                bars.add(stalled(bar(row, set), bars.get(bars.size() - 1)));
             } else {
                 boolean followsOtherSet = previousSet.isPresent() && !set.equals(previousSet);
                 add(bars, bar(row, set), followsOtherSet ? table.delayOf(row) : Optional.empty());
@@ -58,6 +61,16 @@ final class CommittedLane {
         Item before = bars.remove(bars.size() - 1);
         bars.add(during(before, before.offsetTo(), before.timestampFrom(), from));
         bars.add(during(next, next.offsetTo(), from, Math.max(from, next.timestampTo())));
+    }
+
+    /** While a change is still stalled, its bar has the voters before it. */
+    private static Item stalled(Item bar, Item before) {
+        if (!(before.fact() instanceof Fact.Voters committed && bar.fact() instanceof Fact.Voters written)) {
+            return bar;
+        }
+        String label = "{" + English.list(committed.ids()) + "}, change to {" + English.list(written.ids()) + "} stalled";
+        return new Item(bar.kind(), bar.offsetFrom(), bar.offsetTo(), bar.timestampFrom(), bar.timestampTo(), bar.status(), label,
+            bar.locator()).with(committed);
     }
 
     private static Optional<Item> setAt(Lane sets, long highWatermark) {

@@ -44,18 +44,22 @@ final class FigureLanes {
     private final Clocks clocks;
     private final Analysis analysis;
     private final CaptureHistory cluster;
+    private final QuorumTable table;
+    private final Delays delays;
     private final List<Reconfiguration> changes;
     private final List<Lane> lanes = new ArrayList<>();
 
-    private FigureLanes(Analysis analysis, Clocks clocks) {
+    private FigureLanes(Analysis analysis, QuorumTable table, Clocks clocks) {
         this.clocks = clocks;
+        this.table = table;
+        delays = new Delays(table);
         this.analysis = analysis;
         cluster = analysis.cluster();
         changes = Reconfigurations.of(analysis).all();
     }
 
     static List<Lane> of(Analysis analysis, QuorumTable table, Clocks clocks) throws IOException {
-        FigureLanes figures = new FigureLanes(analysis, clocks);
+        FigureLanes figures = new FigureLanes(analysis, table, clocks);
         figures.quorum(table.controllers().sides());
         figures.incidents();
         figures.breaks();
@@ -134,7 +138,8 @@ final class FigureLanes {
                 long time = change.timestamp().orElse(-1);
                 // An aborted change has no record, so it stands between those of its time.
                 long offset = change.offset().orElseGet(() -> time < 0 ? -1 : offsets.at(time));
-                Figure figure = new ChangeFigure(change, LostRecords.of(analysis).shortfallOf(change));
+                Figure figure = new ChangeFigure(change, LostRecords.of(analysis).shortfallOf(change), table.effectOf(change),
+                    delays.of(change));
                 // Without a time, only their lines tell two attempts apart.
                 String where = time < 0 ? change.line().map(line -> " (" + line + ")").orElse("") : "";
                 marks.put(new Item(Kind.RECORD, offset, change.offset().isPresent() ? offset + 1 : offset, time, time,

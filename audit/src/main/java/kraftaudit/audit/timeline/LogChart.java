@@ -1,7 +1,6 @@
 package kraftaudit.audit.timeline;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,20 +8,21 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.controllers.LostRecords;
 import kraftaudit.audit.controllers.LostTail;
 import kraftaudit.audit.controllers.Shortfall;
+import kraftaudit.audit.figures.Delay;
 import kraftaudit.audit.lineage.Generations;
-import kraftaudit.audit.timing.DatedProofs;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.lineage.Break;
@@ -91,16 +91,15 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
         List<Stall> stalls = Stalls.of(history);
         long committedEnd = stalls.stream().filter(Stall::isOngoing).mapToLong(Stall::highWatermark)
             .reduce(main.provenEnd(), Math::min);
-        List<Side> sides = history.branches().stream().filter(branch -> !branch.isMain() && !branch.held().isEmpty())
-            .map(branch -> side(history, branch, clocks)).toList();
-        return new LogChart(log, reached(history, clock), committedEnd,
-            stalls.stream().map(stall -> stalled(stall, log)).toList(), sides, List.of());
+        return new LogChart(log, LowerBounds.proven(history, clock), committedEnd,
+            stalls.stream().map(stall -> stalled(stall, log)).toList(), sides(history, clocks, List.of()), List.of());
     }
 
-    /** The same, with the records that only text logs or earlier generations still show. */
-    static LogChart of(Analysis analysis, Clocks clocks) {
+    /** The same, with what only text logs or earlier generations show. */
+    static LogChart of(QuorumTable table, Clocks clocks) {
+        Analysis analysis = table.cluster().analysis();
         LogChart copied = of(analysis.cluster(), clocks);
-        List<Side> sides = new ArrayList<>(copied.sides);
+        List<Side> sides = new ArrayList<>(sides(analysis.cluster(), clocks, LostRecords.of(analysis).shortfalls()));
         sides.addAll(truncated(analysis));
         List<Drop> drops = new ArrayList<>();
         for (Break event : Generations.breaksOf(analysis)) {
@@ -110,7 +109,11 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
                 drops.add(drop(event, undone));
             }
         }
-        return new LogChart(copied.log, copied.reached, copied.committedEnd, copied.stalls, sides, drops);
+        List<Stalled> stalls = new ArrayList<>(copied.stalls);
+        new Delays(table).all().stream().filter(delay -> delay.stall().isEmpty())
+            .forEach(delay -> stalls.add(stalled(delay, clocks.main())));
+        return new LogChart(copied.log, LowerBounds.withLogged(copied.reached, table, clocks.main()), copied.committedEnd, stalls,
+            sides, drops);
     }
 
     /** The end of the present log at a place; NaN if the files do not show it. */
@@ -137,30 +140,6 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
             new Place(clock.timeAt(Math.max(from - 1, held.startOffset())), from), new Place(until, held.endOffset()));
     }
 
-    private static List<Reached> reached(CaptureHistory history, Clock clock) {
-        List<Reached> all = new ArrayList<>();
-        for (Branch branch : history.branches()) {
-            long fork = branch.forkOffset().orElse(Long.MAX_VALUE);
-            for (Proof proof : (branch.isMain() ? DatedProofs.of(branch) : DatedProofs.beforeFork(branch)).toList()) {
-                if (Clock.isUsable(proof.timestamp())) {
-                    long shownAt = Math.min(proof.shownAt(), fork - 1);
-                    all.add(new Reached(new Place(Math.max(proof.timestamp(), clock.timeAt(shownAt)), shownAt + 1),
-                        proof.endOffset()));
-                }
-            }
-        }
-        all.sort(Comparator.comparingDouble((Reached one) -> one.from().offset()).thenComparingDouble(one -> one.from().time()));
-        List<Reached> rising = new ArrayList<>();
-        for (Reached next : all) {
-            Optional<Reached> last = rising.isEmpty() ? Optional.empty() : Optional.of(rising.get(rising.size() - 1));
-            if (next.highWatermark() > last.map(Reached::highWatermark).orElse(0L)) {
-                double time = Math.max(next.from().time(), last.map(one -> one.from().time()).orElse(0.0));
-                rising.add(new Reached(new Place(time, next.from().offset()), next.highWatermark()));
-            }
-        }
-        return rising;
-    }
-
     private static Stalled stalled(Stall stall, Stretch log) {
         Place until = stall.nextElection().map(at -> new Place(log.clock().timeAt(at.offset()) - 1, at.offset()))
             .orElse(log.until());
@@ -168,15 +147,30 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
         return new Stalled(new Place(log.clock().timeAt(offset), offset), until, stall.highWatermark());
     }
 
+    private static Stalled stalled(Delay delay, Clock clock) {
+        long until = delay.until().orElseThrow() - 1;
+        return new Stalled(new Place(delay.written(), delay.offset()), new Place(until, clock.offsetAt(until) + 1),
+            delay.offset());
+    }
+
     // ---- other logs ----
 
+    /** @param shortfalls they name the nodes that have truncated a tail since */
+    private static List<Side> sides(CaptureHistory history, Clocks clocks, List<Shortfall> shortfalls) {
+        return history.branches().stream().filter(branch -> !branch.isMain() && !branch.held().isEmpty())
+            .map(branch -> side(history, branch, clocks, shortfalls)).toList();
+    }
+
     /** A lost tail lasts until the next leader writes another record at its first offset. */
-    private static Side side(CaptureHistory history, Branch branch, Clocks clocks) {
+    private static Side side(CaptureHistory history, Branch branch, Clocks clocks, List<Shortfall> shortfalls) {
         HeldOffsets held = branch.held();
         long fork = Math.max(branch.forkOffset().orElse(0), held.startOffset());
         Clock clock = clocks.of(branch);
-        String nodes = nodes(branch.holders().stream().flatMap(name -> history.copy(name).stream())
-            .filter(copy -> copy.held().endOffset() > fork).flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList());
+        Stream<Integer> holders = branch.holders().stream().flatMap(name -> history.copy(name).stream())
+            .filter(copy -> copy.held().endOffset() > fork).flatMapToInt(copy -> copy.id().nodeId().stream()).boxed();
+        Stream<Integer> formerHolders = shortfalls.stream().filter(shortfall -> shortfall.tail()
+            .filter(tail -> holds(branch, tail)).isPresent()).flatMap(shortfall -> shortfall.holders().stream());
+        String nodes = nodes(Stream.concat(holders, formerHolders).toList());
         OptionalInt epoch = held.epochAt(fork);
         if (epoch.isEmpty() || history.conflict() || history.status(fork, epoch.getAsInt()) != Status.LOST) {
             return new Side(stretch(branch, clock, fork, clock.last()), List.of("another log" + nodes, "another log"));
@@ -208,8 +202,11 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
     }
 
     private static boolean isCopied(LostTail tail, CaptureHistory history) {
-        return history.branches().stream()
-            .anyMatch(branch -> branch.held().epochAt(tail.offset()).equals(OptionalInt.of(tail.epoch())));
+        return history.branches().stream().anyMatch(branch -> holds(branch, tail));
+    }
+
+    private static boolean holds(Branch branch, LostTail tail) {
+        return branch.held().epochAt(tail.offset()).equals(OptionalInt.of(tail.epoch()));
     }
 
     private static String nodes(List<Integer> ids) {

@@ -328,10 +328,10 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
 
         private void mark(double bar) {
             double size = Math.min(look == Look.CHANGED ? SMALL_MARK : MARK, bar);
-            // These are on the upper edge of a bar so that they do not hide its words.
-            boolean onEdge = look == Look.CHECKPOINT || look == Look.BOOTSTRAP || look == Look.STARTED || look == Look.STOPPED;
-            double top = onEdge ? y - 1 : y + (height - size) / 2;
-            if (!onEdge) {
+            // Some marks are on the upper edge of a bar. Those of files leave its words readable.
+            boolean isOfFile = look == Look.CHECKPOINT || look == Look.BOOTSTRAP;
+            double top = isOfFile || look == Look.STARTED || look == Look.STOPPED ? y - 1 : y + (height - size) / 2;
+            if (!isOfFile) {
                 ofEarlierLanes.replaceAll(its -> its.beside(x1 - size / 2, x1 + size / 2));
             }
             Signs.draw(pen, x1 - size / 2, top, size, size, look, item, count);

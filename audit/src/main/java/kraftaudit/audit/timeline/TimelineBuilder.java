@@ -49,7 +49,7 @@ final class TimelineBuilder {
     private Timeline audited(ClusterReport report, Analysis analysis) throws IOException {
         QuorumTable table = QuorumTable.of(report);
         List<Item> findings = FindingItems.of(report).stream().map(this::placedByTime).toList();
-        List<Lane> ofLog = logLanes(() -> LogChart.of(report.analysis(), clocks));
+        List<Lane> ofLog = logLanes(() -> LogChart.of(table, clocks));
         List<Lane> ofCluster = ClusterLanes.of(analysis, ofLog, clocks.main());
         // The axis covers the metadata log. Figures can reach beyond it, because they also rest on text logs.
         Timeline axis = timeline(joined(findings(findings), ofLog, ofCluster));

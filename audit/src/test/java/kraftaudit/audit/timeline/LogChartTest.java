@@ -9,28 +9,41 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.figures.Delay;
 import kraftaudit.audit.figures.Symbol;
+import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumAnswers;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chart of the metadata log, compared with what live quorums answered. */
 class LogChartTest {
     private static final Path STALLS = Path.of("src/test/voters/removal-stalls.tar.xz");
+    private static final Path POLLED = Path.of("src/test/resources/polled-histories.tar.xz");
 
     private ClusterReport report;
 
-    private Timeline timeline(Path capture) throws Exception {
-        CaptureInput input = Pipe.load(List.of(capture), Pipe.Settings.defaults());
+    private Timeline timeline(Path... capture) throws Exception {
+        return timeline(Pipe.Settings.defaults(), capture);
+    }
+
+    private Timeline timeline(Pipe.Settings settings, Path... capture) throws Exception {
+        CaptureInput input = Pipe.load(List.of(capture), settings);
         report = Rules.check(input).clusters().get(0);
         return ClusterLanes.of(input, report);
     }
@@ -70,6 +83,41 @@ class LogChartTest {
         assertTrue(texts(timeline).contains("stalled: high watermark at most 46"), texts(timeline).toString());
     }
 
+    @Slow
+    @ParameterizedTest
+    @ValueSource(strings = {"stalls", "slow-follower", "wrong-clock"})
+    void theBoundsFromTextLogsHoldForEveryPoll(String history) throws Exception {
+        Path folder = Captures.unpacked(POLLED).resolve(history);
+        LogChart chart = chart(timeline(folder));
+        int epoch = 0;
+        for (String line : Files.readAllLines(folder.resolve("polls.csv"))) {
+            String[] poll = line.split(",");
+            long asked = Long.parseLong(poll[0]) + Long.parseLong(poll[6]);
+            long answered = Long.parseLong(poll[1]) + Long.parseLong(poll[6]);
+            long live = Long.parseLong(poll[4]);
+            epoch = Math.max(epoch, Integer.parseInt(poll[3]));
+            if (live > 0 && Integer.parseInt(poll[3]) == epoch) {
+                // A record has the time at which its leader began to write it.
+                assertTrue(chart.atLeast(Axis.TIME, asked - 100) <= live, line);
+                chart.stalls().stream().filter(stall -> stall.covers(Axis.TIME, asked) && stall.covers(Axis.TIME, answered))
+                    .forEach(stall -> assertTrue(live <= stall.highWatermark(), line));
+            }
+        }
+    }
+
+    /** For three seconds, leader 4 answered with high watermark 41 and the current voters 1 and 4. It then went on leading. */
+    @Slow
+    @Test
+    void aChangeThatItsOwnLeaderCommittedLateIsAStallAndNamesTheLateVoter() throws Exception {
+        Timeline timeline = timeline(Captures.unpacked(POLLED).resolve("stalls"));
+        assertEquals(List.of(41L), chart(timeline).stalls().stream()
+            .filter(stall -> stall.covers(Axis.TIME, 1_798_939_382_159L) && stall.covers(Axis.TIME, 1_798_939_385_183L))
+            .map(LogChart.Stalled::highWatermark).toList());
+        List<Delay> delays = new Delays(QuorumTable.of(report)).all();
+        assertEquals(List.of(41L, 53L), delays.stream().map(Delay::offset).toList());
+        assertEquals(List.of(1), delays.get(0).late().stream().map(Delay.Late::node).toList());
+    }
+
     /** The next leader was elected at 21:17:14. */
     @Test
     void theLaneKeepsTheOldVotersDuringAStall() throws Exception {
@@ -82,12 +130,26 @@ class LogChartTest {
         assertEquals(election, bars.get(bars.size() - 2).timestampTo(), 1000);
     }
 
+    /** In this copy, the committed voters are still 1, 2, 3. */
     @Test
-    void theLowerBoundIsThatOfTheAnswerForATime() throws Exception {
-        Timeline timeline = timeline(Samples.folder("reconfiguration"));
+    void theLaneKeepsThemWhileAChangeIsStillStalled() throws Exception {
+        Timeline timeline = timeline(Pipe.Settings.defaults().withStoppedNodes(),
+            Captures.unpacked(STALLS).resolve("removal-stalls/stopped"));
+        Item last = timeline.items(Subject.Type.VOTER_SETS).reduce((earlier, later) -> later).orElseThrow();
+        assertEquals("{1, 2, 3}, change to {1, 2} stalled", last.label());
+        assertTrue(texts(timeline).contains("remove: stalled"), texts(timeline).toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reconfiguration", "voter-changes.tar.xz"})
+    void theLowerBoundIsThatOfTheAnswerForATime(String sample) throws Exception {
+        Path path = Samples.all().resolve(sample);
+        Timeline timeline = timeline(Files.isDirectory(path) ? path : Captures.unpacked(path));
         Set<Long> bounds = new HashSet<>();
         for (long time = timeline.clock().first(); time < timeline.clock().last(); time += 700) {
-            long answered = QuorumAnswers.of(report).atTime(time).get(0).highWatermark().proven();
+            QuorumAnswer answer = QuorumAnswers.of(report).atTime(time).get(0);
+            boolean isOnlyLikely = answer.committed().timeBasis().equals(Optional.of(TimeBasis.FETCH_TIMEOUT));
+            long answered = isOnlyLikely ? answer.highWatermark().proven() : answer.highWatermark().atLeast();
             assertEquals(answered, chart(timeline).atLeast(Axis.TIME, time));
             bounds.add(answered);
         }
@@ -102,6 +164,17 @@ class LogChartTest {
         assertEquals(58, tail.endAt(Axis.TIME, tail.until().time()));
         assertEquals(52, chart(timeline).logEnd(Axis.TIME, tail.until().time() - 1));
         assertTrue(texts(timeline).contains("6 records lost, on 1 and 4"), texts(timeline).toString());
+    }
+
+    /** Its missed.txt: only controllers 4 and 5 had the second lost change. */
+    @Slow
+    @Test
+    void aLostTailAlsoNamesANodeOfWhichOnlyTheTextLogShowsIt() throws Exception {
+        Path folder = Captures.unpacked(Path.of("src/test/resources/timeline/frozen-voters.tar.xz"));
+        Timeline timeline = timeline(Stream.of("node1", "node2", "node3", "node4", "node5/logs").map(folder::resolve)
+            .toArray(Path[]::new));
+        String caption = chart(timeline).sides().get(0).captions().get(0);
+        assertTrue(caption.matches("[0-9]+ records lost, on 4 and 5"), caption);
     }
 
     /** Controllers 2 and 4 logged the voters at offset 29, and later truncated their logs to 27. */

@@ -1,0 +1,63 @@
+package kraftaudit.audit.timeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.figures.Delay;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.traces.RaftMessage;
+
+/** Finds the voter changes of the main branch that had to wait for a majority. */
+final class Delays {
+    private final QuorumTable table;
+    private final List<Stall> stalls;
+
+    Delays(QuorumTable table) {
+        this.table = table;
+        stalls = Stalls.of(table.cluster().cluster());
+    }
+
+    List<Delay> all() {
+        return table.changes().stream().flatMap(change -> of(change).stream()).toList();
+    }
+
+    Optional<Delay> of(Reconfiguration change) {
+        if (change.offset().isEmpty() || change.timestamp().isEmpty() || change.outcome() == Reconfiguration.Outcome.LOST) {
+            return Optional.empty();
+        }
+        long offset = change.offset().getAsLong();
+        Optional<Stall> stall = stalls.stream().filter(one -> one.isOf(offset, change.epoch().orElse(-1))).findFirst();
+        Optional<TookEffect> effect = table.rows().stream().filter(row -> row.first().equals(OptionalLong.of(offset + 1)))
+            .findFirst().flatMap(table::delayOf).filter(delayed -> table.effectOf(change).equals(Optional.of(delayed)));
+        if (effect.isEmpty() && stall.filter(its -> its.nextElection().isEmpty()).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Delay(offset, change.timestamp().getAsLong(),
+            effect.map(TookEffect::from).orElse(OptionalLong.empty()), stall,
+            effect.map(its -> late(change, its)).orElse(List.of())));
+    }
+
+    /** The new voters that first logged the record while it was taking effect. */
+    private List<Delay.Late> late(Reconfiguration change, TookEffect effect) {
+        List<Delay.Late> late = new ArrayList<>();
+        for (int node : change.after()) {
+            table.cluster().analysis().textLogs().ofNode(node).stream().flatMap(log -> log.raftLines().stream())
+                .filter(line -> isAbout(line, change)).findFirst()
+                .map(line -> new Delay.Late(node, line.time().millis(), line.line()))
+                .filter(first -> !effect.beginsAfter(first.time()) && first.time() <= effect.until().orElse(-1))
+                .ifPresent(late::add);
+        }
+        return late;
+    }
+
+    private static boolean isAbout(RaftLine line, Reconfiguration change) {
+        return !line.mayBeForged() && line.time().utc().isPresent() && line.message() instanceof RaftMessage.Voters read
+            && read.offset() == change.offset().orElseThrow() && List.copyOf(read.voters().ids()).equals(change.after());
+    }
+}
