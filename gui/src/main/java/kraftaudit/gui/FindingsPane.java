@@ -9,6 +9,7 @@ import javafx.geometry.Insets;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
@@ -24,7 +25,7 @@ import kraftaudit.replay.health.Incident;
 final class FindingsPane extends VBox {
     /** An entry has this many lines of its sentence. The details pane has all of it. */
     private static final int LINES = 3;
-    /** For the first diagnosis and for folders. */
+    /** For diagnoses and folders. */
     private static final int ALL_LINES = 8;
     /** Height of a line, in units of the size of its text. */
     private static final double LINE = 1.4;
@@ -185,8 +186,7 @@ final class FindingsPane extends VBox {
             if (entry instanceof Entry.Diagnosed diagnosed) {
                 HBox head = Controls.row(8, Paragraphs.badge(diagnosed.diagnosis().urgency()),
                     FactGrid.text(words.when(), "small"));
-                boolean leads = diagnosed.diagnosis() == entries.answers().triage().diagnoses().get(0);
-                lines.getChildren().addAll(head, sentence(words.what(), "plain", leads ? ALL_LINES : LINES));
+                lines.getChildren().addAll(head, sentence(words.what(), "plain", ALL_LINES));
             } else if (words.when().isEmpty()) {
                 lines.getChildren().add(sentence(words.what(), entry instanceof Entry.Heading ? "list-heading" : "faint",
                     ALL_LINES));
@@ -206,6 +206,7 @@ final class FindingsPane extends VBox {
                 }
             };
             label.setWrapText(true);
+            label.setTextOverrun(OverrunStyle.WORD_ELLIPSIS);
             label.getStyleClass().add(style);
             label.prefWidthProperty().bind(list.widthProperty().subtract(42));
             return label;

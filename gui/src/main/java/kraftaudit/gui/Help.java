@@ -6,6 +6,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TitledPane;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
@@ -35,7 +36,7 @@ final class Help {
         MOUSE.forEach(line -> line(mouse, line[0], line[1]));
         GridPane first = grid("Ten keys to begin with");
         FIRST.forEach(action -> line(first, action.keys(), action.words()));
-        TitledPane others = new TitledPane("All other keys", new HBox(32,
+        TitledPane others = new TitledPane("All other keys", new FlowPane(32, 16,
             new VBox(16, keys(Action.Page.LOOK), keys(Action.Page.LANES)), keys(Action.Page.FIND), keys(Action.Page.REST)));
         others.setId("other-keys");
         others.setAnimated(false);

@@ -71,8 +71,8 @@ final class StatePane extends ScrollPane {
             .flatMap(copy -> branches.stream().filter(on -> on.branch().copies().contains(copy)).findFirst()).orElse(main);
         List<QuorumAnswer> answers = quorum.at(h);
         for (QuorumAnswer answer : answers) {
-            fact("Committed voters" + whose(model, answers, answer), AnswerWords.voters(answer), AnswerWords.reasonWithRecord(answer),
-                Optional.empty());
+            fact("Committed voters" + whose(model, answers, answer), AnswerWords.voters(answer),
+                AnswerWords.reasonWithRecord(answer), Optional.empty());
         }
         Optional<VoterSet> committed = answers.stream().findFirst().flatMap(answer -> answer.committed().source())
             .flatMap(source -> source.span().voters());
