@@ -2,9 +2,11 @@ package kraftaudit.gui;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -18,10 +20,12 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /** The answer for the cursor, below the timeline: a sentence on the committed voters, and a line with the rest. */
-final class CursorStrip extends HBox {
+final class CursorStrip extends VBox {
     private final Exploration exploration;
     private final ClusterViewModel model;
-    private final VBox lines = new VBox();
+    private final Label sentence = FactGrid.text("", "answer");
+    /** They have the whole width, so that they seldom wrap and move the tabs below them. */
+    private final VBox details = new VBox();
 
     /** @param buttons actions for the moment under the cursor */
     CursorStrip(Exploration exploration, Button... buttons) {
@@ -30,11 +34,12 @@ final class CursorStrip extends HBox {
         setId("cursor");
         getStyleClass().add("cursor-strip");
         setMinHeight(USE_PREF_SIZE);
-        lines.setMinWidth(0);
-        lines.setPrefWidth(0);
-        setHgrow(lines, Priority.ALWAYS);
-        getChildren().add(lines);
-        getChildren().addAll(buttons);
+        sentence.setMaxWidth(Double.MAX_VALUE);
+        sentence.setMinHeight(USE_PREF_SIZE);
+        HBox.setHgrow(sentence, Priority.ALWAYS);
+        HBox first = Controls.row(0, sentence);
+        first.getChildren().addAll(buttons);
+        getChildren().addAll(first, details);
         Soon refill = new Soon(this::fill);
         model.cursor().addListener((of, old, now) -> refill.ask());
         model.selected().addListener((of, old, now) -> refill.ask());
@@ -44,15 +49,17 @@ final class CursorStrip extends HBox {
     }
 
     private void fill() {
-        lines.getChildren().clear();
+        details.getChildren().clear();
         if (model.askedTime().get().isPresent()) {
             atTime();
         } else if (model.cursor().get() == ClusterViewModel.NONE) {
-            line("Click in the timeline to see who the committed voters were.", "answer");
+            withoutDetails("Click in the timeline to see who the committed voters were.");
         } else {
             long cursor = model.cursor().get();
             boolean isLost = model.statusAtCursor().equals(Optional.of(Status.LOST));
-            String time = Digits.clock(model);
+            // A record that had to wait for a majority was committed later than it was written.
+            OptionalLong delayed = exploration.voterChanges().delayed(cursor - 1, model.cursorTime());
+            String time = delayed.isEmpty() || isLost ? Digits.clock(model) : "not before " + Digits.clock(delayed.getAsLong());
             String place = isLost ? "At the lost record at offset " + Names.number(cursor - 1)
                 : "At high watermark " + Names.number(cursor);
             answer(place + (time.isEmpty() ? "" : ", " + time), exploration.answers().at(cursor), "unknown");
@@ -63,8 +70,7 @@ final class CursorStrip extends HBox {
     private void atTime() {
         Optional<CursorAnswers.Then> then = exploration.then().get().filter(known -> known.time() == model.cursorTime());
         if (then.isEmpty()) {
-            line("At " + Digits.clock(model), "answer");
-            line("", "small");
+            withoutDetails("At " + Digits.clock(model));
             return;
         }
         answer("At " + Digits.clock(model), then.get().answers(), then.get().otherwise());
@@ -72,24 +78,42 @@ final class CursorStrip extends HBox {
 
     private void answer(String moment, List<QuorumAnswer> answers, String otherwise) {
         if (answers.isEmpty()) {
-            line(moment + ", the committed voters are " + otherwise + ".", "answer");
-            line("", "small");
+            withoutDetails(moment + ", the committed voters are " + otherwise + ".");
             return;
         }
-        for (QuorumAnswer answer : answers) {
-            line(moment + ", the committed voters" + StatePane.whose(model, answers, answer) + " were "
-                + AnswerWords.withReason(answer) + ".", answer.certainty() == Certainty.SPLIT ? "alarm" : "answer");
-        }
         QuorumAnswer first = answers.get(0);
+        if (answers.size() == 1) {
+            say(moment + ", the " + voters(answers, first));
+        } else {
+            say(moment + ", there were " + answers.size() + " logs.");
+            answers.forEach(answer -> line("The " + voters(answers, answer), "small"));
+        }
+        if (answers.stream().anyMatch(answer -> answer.certainty() == Certainty.SPLIT)) {
+            sentence.getStyleClass().add("alarm");
+        }
         String check = exploration.explorer().quorumAt(first.highWatermark().atMost()).stream()
             .filter(row -> row.clusterIdResult() == first.clusterIdCheck()).findFirst().map(QuorumWords::check)
             .orElse("not examined");
-        String details = Stream.of(AnswerWords.changeBriefly(first), AnswerWords.highWatermark(first),
+        String rest = Stream.of(AnswerWords.changeBriefly(first), AnswerWords.highWatermark(first),
             Optional.of("Cluster id check: " + check + ".")).flatMap(Optional::stream).collect(Collectors.joining(" "));
-        line(details, first.clusterIdCheck() == ClusterIdCheck.Result.FAIL ? "alarm" : "small");
+        line(rest, first.clusterIdCheck() == ClusterIdCheck.Result.FAIL ? "alarm" : "small");
+    }
+
+    private String voters(List<QuorumAnswer> answers, QuorumAnswer answer) {
+        return "committed voters" + StatePane.whose(model, answers, answer) + " were " + AnswerWords.withReason(answer) + ".";
+    }
+
+    private void withoutDetails(String words) {
+        say(words);
+        line("", "small");
+    }
+
+    private void say(String words) {
+        sentence.setText(CanvasPen.printable(words));
+        sentence.getStyleClass().remove("alarm");
     }
 
     private void line(String words, String style) {
-        lines.getChildren().add(FactGrid.text(words, style));
+        details.getChildren().add(FactGrid.text(words, style));
     }
 }

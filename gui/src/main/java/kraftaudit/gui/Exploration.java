@@ -29,6 +29,7 @@ final class Exploration {
     private final Executor queries;
     private final Landmarks landmarks;
     private final CursorAnswers answers;
+    private final VoterChanges voterChanges;
     private final ReadOnlyObjectWrapper<Scope> scope = new ReadOnlyObjectWrapper<>(Scope.ALL);
     private final ReadOnlyObjectWrapper<Excerpt> excerpt = new ReadOnlyObjectWrapper<>();
     private final ReadOnlyObjectWrapper<Story> story = new ReadOnlyObjectWrapper<>(Story.NONE);
@@ -49,6 +50,7 @@ final class Exploration {
         this.queries = queries;
         landmarks = new Landmarks(explorer, model);
         answers = new CursorAnswers(model);
+        voterChanges = new VoterChanges(model.whole());
         excerpt.set(explorer.excerpt(Scope.ALL, index));
         model.selected().addListener((of, old, now) -> marked(now));
         model.askedTime().addListener((of, old, now) -> now.ifPresent(this::readAt));
@@ -61,6 +63,10 @@ final class Exploration {
 
     CursorAnswers answers() {
         return answers;
+    }
+
+    VoterChanges voterChanges() {
+        return voterChanges;
     }
 
     private void readAt(long time) {

@@ -16,6 +16,7 @@ import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Picture;
 import kraftaudit.audit.timeline.Row;
+import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.LaneOrder;
@@ -145,7 +146,7 @@ final class Gestures {
         if (item.isPresent() && item.get().kind().isMark()) {
             model.show(item.get());
         } else if (model.viewport().get().axis() == Axis.TIME && in <= pane.plotWidth()
-            && hit.filter(on -> !on.lane().hasFigures()).isEmpty()) {
+            && hit.stream().allMatch(on -> on.lane().hasFigures() || on.lane().subject().isMain(Subject.Type.VOTER_SETS))) {
             model.goToTime((long) model.viewport().get().place(in), item);
         } else {
             // On a bar the cursor goes to the clicked place, not to the start of the bar.

@@ -18,8 +18,10 @@ final class HoverCard extends VBox {
 
     private final Label title = FactGrid.text("", "strong");
     private final GridPane fields = new GridPane();
+    private final VoterChanges changes;
 
-    HoverCard() {
+    HoverCard(VoterChanges changes) {
+        this.changes = changes;
         getStyleClass().add("card");
         setId("card");
         title.setMaxWidth(340);
@@ -62,14 +64,16 @@ final class HoverCard extends VBox {
     /** The details pane has the whole text. */
     private static String shortened(String text) {
         String clause = text.split("; ", 2)[0];
-        return CanvasPen.printable(clause.length() > LONGEST ? clause.substring(0, LONGEST) + "…" : clause);
+        int space = clause.lastIndexOf(' ', LONGEST);
+        return CanvasPen.printable(clause.length() > LONGEST ? clause.substring(0, space > 0 ? space : LONGEST) + " …" : clause);
     }
 
-    private static List<Figure.Field> fields(Picture.Hit hit, Optional<Measure> time, boolean atEnd) {
+    private List<Figure.Field> fields(Picture.Hit hit, Optional<Measure> time, boolean atEnd) {
         Item item = hit.item();
         List<Figure.Field> fields = new ArrayList<>();
         time.ifPresent(its -> fields.addAll(Figure.Field.period((long) its.from(),
             (long) (item.kind().isMark() ? its.from() : its.to()), atEnd)));
+        changes.effectOf(item).ifPresent(fields::add);
         if (item.isPlaced() && !item.locator().isEmpty()) {
             fields.add(new Figure.Field("In the log", hit.lane().where(item)));
         }

@@ -18,12 +18,12 @@ import kraftaudit.audit.Need;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.ClusterIdSpan;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.LogEntry;
 import kraftaudit.audit.explore.Story;
+import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.timeline.Axis;
@@ -118,7 +118,8 @@ final class Landmarks {
         Stream<Item> marks = Stream.concat(model.selected().get().stream(),
             story.diagnosis().flatMap(explorer.quorumMarks()::changeOf).stream());
         Stream<String> sentences = Stream.concat(story.diagnosis().stream().flatMap(diagnosis -> diagnosis.why().stream()),
-            marks.flatMap(mark -> explorer.quorumMarks().change(mark).stream()).map(Reconfiguration::evidence));
+            marks.flatMap(mark -> explorer.quorumMarks().figure(mark).stream()).filter(ChangeFigure.class::isInstance)
+                .map(figure -> ((ChangeFigure) figure).evidence()));
         return Stream.concat(story.diagnosis().stream().flatMap(diagnosis -> linesOf(diagnosis).stream()),
                 sentences.flatMap(sentence -> explorer.references().citedIn(sentence).stream()))
             .map(entry -> entry.row().line()).collect(Collectors.toSet());
@@ -219,7 +220,7 @@ final class Landmarks {
         Optional<Item> undone = explorer.quorumMarks().breakOf(story);
         if (undone.isPresent()) {
             // The log has no answers for the time that was undone, so the cursor goes to where it begins again.
-            model.goToTime(undone.get().timestampTo(), undone);
+            model.goToTime(undone.get().timestampTo() + 1, undone);
             showWholeAxis();
         } else if (attempt.isPresent()) {
             model.show(attempt.get());

@@ -71,6 +71,7 @@ final class RowTable<T> extends VBox implements Drawer.Barred {
     private final HBox bar = new HBox(6);
     private final AtomicLong asked = new AtomicLong();
     private final Soon search = new Soon(this::findRows);
+    private final Soon reveal = new Soon(this::revealSelected);
     private long answered;
     private Rows<T> found = new Rows<>(List.of(), "");
     /** The query that still has to be run. */
@@ -93,6 +94,7 @@ final class RowTable<T> extends VBox implements Drawer.Barred {
         table.getStyleClass().addAll(STYLE, Styles.DENSE);
         table.setPlaceholder(empty);
         table.widthProperty().addListener((of, old, now) -> ColumnWidths.fit(table, columns, note.getFont()));
+        table.heightProperty().addListener((of, old, now) -> reveal.ask());
         table.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         columns.forEach(column -> table.getColumns().add(shown(column)));
         table.setSortPolicy(any -> {
@@ -205,6 +207,14 @@ final class RowTable<T> extends VBox implements Drawer.Barred {
         bar.getChildren().add(1, control);
     }
 
+    /** Adds a sentence below the rows. */
+    void footnote(String sentence) {
+        Label label = FactGrid.text(FactGrid.unmarked(sentence), "small");
+        label.getStyleClass().add("footnote");
+        label.setMinHeight(USE_PREF_SIZE);
+        getChildren().add(label);
+    }
+
     /**
      * @param chosen gets the row that was selected last
      * @param opened gets the row after Enter or a double click
@@ -260,16 +270,21 @@ final class RowTable<T> extends VBox implements Drawer.Barred {
             refilling = true;
             table.getSelectionModel().clearAndSelect(index);
             refilling = false;
-            // The table knows the heights of its rows only after it has laid them out.
-            Platform.runLater(() -> {
-                table.layout();
-                int selected = table.getSelectionModel().getSelectedIndex();
-                table.scrollTo(Math.max(0, selected - 2));
-                table.layout();
-                if (selected >= 0 && table.lookup(".virtual-flow") instanceof VirtualFlow<?> rows) {
-                    rows.scrollTo(selected);
-                }
-            });
+            reveal.ask();
+        }
+    }
+
+    private void revealSelected() {
+        int selected = table.getSelectionModel().getSelectedIndex();
+        if (selected < 0) {
+            return;
+        }
+        // The table knows the heights of its rows only after it has laid them out.
+        table.layout();
+        table.scrollTo(Math.max(0, selected - 2));
+        table.layout();
+        if (table.lookup(".virtual-flow") instanceof VirtualFlow<?> rows) {
+            rows.scrollTo(selected);
         }
     }
 

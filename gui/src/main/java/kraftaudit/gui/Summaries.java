@@ -179,9 +179,8 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         figure.fields().forEach(field -> out.fact(field.name(), field.value()));
         if (figure instanceof ChangeFigure mark) {
             out.heading("Evidence for the outcome");
-            String evidence = IncidentWords.sentence(mark.change().evidence());
-            stories.links(out, evidence);
-            out.text(evidence);
+            stories.links(out, mark.evidence());
+            out.text(mark.evidence());
         } else {
             figure.line().ifPresent(line -> stories.links(out, line.toString()));
         }
@@ -216,6 +215,7 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
             out.fact("Time", item.kind().isMark() ? TimeWords.second(from)
                 : TimeWords.period(from, until) + " (" + TimeWords.lasted(until - from) + ")");
         }
+        exploration.voterChanges().effectOf(item).ifPresent(field -> out.fact(field.name(), field.value()));
         lane.filter(any -> item.isPlaced()).ifPresent(its -> out.fact("In the log", its.where(item)));
         item.status().ifPresent(status -> out.fact("Commit status", EntryWords.word(status)));
         recordLink(out, item.locator());

@@ -35,7 +35,7 @@ final class TimelinePane extends Region {
     private final ClusterViewModel model;
     private final Canvas canvas = new Canvas();
     private final ScrollBar scroll = new ScrollBar();
-    private final HoverCard card = new HoverCard();
+    private final HoverCard card;
     private CanvasPen pen;
     private Palette palette = Palette.LIGHT;
     private double textScale = 1;
@@ -49,6 +49,7 @@ final class TimelinePane extends Region {
 
     TimelinePane(ClusterViewModel model) {
         this.model = model;
+        card = new HoverCard(new VoterChanges(model.whole()));
         ending = ending(model.whole());
         fit();
         model.timeline().addListener((of, old, now) -> ending = ending(now));

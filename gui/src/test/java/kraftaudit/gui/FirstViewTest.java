@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
+import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import kraftaudit.audit.rules.Rules;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
@@ -74,13 +76,37 @@ class FirstViewTest {
         assertShowsTheWholeStory(capture, selection);
     }
 
+    private static boolean showsSelectedRow(Node table) {
+        return table.lookupAll(".table-row-cell:selected").stream().filter(Node::isVisible).anyMatch(row ->
+            row.localToScene(row.getLayoutBounds()).getMaxY() <= table.localToScene(table.getLayoutBounds()).getMaxY());
+    }
+
     @Slow
     @Test
-    void theSelectedRowIsWholeAndNoColumnBreaksAWord() {
-        opened.open("voter-changes.tar.xz");
+    void theSelectedRowStaysWholeWhenTheTableGetsLower() {
+        CaptureView view = opened.open("voter-changes.tar.xz").view();
+        Region table = (Region) opened.node("voters");
+        opened.run(view::enlargeTables);
+        opened.until(() -> table.getHeight() > 300);
+        opened.run(() -> view.model().go(51));
+        opened.run(view::enlargeTables);
+        opened.until(() -> table.getHeight() < 200 && showsSelectedRow(table));
+    }
+
+    @Slow
+    @Test
+    void aRestoreOpensOnTheVotersAfterIt() {
+        opened.open(TESTS + "histories/restore-of-combined-nodes.tar.xz")
+            .shows("cursor", "At 14:37:06Z, the committed voters were 1, 2, 3 ");
+    }
+
+    @Slow
+    @ParameterizedTest
+    @ValueSource(strings = {"voter-changes.tar.xz", "split-quorum"})
+    void theSelectedRowIsWholeAndNoColumnBreaksAWord(String capture) {
+        opened.open(capture);
         Node table = opened.node("voters");
-        opened.until(() -> table.lookupAll(".table-row-cell:selected").stream().filter(Node::isVisible).anyMatch(row ->
-            row.localToScene(row.getLayoutBounds()).getMaxY() <= table.localToScene(table.getLayoutBounds()).getMaxY()));
+        opened.until(() -> showsSelectedRow(table));
         List<String> broken = opened.get(() -> table.lookupAll(".table-cell").stream().map(Labeled.class::cast)
             .filter(cell -> cell.getText() != null).flatMap(cell -> Stream.of(cell.getText().split(" ")).filter(word -> {
                 Text text = new Text(word);

@@ -19,6 +19,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Clock;
 import kraftaudit.audit.timeline.Group;
@@ -242,7 +243,10 @@ public final class ClusterViewModel {
             .orElse(whole.place(viewport.get().axis(), item.offsetFrom()));
         Viewport view = viewport.get().showing(place, limits());
         boolean hasOnlyTime = item.locator().isEmpty() && item.timestampFrom() >= 0 && item.kind() != Kind.DAMAGE;
-        if (hasOnlyTime) {
+        // The high watermark behind the record of a delayed change belongs to a later time.
+        boolean isDelayed = lane(item).flatMap(lane -> lane.figure(item))
+            .filter(figure -> figure instanceof ChangeFigure mark && mark.delay().isPresent()).isPresent();
+        if (hasOnlyTime || isDelayed) {
             jump(at(view, item.timestampFrom(), Optional.of(item)));
         } else {
             jump(new Place(view, h, Optional.of(item), OptionalLong.empty()));

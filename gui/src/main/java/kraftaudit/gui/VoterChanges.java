@@ -1,0 +1,48 @@
+package kraftaudit.gui;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.figures.ChangeFigure;
+import kraftaudit.audit.figures.Figure;
+import kraftaudit.audit.timeline.Fact;
+import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Lane;
+import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.replay.Status;
+
+/** Tells the panes when the voter changes of a timeline took effect, which can be long after their records were written. */
+final class VoterChanges {
+    private final List<ChangeFigure> figures;
+
+    VoterChanges(Timeline timeline) {
+        figures = timeline.lanes().stream().filter(Lane::hasFigures)
+            .flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
+            .filter(ChangeFigure.class::isInstance).map(ChangeFigure.class::cast).toList();
+    }
+
+    /** For a bar of voters, the interval in which they took effect. */
+    Optional<Figure.Field> effectOf(Item bar) {
+        return figures.stream().filter(figure -> begins(figure.change(), bar)).findFirst().flatMap(ChangeFigure::tookEffect);
+    }
+
+    /** A lost change can have the same offset and voters as its repetition. */
+    private static boolean begins(Reconfiguration change, Item bar) {
+        return change.isProven() && bar.status().equals(Optional.of(Status.PROVEN)) && bar.fact() instanceof Fact.Voters voters
+            && voters.ids().equals(change.after()) && change.offset().equals(OptionalLong.of(bar.offsetFrom()));
+    }
+
+    /** Until when a change waited for a majority; empty if it did not wait. */
+    OptionalLong delayed(Reconfiguration change) {
+        return figures.stream().filter(figure -> figure.change().equals(change)).flatMap(figure -> figure.delay().stream())
+            .flatMapToLong(delay -> delay.until().stream()).findFirst();
+    }
+
+    /** The same for a record that was written during such a wait. */
+    OptionalLong delayed(long offset, long written) {
+        return figures.stream().flatMap(figure -> figure.delay().stream())
+            .filter(delay -> delay.offset() <= offset && delay.written() <= written)
+            .flatMapToLong(delay -> delay.until().stream()).filter(until -> written < until).findFirst();
+    }
+}

@@ -1,0 +1,92 @@
+package kraftaudit.gui;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.stage.Stage;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Item;
+import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.framework.junit5.Start;
+
+/**
+ * The removal of controller 3 was written at 21:15:50, at offset 46. The live quorum kept high watermark 46 and the committed
+ * voters 1, 2, 3 until 21:17:14, because controller 1 was down.
+ */
+@Slow
+@ExtendWith(ApplicationExtension.class)
+class StallWindowTest {
+    @TempDir
+    Path folder;
+    private Opened opened;
+    private ClusterViewModel model;
+
+    @Start
+    void start(Stage stage) {
+        opened = Opened.empty(stage, folder.resolve("window.json"), Rules::check, 1280, 720);
+    }
+
+    @BeforeEach
+    void open() {
+        Path captures = Captures.unpacked(Path.of("../audit/src/test/voters/removal-stalls.tar.xz"));
+        model = opened.open(List.of(captures.resolve("removal-stalls/afterwards"))).model();
+    }
+
+    private Point2D onVoters(String clock) {
+        TimelinePane pane = opened.view().timeline();
+        long time = Instant.parse("2027-01-02T" + clock + "Z").toEpochMilli();
+        double x = TimelinePane.GUTTER + model.viewport().get().x(time);
+        return opened.get(() -> pane.localToScreen(x, TimelinePane.RULER + 10));
+    }
+
+    private double topOfTabs() {
+        Node tab = opened.node("section-lines");
+        return opened.get(() -> tab.localToScene(0, 0).getY());
+    }
+
+    @Test
+    void aClickOnTheCommittedVotersAnswersForThatTime(FxRobot robot) {
+        opened.run(() -> model.go(20));
+        double tabs = topOfTabs();
+        robot.clickOn(onVoters("21:16:30.500"));
+        String answer = opened.shows("cursor", "A change to 1, 2 had stalled. At that time the high watermark was 46.");
+        assertTrue(answer.startsWith("At 21:16:30Z, the committed voters were 1, 2, 3 "), answer);
+        assertEquals(tabs, topOfTabs(), "a longer answer does not move the tabs");
+    }
+
+    @Test
+    void itsMarkKeepsTheOldVotersAndLeadsToTheLineOfTheLateVoter() {
+        Item removal = opened.lane("voter changes of controller 3").items().get(0);
+        opened.run(() -> model.show(removal));
+        opened.shows("cursor", "At 21:15:50Z, the committed voters were 1, 2, 3 ");
+        opened.shows("voters", "committed, not before 21:17:14Z");
+        String details = opened.shows("summary", "Controller 1 only logged the record at 21:17:14Z");
+        assertTrue(details.matches("(?s).*Open server.log:[0-9]+ of controller 1\\n.*"), details);
+    }
+
+    @Test
+    void aHighWatermarkBehindItsRecordHasNotTheTimeOfThatRecord() {
+        opened.run(() -> model.go(47));
+        opened.shows("cursor", "At high watermark 47, not before 21:17:14Z, the committed voters were 1, 2 (proven).");
+    }
+
+    @Test
+    void theTooltipOfTheNewVotersSaysWhenTheyTookEffect(FxRobot robot) {
+        robot.moveTo(onVoters("21:17:16"));
+        opened.shows("card", "Took effect");
+        opened.shows("card", "between 21:17:14.");
+    }
+}
