@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -20,7 +21,7 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /** The answer for the cursor, below the timeline: a sentence on the committed voters, and a line with the rest. */
-final class CursorStrip extends VBox {
+final class CursorStrip extends GridPane {
     private final Exploration exploration;
     private final ClusterViewModel model;
     private final Label sentence = FactGrid.text("", "answer");
@@ -36,10 +37,12 @@ final class CursorStrip extends VBox {
         setMinHeight(USE_PREF_SIZE);
         sentence.setMaxWidth(Double.MAX_VALUE);
         sentence.setMinHeight(USE_PREF_SIZE);
-        HBox.setHgrow(sentence, Priority.ALWAYS);
-        HBox first = Controls.row(0, sentence);
-        first.getChildren().addAll(buttons);
-        getChildren().addAll(first, details);
+        setHgrow(sentence, Priority.ALWAYS);
+        HBox actions = Controls.row(0, buttons);
+        actions.setMinWidth(USE_PREF_SIZE);
+        add(sentence, 0, 0);
+        add(details, 0, 1, 2, 1);
+        add(actions, 1, 0);
         Soon refill = new Soon(this::fill);
         model.cursor().addListener((of, old, now) -> refill.ask());
         model.selected().addListener((of, old, now) -> refill.ask());
