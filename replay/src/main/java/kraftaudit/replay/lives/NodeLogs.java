@@ -141,12 +141,16 @@ public final class NodeLogs {
         Mark last = new Mark.Edge(clock.time(run, run.last), new LogLine(run.line.file(), run.lastLine));
         List<LogEvent> complaints = run.unknownComplaints.stream().map(burst -> burst.event(stamp -> clock.time(run, stamp)))
             .toList();
-        if (run.hasStart && run.lastLine == run.firstOwnLine) {
+        boolean beginsWithStart = run.hasStart || run.beginsWithStartOfPart();
+        if (beginsWithStart && run.lastLine == run.firstOwnLine) {
             // Its start is its last line. An edge there would count as a line of the process before it.
             return List.of(new Mark.Facts(first.time(), first.line(), run, complaints));
         }
         // After a start, the last line can be that of an earlier process that is still running.
-        return run.hasStart ? List.of(new Mark.Facts(first.time(), first.line(), run, complaints), last)
-            : List.of(first, last, new Mark.Facts(last.time(), last.line(), run, complaints));
+        if (run.hasStart) {
+            return List.of(new Mark.Facts(first.time(), first.line(), run, complaints), last);
+        }
+        Mark facts = new Mark.Facts(last.time(), last.line(), run, complaints);
+        return beginsWithStart ? List.of(last, facts) : List.of(first, last, facts);
     }
 }

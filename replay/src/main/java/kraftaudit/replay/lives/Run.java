@@ -73,6 +73,12 @@ final class Run {
         return bursts.stream().anyMatch(burst -> burst.is(id));
     }
 
+    /** Whether its first line is the start of a controller or a broker. The process's own first line can be turned off. */
+    boolean beginsWithStartOfPart() {
+        return bursts.stream().anyMatch(burst -> (burst.is(Life.CONTROLLER_STARTS) || burst.is(Life.BROKER_STARTS))
+            && burst.first().equals(firstOwn));
+    }
+
     /** The time, as written, from which it is of its cluster. Without a start, earlier lines can be of another process. */
     long inClusterSince() {
         if (hasStart) {
