@@ -63,6 +63,14 @@ class WatermarkCasesTest {
             text);
     }
 
+    /** The upgrade is the batch that ends at offset 25. */
+    @Test
+    void theRecordIsRequiredFromTheUpgradeOn() throws Exception {
+        Path sample = Samples.folder("cluster-id-at-upgrade");
+        assertEquals(List.of("false"), cells(sample, 25, "cluster_id_required"));
+        assertEquals(List.of("true"), cells(sample, 26, "cluster_id_required"));
+    }
+
     private Path stalledRemoval(String capture) throws Exception {
         Captures.unpack(STALLED_REMOVAL, folder);
         return folder.resolve(capture);
