@@ -130,7 +130,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
     }
 
     /** The same for a change. */
-    Optional<TookEffect> delayOf(Reconfiguration change) {
+    public Optional<TookEffect> delayOf(Reconfiguration change) {
         return effectOf(change).filter(effect -> effect.wasHeldUp() && change.timestamp().isPresent()
             && effect.beginsAfter(change.timestamp().getAsLong() + NOTICEABLE_MS));
     }

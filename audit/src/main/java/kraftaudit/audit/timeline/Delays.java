@@ -33,8 +33,8 @@ final class Delays {
         }
         long offset = change.offset().getAsLong();
         Optional<Stall> stall = stalls.stream().filter(one -> one.isOf(offset, change.epoch().orElse(-1))).findFirst();
-        Optional<TookEffect> effect = table.rows().stream().filter(row -> row.first().equals(OptionalLong.of(offset + 1)))
-            .findFirst().flatMap(table::delayOf).filter(delayed -> table.effectOf(change).equals(Optional.of(delayed)));
+        boolean isOnMain = table.cluster().cluster().main().orElseThrow().held().epochAt(offset).equals(change.epoch());
+        Optional<TookEffect> effect = isOnMain ? table.delayOf(change) : Optional.empty();
         if (effect.isEmpty() && stall.filter(its -> its.nextElection().isEmpty()).isEmpty()) {
             return Optional.empty();
         }

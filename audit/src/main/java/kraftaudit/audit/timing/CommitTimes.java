@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.Generations;
@@ -43,6 +44,8 @@ public final class CommitTimes {
     private final List<Witness> witnesses = new ArrayList<>();
     private final Map<Integer, Elected> leaders;
     private final LeaderClocks clocks;
+    /** By their end offsets. Each is the first one in the log that reaches so far. */
+    private final NavigableMap<Long, Proof> firstProofs = new TreeMap<>();
     private final Map<WrittenChange, TookEffect> effects = new ConcurrentHashMap<>();
 
     private CommitTimes(Analysis analysis, Branch branch) {
@@ -57,6 +60,11 @@ public final class CommitTimes {
         }
         leaders = Leaders.all(analysis, branch);
         clocks = new LeaderClocks(cluster, branch, witnesses, epoch -> leaderOf(OptionalInt.of(epoch)));
+        for (Proof proof : DatedProofs.of(branch).sorted(Comparator.comparingLong(Proof::shownAt)).toList()) {
+            if (firstProofs.ceilingKey(proof.endOffset()) == null) {
+                firstProofs.put(proof.endOffset(), proof);
+            }
+        }
     }
 
     /** Worked out once for each branch. */
@@ -113,9 +121,9 @@ public final class CommitTimes {
 
     /** The earliest proof or logged high watermark that covers an offset. */
     Optional<Commit> firstCommitAbove(long offset) {
-        Predicate<Proof> coversIt = proof -> proof.endOffset() > offset;
-        Optional<Proof> own = DatedProofs.of(branch).filter(coversIt).min(Comparator.comparingLong(Proof::shownAt));
-        Stream<Commit> proven = Stream.concat(own.stream(), ofOtherBranches().filter(coversIt)).map(Commit.ByRecord::new);
+        Stream<Proof> own = Stream.ofNullable(firstProofs.higherEntry(offset)).map(Map.Entry::getValue);
+        Stream<Commit> proven = Stream.concat(own, ofOtherBranches().filter(proof -> proof.endOffset() > offset))
+            .map(Commit.ByRecord::new);
         Stream<Commit> logged = witnesses.stream().flatMap(witness -> witness.firstAbove(offset).stream());
         return Commit.earliest(Stream.concat(proven, logged));
     }
