@@ -86,10 +86,10 @@ final class CursorStrip extends GridPane {
         }
         QuorumAnswer first = answers.get(0);
         if (answers.size() == 1) {
-            say(moment + ", the " + voters(answers, first));
+            say(moment + ", the " + voters(answers, first, AnswerWords.withCertainty(first)));
         } else {
             say(moment + ", there were " + answers.size() + " logs.");
-            answers.forEach(answer -> line("The " + voters(answers, answer), "small"));
+            answers.forEach(answer -> line("The " + voters(answers, answer, AnswerWords.withReason(answer)), "small"));
         }
         if (answers.stream().anyMatch(answer -> answer.certainty() == Certainty.SPLIT)) {
             sentence.getStyleClass().add("alarm");
@@ -97,13 +97,14 @@ final class CursorStrip extends GridPane {
         String check = exploration.explorer().quorumAt(first.highWatermark().atMost()).stream()
             .filter(row -> row.clusterIdResult() == first.clusterIdCheck()).findFirst().map(QuorumWords::check)
             .orElse("not examined");
-        String rest = Stream.of(AnswerWords.changeBriefly(first), AnswerWords.highWatermark(first),
+        Optional<String> provisos = answers.size() == 1 ? AnswerWords.provisos(first) : Optional.empty();
+        String rest = Stream.of(provisos, AnswerWords.changeBriefly(first), AnswerWords.highWatermark(first),
             Optional.of("Cluster id check: " + check + ".")).flatMap(Optional::stream).collect(Collectors.joining(" "));
         line(rest, first.clusterIdCheck() == ClusterIdCheck.Result.FAIL ? "alarm" : "small");
     }
 
-    private String voters(List<QuorumAnswer> answers, QuorumAnswer answer) {
-        return "committed voters" + StatePane.whose(model, answers, answer) + " were " + AnswerWords.withReason(answer) + ".";
+    private String voters(List<QuorumAnswer> answers, QuorumAnswer answer, String words) {
+        return "committed voters" + StatePane.whose(model, answers, answer) + " were " + words + ".";
     }
 
     private void withoutDetails(String words) {

@@ -33,13 +33,7 @@ final class VoterChanges {
             && voters.ids().equals(change.after()) && change.offset().equals(OptionalLong.of(bar.offsetFrom()));
     }
 
-    /** Until when a change waited for a majority; empty if it did not wait. */
-    OptionalLong delayed(Reconfiguration change) {
-        return figures.stream().filter(figure -> figure.change().equals(change)).flatMap(figure -> figure.delay().stream())
-            .flatMapToLong(delay -> delay.until().stream()).findFirst();
-    }
-
-    /** The same for a record that was written during such a wait. */
+    /** For a record that was written while a change waited for a majority, until when it waited. */
     OptionalLong delayed(long offset, long written) {
         return figures.stream().flatMap(figure -> figure.delay().stream())
             .filter(delay -> delay.offset() <= offset && delay.written() <= written)

@@ -16,7 +16,6 @@ import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
-import kraftaudit.audit.words.TimeWords;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Branch;
 
@@ -50,8 +49,7 @@ final class VotersTable {
         table.onRow(go, open, QuorumLine::isTrouble);
 
         ClusterViewModel model = exploration.model();
-        List<QuorumLine> lines = quorum.map(QuorumLines::ofVoters).orElse(List.of()).stream()
-            .map(line -> withDelay(line, exploration.voterChanges())).toList();
+        List<QuorumLine> lines = quorum.map(QuorumLines::ofVoters).orElse(List.of());
         table.show(() -> new RowTable.Rows<>(lines, "in the whole capture"));
         quorum.flatMap(QuorumTable::blindSpot).ifPresent(table::footnote);
         Runnable follow = () -> table.follow(model.selected().get().flatMap(marks::change)
@@ -60,12 +58,6 @@ final class VotersTable {
         model.cursor().addListener((of, old, now) -> follow.run());
         model.selected().addListener((of, old, now) -> follow.run());
         return table;
-    }
-
-    /** A line has the time of its record, while the lane and the sentence keep the old voters until a majority had it. */
-    private static QuorumLine withDelay(QuorumLine line, VoterChanges changes) {
-        OptionalLong until = line.cause().map(changes::delayed).orElse(OptionalLong.empty());
-        return until.isEmpty() ? line : line.adding(", not before " + TimeWords.second(until.getAsLong(), line.from()));
     }
 
     /** The high watermarks of another generation mean nothing on this timeline. */

@@ -72,7 +72,7 @@ class StallWindowTest {
         Item removal = opened.lane("voter changes of controller 3").items().get(0);
         opened.run(() -> model.show(removal));
         opened.shows("cursor", "At 21:15:50Z, the committed voters were 1, 2, 3 ");
-        opened.shows("voters", "committed, not before 21:17:14Z");
+        opened.shows("voters", "committed after 21:17:14Z");
         String details = opened.shows("summary", "Controller 1 only logged the record at 21:17:14Z");
         assertTrue(details.matches("(?s).*Open server.log:[0-9]+ of controller 1\\n.*"), details);
     }

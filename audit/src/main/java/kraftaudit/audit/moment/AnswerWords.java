@@ -30,6 +30,19 @@ public final class AnswerWords {
         return voters(answer) + " (" + reason(answer) + ")";
     }
 
+    /** The same for a narrow place, where {@link #provisos} follows. */
+    public static String withCertainty(QuorumAnswer answer) {
+        return provisos(answer).isEmpty() ? withReason(answer) : voters(answer) + " (" + certainty(answer) + ")";
+    }
+
+    /** What {@link #withCertainty} leaves out, as sentences. */
+    public static Optional<String> provisos(QuorumAnswer answer) {
+        List<String> clauses = answer.committed().provisos().stream()
+            .map(proviso -> ProvisoWords.clause(proviso, answer.committed())).toList();
+        boolean standAlone = answer.asked() == Asked.TIME && answer.certainty() == Certainty.PROVEN && !clauses.isEmpty();
+        return standAlone ? Optional.of(English.sentences(clauses) + ".") : Optional.empty();
+    }
+
     /** The committed voters, or the candidates for them. */
     public static String voters(QuorumAnswer answer) {
         List<String> sets = answer.committed().candidates().stream()

@@ -42,7 +42,7 @@ final class ProvisoWords {
             case ON_ONE_SIDE_OF_SPLIT -> "on one side of the split";
             case END_IS_MISSING -> "the end of the log is missing and may contain a change";
             case MAY_MISS_A_CHANGE -> "this assumes that no later records are missing from the copies";
-            case IN_BLACKOUT -> "the log is silent then, and a restore of all machines could hide other voters";
+            case IN_BLACKOUT -> "a restore then would not show";
         };
     }
 
