@@ -76,7 +76,10 @@ public final class SpanRows {
 
     /** The last high watermark of a span below which the log is proven. */
     public OptionalLong provenTo(VoterSpan span) {
-        return LongStream.of(span.to(), cluster.provenEnd(), branch.provenEnd(), branch.provenEndWithin(span.from(), span.to()))
+        if (span.from() <= span.to() && statuses.below(span.to()) == Status.PROVEN) {
+            return OptionalLong.of(span.to());
+        }
+        return LongStream.of(cluster.provenEnd(), branch.provenEnd(), branch.provenEndWithin(span.from(), span.to()))
             .filter(to -> span.from() <= to && to <= span.to() && statuses.below(to) == Status.PROVEN).max();
     }
 
