@@ -84,6 +84,7 @@ class HistorySliceTest {
     }
 
     /** The records before the oldest checkpoint are read twice, and both passes count. */
+    @Slow
     @Test
     void progressMovesThroughBothPasses() throws Exception {
         Production.main(folder.resolve("week").toString(), "small");
