@@ -8,12 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.replay.members.Member.Disk;
 import kraftaudit.replay.members.Member.Log;
@@ -33,31 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Each state gets the target that its files suggest and a seeded one. For up to three controllers, it gets all targets.
- */
-class RoutePlannerTest {
+/** Seeded states, and known mistakes. */
+class RoutePlannerTest extends RouteTrials {
     private static final List<Sort> SOUND = List.of(Sort.FOLLOWING, Sort.FOLLOWING, Sort.FOLLOWING);
-
-    private final Random random = new Random(Sweep.seed(853));
-    private final Map<String, String> faults = new TreeMap<>();
-    private final Map<String, Integer> outcomes = new TreeMap<>();
-
-    @Slow
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void allStatesOfUpToThreeVotersAndTwoFurtherControllers(boolean dynamic) {
-        for (int size = 1; size <= 3; size++) {
-            for (List<Sort> voters : States.choices(Sort.ofVoters(dynamic), size)) {
-                for (int further = 0; further <= 2; further++) {
-                    int controllers = size + further;
-                    States.choices(Sort.ofOthers(dynamic), further)
-                        .forEach(others -> judge(dynamic, voters, others, controllers <= 3));
-                }
-            }
-        }
-        assertSafeAndRarelyBlocked();
-    }
 
     @Sampled
     @Test
@@ -198,41 +171,6 @@ class RoutePlannerTest {
 
     private List<Sort> some(List<Sort> sorts, int count) {
         return Stream.generate(() -> sorts.get(random.nextBoolean() ? 0 : random.nextInt(sorts.size()))).limit(count).toList();
-    }
-
-    private void assertSafeAndRarelyBlocked() {
-        assertEquals("", String.join("\n", faults.values()), outcomes::toString);
-        int blocked = outcomes.values().stream()
-            .mapToInt(count -> count).sum() - outcomes.get("reached") - outcomes.get("recovery");
-        assertTrue(blocked * 100 < outcomes.get("reached"), outcomes::toString);
-    }
-
-    private void judge(boolean dynamic, List<Sort> voters, List<Sort> others, boolean everyTarget) {
-        List<Set<Ability>> releases = List.of(States.OLDEST, States.NEWEST);
-        for (Set<Ability> release : everyTarget ? releases : List.of(releases.get(random.nextInt(2)))) {
-            Quorum state = States.of(dynamic, release, voters, others);
-            int sets = 1 << state.members().size();
-            for (Quorum quorum : Stream.of(state, States.leaderless(state), States.duringRemoval(state)).distinct().toList()) {
-                IntStream chosen = everyTarget ? IntStream.range(1, sets) : IntStream.of(random.nextInt(1, sets));
-                Stream.concat(Stream.of(Target.shownBy(quorum)),
-                    chosen.mapToObj(bits -> States.target(quorum, bits, !release.isEmpty() && random.nextInt(4) == 0)))
-                    .forEach(target -> judge(quorum, target, () -> (dynamic ? "dynamic " : "static ") + voters + others));
-            }
-        }
-    }
-
-    private Route judge(Quorum quorum, Target target, Supplier<String> name) {
-        Route route = RoutePlanner.plan(quorum, target);
-        outcomes.merge(route.obstacle().map(Enum::name).orElse(route.recovers() ? "recovery" : "reached"), 1, Integer::sum);
-        Judge.fault(quorum, route)
-            .ifPresent(fault -> faults.computeIfAbsent(fault.replaceAll("\\[.*", ""), any -> fault + ": " + name.get() + " "
-                + quorum.phase() + " " + quorum.abilities().size() + " to " + target + ": " + shown(route)));
-        return route;
-    }
-
-    private static String shown(Route route) {
-        return route.moves().stream().map(move -> move.kind() + "" + move.nodes() + (move.list().isEmpty() ? "" : move.list()))
-            .collect(Collectors.joining(" "));
     }
 
     @ParameterizedTest
