@@ -1,6 +1,9 @@
 package kraftaudit.audit.cli;
 
+import com.fasterxml.jackson.core.JacksonException;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.stream.Stream;
 import kraftaudit.audit.dump.OutputFailed;
@@ -9,6 +12,7 @@ import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.recover.RecoveryRefused;
 import kraftaudit.audit.report.Escape;
 import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.capture.SystemReason;
 
 /** Says why a command ended without an answer. The number that a method returns is the exit code. */
 final class Failures {
@@ -48,6 +52,11 @@ final class Failures {
         if (thrown instanceof RecoveryRefused refused) {
             problem(err, refused.getMessage());
             return refused.isUsage() ? ExitCode.USAGE : ExitCode.INPUT;
+        }
+        Exception cause = thrown instanceof UncheckedIOException unchecked ? unchecked.getCause() : thrown;
+        if (cause instanceof IOException gone && !(gone instanceof JacksonException)) {
+            problem(err, "a file cannot be read any more: " + SystemReason.of(gone) + "; use a copy that does not change");
+            return ExitCode.INPUT;
         }
         return thrown instanceof WrongUsage ? usage(err, thrown.getMessage()) : fault(err, thrown, verbose);
     }

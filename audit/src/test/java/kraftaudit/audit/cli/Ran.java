@@ -22,7 +22,7 @@ record Ran(int code, String out, String err) {
         return runWith(RECENT, args);
     }
 
-    private static Ran runWith(Loader loader, String... args) {
+    static Ran runWith(Loader loader, String... args) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = CommandLineTool.runWith(loader, args, new PrintWriter(out), new PrintWriter(err));
