@@ -47,7 +47,7 @@ final class BranchHistory {
         this.report = report;
         this.branch = branch;
         watermarks = Watermarks.of(report.analysis(), branch);
-        pending = new PendingChanges(watermarks, report.cluster(), List.copyOf(lost));
+        pending = new PendingChanges(watermarks, report.analysis(), List.copyOf(lost));
         leaders = Leaders.all(report.analysis(), branch);
     }
 

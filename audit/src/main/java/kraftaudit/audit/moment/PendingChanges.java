@@ -3,12 +3,12 @@ package kraftaudit.audit.moment;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 
@@ -17,7 +17,7 @@ import kraftaudit.replay.VoterSpan;
  *
  * @param discarded the changes that are known to be lost. Text logs can show that where the proofs do not
  */
-record PendingChanges(Watermarks watermarks, CaptureHistory cluster, List<DiscardedChange> discarded) {
+record PendingChanges(Watermarks watermarks, Analysis analysis, List<DiscardedChange> discarded) {
     /**
      * The change that a leader had written at this high watermark. If a change at offset 46 stalled, the high watermark stayed at
      * 46 while the log ended at 47 or later. Once the stall is over, the higher high watermarks are ordinary ones.
@@ -52,7 +52,7 @@ record PendingChanges(Watermarks watermarks, CaptureHistory cluster, List<Discar
     private Optional<VoterAnswer> appendedAt(long highWatermark) {
         Optional<Branch> tail = watermarks.tail(highWatermark);
         if (tail.isPresent()) {
-            return new Watermarks(cluster, tail.get()).evenIfLost(tail.get().held().endBelow(highWatermark));
+            return Watermarks.of(analysis, tail.get()).evenIfLost(tail.get().held().endBelow(highWatermark));
         }
         return watermarks.at(highWatermark)
             .flatMap(committed -> watermarks.evenIfLost(committed.lastAppended(highWatermark) + 1));

@@ -1,5 +1,8 @@
 package kraftaudit.audit.quorum;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -26,7 +29,16 @@ public final class QuorumAnswers {
     private QuorumAnswers() {
     }
 
+    /** It is built once for each report. An analysis can have several, with the findings of different rules. */
     public static QuorumHistory of(ClusterReport report) {
+        record ByReport(Map<ClusterReport, QuorumHistory> all) {
+        }
+        return report.analysis()
+            .derivedForPeriod(ByReport.class, analysis -> new ByReport(Collections.synchronizedMap(new IdentityHashMap<>())))
+            .all().computeIfAbsent(report, QuorumAnswers::built);
+    }
+
+    private static QuorumHistory built(ClusterReport report) {
         return new QuorumHistory(report, Reconfigurations.of(report.analysis()).all().stream()
             .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
             .map(lost -> new DiscardedChange(lost.offset().orElseThrow(), lost.epoch(), lost.timestamp(), lost.after()))
