@@ -100,7 +100,7 @@ final class CaptureView extends BorderPane implements Links {
         report = new AuditReport(whole.capture(), whole.profile(), List.of(cluster), whole.shared(), whole.files());
         Lookup lookup = new Lookup(services.settings());
         records = locator -> lookup.find(cluster.cluster(), locator);
-        timeline = new TimelinePane(model);
+        timeline = new TimelinePane(model, exploration.voterChanges());
         timeline.setId("timeline");
         gestures = new Gestures(timeline, run);
         overview = new OverviewStrip(model, timeline);

@@ -47,9 +47,9 @@ final class TimelinePane extends Region {
     /** Whether the selection still has to be scrolled into view, because the pane had no size or other lanes. */
     private boolean revealing;
 
-    TimelinePane(ClusterViewModel model) {
+    TimelinePane(ClusterViewModel model, VoterChanges changes) {
         this.model = model;
-        card = new HoverCard(new VoterChanges(model.whole()));
+        card = new HoverCard(changes);
         ending = ending(model.whole());
         fit();
         model.timeline().addListener((of, old, now) -> ending = ending(now));

@@ -16,7 +16,6 @@ import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.typed.MomentNotes;
-import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Option;
@@ -80,8 +79,7 @@ final class AtOption {
         }
         long high = at.get().highWatermark(logs.get(0));
         if (at.get().equals(Moment.END)) {
-            high = Stalls.of(logs.get(0)).stream().filter(Stall::isOngoing).mapToLong(Stall::highWatermark)
-                .reduce(high, Math::min);
+            high = Stalls.limit(logs.get(0), high);
         }
         // The voters at the end of a gap can be known. Those at a time within it are not.
         return OptionalLong.of(isInGap(logs.get(0)) ? high - 1 : high);

@@ -18,6 +18,7 @@ import kraftaudit.audit.controllers.Leadership;
 import kraftaudit.audit.controllers.LostRecords;
 import kraftaudit.audit.figures.BreakFigure;
 import kraftaudit.audit.figures.ChangeFigure;
+import kraftaudit.audit.figures.Delays;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.figures.LeaderFigure;
@@ -49,17 +50,17 @@ final class FigureLanes {
     private final List<Reconfiguration> changes;
     private final List<Lane> lanes = new ArrayList<>();
 
-    private FigureLanes(Analysis analysis, QuorumTable table, Clocks clocks) {
+    private FigureLanes(Analysis analysis, QuorumTable table, Delays delays, Clocks clocks) {
         this.clocks = clocks;
         this.table = table;
-        delays = new Delays(table);
+        this.delays = delays;
         this.analysis = analysis;
         cluster = analysis.cluster();
         changes = Reconfigurations.of(analysis).all();
     }
 
-    static List<Lane> of(Analysis analysis, QuorumTable table, Clocks clocks) throws IOException {
-        FigureLanes figures = new FigureLanes(analysis, table, clocks);
+    static List<Lane> of(Analysis analysis, QuorumTable table, Delays delays, Clocks clocks) throws IOException {
+        FigureLanes figures = new FigureLanes(analysis, table, delays, clocks);
         figures.quorum(table.controllers().sides());
         figures.incidents();
         figures.breaks();

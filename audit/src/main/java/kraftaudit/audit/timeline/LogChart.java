@@ -15,6 +15,7 @@ import kraftaudit.audit.controllers.LostRecords;
 import kraftaudit.audit.controllers.LostTail;
 import kraftaudit.audit.controllers.Shortfall;
 import kraftaudit.audit.figures.Delay;
+import kraftaudit.audit.figures.Delays;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.watermarks.Stall;
@@ -88,15 +89,12 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
         Branch main = history.main().orElseThrow();
         Clock clock = clocks.main();
         Stretch log = stretch(main, clock, main.held().startOffset(), clock.last());
-        List<Stall> stalls = Stalls.of(history);
-        long committedEnd = stalls.stream().filter(Stall::isOngoing).mapToLong(Stall::highWatermark)
-            .reduce(main.provenEnd(), Math::min);
-        return new LogChart(log, LowerBounds.proven(history, clock), committedEnd,
-            stalls.stream().map(stall -> stalled(stall, log)).toList(), sides(history, clocks, List.of()), List.of());
+        return new LogChart(log, LowerBounds.proven(history, clock), Stalls.limit(history, main.provenEnd()),
+            Stalls.of(history).stream().map(stall -> stalled(stall, log)).toList(), sides(history, clocks, List.of()), List.of());
     }
 
     /** The same, with what only text logs or earlier generations show. */
-    static LogChart of(QuorumTable table, Clocks clocks) {
+    static LogChart of(QuorumTable table, Delays delays, Clocks clocks) {
         Analysis analysis = table.cluster().analysis();
         LogChart copied = of(analysis.cluster(), clocks);
         List<Side> sides = new ArrayList<>(sides(analysis.cluster(), clocks, LostRecords.of(analysis).shortfalls()));
@@ -110,7 +108,7 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
             }
         }
         List<Stalled> stalls = new ArrayList<>(copied.stalls);
-        new Delays(table).all().stream().filter(delay -> delay.stall().isEmpty())
+        delays.all().stream().filter(delay -> delay.stall().isEmpty())
             .forEach(delay -> stalls.add(stalled(delay, clocks.main())));
         return new LogChart(copied.log, LowerBounds.withLogged(copied.reached, table, clocks.main()), copied.committedEnd, stalls,
             sides, drops);

@@ -51,6 +51,11 @@ public final class Stalls {
         return cluster.main().flatMap(main -> new Stalls(cluster, main).ongoing());
     }
 
+    /** The high watermark of the main branch if all records below an offset are final: an ongoing stall keeps it lower. */
+    public static long limit(CaptureHistory cluster, long finalEnd) {
+        return Math.min(finalEnd, ongoing(cluster).map(Stall::highWatermark).orElse(finalEnd));
+    }
+
     /** The highest high watermark that any leader can have reached on a branch. Only stopped voters limit it. */
     public static long highestPossible(CaptureHistory cluster, Branch branch) {
         return branch.isMain() ? new Stalls(cluster, branch).highestPossible() : Long.MAX_VALUE;

@@ -18,6 +18,7 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.figures.Delay;
+import kraftaudit.audit.figures.Delays;
 import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumAnswers;

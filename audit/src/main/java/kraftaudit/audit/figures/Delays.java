@@ -1,11 +1,10 @@
-package kraftaudit.audit.timeline;
+package kraftaudit.audit.figures;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Reconfiguration;
-import kraftaudit.audit.figures.Delay;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.Stall;
@@ -14,20 +13,20 @@ import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.traces.RaftMessage;
 
 /** Finds the voter changes of the main branch that had to wait for a majority. */
-final class Delays {
+public final class Delays {
     private final QuorumTable table;
     private final List<Stall> stalls;
 
-    Delays(QuorumTable table) {
+    public Delays(QuorumTable table) {
         this.table = table;
         stalls = Stalls.of(table.cluster().cluster());
     }
 
-    List<Delay> all() {
+    public List<Delay> all() {
         return table.changes().stream().flatMap(change -> of(change).stream()).toList();
     }
 
-    Optional<Delay> of(Reconfiguration change) {
+    public Optional<Delay> of(Reconfiguration change) {
         if (change.offset().isEmpty() || change.timestamp().isEmpty() || change.outcome() == Reconfiguration.Outcome.LOST) {
             return Optional.empty();
         }
