@@ -144,7 +144,7 @@ public final class AnswerBenchmark {
             time("open the changes", () -> view.drawer().open(Drawer.Section.CHANGES));
             time("sort changes", () -> changes.sortBy(3 - turn % 4));
             time("select a row", () -> changes.table().getSelectionModel().clearAndSelect(1000 * turn));
-            TextField filter = (TextField) changes.lookup("#changes-filter");
+            TextField filter = (TextField) changes.bar().lookup("#changes-filter");
             time("filter rows by text", () -> filter.setText("fenced"));
             time("filter rows by text", filter::clear);
         }
