@@ -1,11 +1,12 @@
 package kraftaudit.gui;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javafx.scene.Node;
 import javafx.scene.layout.FlowPane;
 import kraftaudit.audit.figures.Symbol;
-import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.timeline.QuorumView;
 import kraftaudit.gui.model.ClusterViewModel;
@@ -14,11 +15,8 @@ import kraftaudit.gui.model.ClusterViewModel;
 final class Legend extends FlowPane {
     private final ClusterViewModel model;
     private Palette palette = Palette.LIGHT;
-    private Content shown = new Content(List.of(), List.of(), palette);
-
-    /** Most new layouts have the same legend, and building its controls again takes a whole frame. */
-    private record Content(List<Symbol> symbols, List<Map.Entry<Look, String>> looks, Palette palette) {
-    }
+    /** By their symbol or look. Most stay in a new layout, and building them again takes a frame. */
+    private final Map<Object, Node> entries = new HashMap<>();
 
     Legend(ClusterViewModel model) {
         super(12, 0);
@@ -32,22 +30,27 @@ final class Legend extends FlowPane {
 
     void theme(Palette next) {
         palette = next;
+        entries.clear();
         fill();
     }
 
     private void fill() {
-        Content wanted = new Content(List.copyOf(QuorumView.symbols(model.timeline().get(), model.layout().get())),
-            List.copyOf(QuorumView.looks(model.timeline().get(), model.layout().get(), model.planned()).entrySet()), palette);
-        if (wanted.equals(shown)) {
-            return;
+        List<Node> wanted = new ArrayList<>();
+        for (Symbol symbol : QuorumView.symbols(model.timeline().get(), model.layout().get())) {
+            wanted.add(entries.computeIfAbsent(symbol, absent -> entry(Icons.sign(symbol, palette), symbol.words())));
         }
-        shown = wanted;
-        getChildren().clear();
-        wanted.symbols().forEach(symbol -> add(Icons.sign(symbol, palette), symbol.words()));
-        wanted.looks().forEach(look -> add(Icons.sign(look.getKey(), palette), look.getValue()));
+        QuorumView.looks(model.timeline().get(), model.layout().get(), model.planned()).forEach((look, meaning) ->
+            wanted.add(entries.computeIfAbsent(look, absent -> entry(Icons.sign(look, palette), meaning))));
+        // Both lists have a fixed order, so the entries that stay need not move.
+        getChildren().retainAll(wanted);
+        for (int i = 0; i < wanted.size(); i++) {
+            if (wanted.get(i).getParent() == null) {
+                getChildren().add(i, wanted.get(i));
+            }
+        }
     }
 
-    private void add(Node picture, String meaning) {
-        getChildren().add(Controls.row(4, picture, FactGrid.text(meaning, "small")));
+    private static Node entry(Node picture, String meaning) {
+        return Controls.row(4, picture, FactGrid.text(meaning, "small"));
     }
 }

@@ -1,8 +1,10 @@
 package kraftaudit.gui;
 
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Cursor;
@@ -145,8 +147,9 @@ final class OverviewStrip extends Region {
         Viewport all = all();
         gc.setFill(Color.web(palette.fill(Look.LOG), 0.5));
         gc.fillRoundRect(left(), 5, all.width(), 16, 6, 6);
+        Map<Look, Color> colours = new EnumMap<>(Look.class);
         for (Mark mark : marks(all)) {
-            gc.setFill(Color.web(mark.look() == Look.OBSERVER ? palette.detail() : palette.stroke(mark.look())));
+            gc.setFill(colours.computeIfAbsent(mark.look(), this::colour));
             if (mark.isGrave()) {
                 gc.fillRect(mark.x() - 2, 5, 5, 16);
             } else {
@@ -168,6 +171,10 @@ final class OverviewStrip extends Region {
             gc.setLineWidth(1);
             gc.strokeLine(at, 3, at, 23);
         }
+    }
+
+    private Color colour(Look look) {
+        return Color.web(look == Look.OBSERVER ? palette.detail() : palette.stroke(look));
     }
 
     /** At most one mark for each pixel and look. They are collected once for a width and then drawn many times. */

@@ -43,6 +43,7 @@ final class TimelinePane extends Region {
     private Optional<Measure> measure = Optional.empty();
     private int currentRow = -1;
     private Ending ending;
+    private double endingWidth;
     private LanesInView inView;
     /** Whether the selection still has to be scrolled into view, because the pane had no size or other lanes. */
     private boolean revealing;
@@ -50,9 +51,9 @@ final class TimelinePane extends Region {
     TimelinePane(ClusterViewModel model, VoterChanges changes) {
         this.model = model;
         card = new HoverCard(changes);
-        ending = ending(model.whole());
+        findEnding(model.whole());
         fit();
-        model.timeline().addListener((of, old, now) -> ending = ending(now));
+        model.timeline().addListener((of, old, now) -> findEnding(now));
         scroll.setOrientation(Orientation.VERTICAL);
         scroll.setFocusTraversable(false);
         getChildren().addAll(canvas, scroll, card);
@@ -80,8 +81,9 @@ final class TimelinePane extends Region {
         tell.run();
     }
 
-    private Ending ending(Timeline timeline) {
-        return model.report().cluster().main().map(main -> Ending.of(timeline, main.held().endOffset())).orElse(Ending.NONE);
+    private void findEnding(Timeline timeline) {
+        ending = model.report().cluster().main().map(main -> Ending.of(timeline, main.held().endOffset())).orElse(Ending.NONE);
+        endingWidth = ending.width();
     }
 
     private String spoken() {
@@ -114,7 +116,7 @@ final class TimelinePane extends Region {
 
     /** Width of the lanes without their names, in pixels. */
     double plotWidth() {
-        return Math.max(50, canvas.getWidth() / textScale - GUTTER - MARGIN - ending.width());
+        return Math.max(50, canvas.getWidth() / textScale - GUTTER - MARGIN - endingWidth);
     }
 
     private double viewHeight() {

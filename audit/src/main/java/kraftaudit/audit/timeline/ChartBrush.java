@@ -1,7 +1,6 @@
 package kraftaudit.audit.timeline;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -254,7 +253,7 @@ final class ChartBrush {
             }
         }
         return places.stream().filter(place -> place.left() >= 2 && place.right() <= viewport.width() - 2)
-            .sorted(Comparator.comparingDouble(about::distanceTo));
+            .map(place -> Map.entry(about.distanceTo(place), place)).sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue);
     }
 
     private boolean isFree(Box place) {

@@ -149,10 +149,11 @@ public record Ending(Map<String, List<Last>> byRow) {
         }
     }
 
-    void draw(Pen pen, Row row, Planned planned, double axisEnd, double y, double height, boolean folded) {
+    /** @param width that of the column, which takes too long to find for each row */
+    void draw(Pen pen, Row row, Planned planned, double axisEnd, double width, double y, double height, boolean folded) {
         List<Last> lasts = of(row);
         double baseline = y + height / 2 + 4;
-        double bar = lasts.isEmpty() ? 0 : width() - GAP;
+        double bar = width - GAP;
         for (int i = 0; i < lasts.size(); i++) {
             Item item = lasts.get(i).item();
             Look look = lasts.get(i).lane().look(planned, item, 0);

@@ -87,6 +87,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             double x = gutter + viewport.x(tick.place());
             pen.line(x, Math.max(from, top), x, last, Pen.Rule.GRID);
         }
+        double endingWidth = ending.width();
         boolean amongControllers = false;
         for (Layout.Line line : layout.lines()) {
             double y = top + line.y();
@@ -101,7 +102,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             if (line.row().filter(Row::hasCurve).isPresent() && !line.folded()) {
                 chart(pen, line, line.row().get(), y);
             } else if (line.row().isPresent()) {
-                row(pen, line, line.row().get(), y);
+                row(pen, line, line.row().get(), y, endingWidth);
             } else {
                 heading(pen, line, y);
             }
@@ -147,7 +148,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         pen.close();
     }
 
-    private void row(Pen pen, Layout.Line line, Row row, double y) {
+    private void row(Pen pen, Layout.Line line, Row row, double y, double endingWidth) {
         pen.open(row.name(), y, line.height());
         if (!line.folded()) {
             double room = gutter - 24;
@@ -185,7 +186,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         chart.ifPresent(its -> its.numbers(pen));
         pen.unclip();
         double bars = barRow(row, line);
-        ending.draw(pen, row, planned, gutter + viewport.width(), y + line.height() - bars, bars, line.folded());
+        ending.draw(pen, row, planned, gutter + viewport.width(), endingWidth, y + line.height() - bars, bars, line.folded());
         pen.close();
     }
 

@@ -21,7 +21,13 @@ record Trace(double[] values) {
 
     /** Changes each value, and keeps the interruptions. */
     Trace map(DoubleUnaryOperator change) {
-        return new Trace(Arrays.stream(values).map(value -> Double.isNaN(value) ? value : change.applyAsDouble(value)).toArray());
+        double[] changed = values.clone();
+        for (int[] part : parts()) {
+            for (int x = part[0]; x <= part[1]; x++) {
+                changed[x] = change.applyAsDouble(values[x]);
+            }
+        }
+        return new Trace(changed);
     }
 
     /** Combines the values of each column. It is interrupted wherever one of the two is. */
@@ -75,11 +81,13 @@ record Trace(double[] values) {
     /** The first and the last column of each. */
     private List<int[]> parts() {
         List<int[]> parts = new ArrayList<>();
-        for (int x = 0; x < values.length; x++) {
-            if (has(x) && !has(x - 1)) {
-                parts.add(new int[] {x, x});
-            } else if (has(x)) {
-                parts.get(parts.size() - 1)[1] = x;
+        int first = 0;
+        for (int x = 0; x <= values.length; x++) {
+            if (x == values.length || Double.isNaN(values[x])) {
+                if (x > first) {
+                    parts.add(new int[] {first, x - 1});
+                }
+                first = x + 1;
             }
         }
         return parts;

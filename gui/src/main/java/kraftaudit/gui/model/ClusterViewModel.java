@@ -406,7 +406,10 @@ public final class ClusterViewModel {
     }
 
     private void set(Place place) {
-        viewport.set(place.viewport().over(viewport.get().width()));
+        Viewport next = place.viewport().over(viewport.get().width());
+        if (!next.equals(viewport.get())) {
+            viewport.set(next);
+        }
         cursor.set(place.cursor());
         selected.set(place.selected());
         askedTime.set(place.time());
