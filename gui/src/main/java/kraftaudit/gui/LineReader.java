@@ -8,13 +8,15 @@ import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
+import kraftaudit.audit.loglines.LineFilter;
+import kraftaudit.audit.loglines.LinePosition;
 import kraftaudit.audit.loglines.LogLines;
 import kraftaudit.audit.loglines.Progress;
 
 /** Asks {@link LogLines} outside the window's thread. A new question cancels the one before it. */
 final class LineReader {
     /** Lines on each side of the place that was asked for. */
-    static final int LINES = 200;
+    static final int LINES = 100;
 
     private final LogLines lines;
     private final ReadOnlyDoubleWrapper progress = new ReadOnlyDoubleWrapper(-1);
@@ -26,13 +28,14 @@ final class LineReader {
         T ask(LogLines lines, Progress progress) throws IOException;
     }
 
-    /** Starts to index the files, so that the first question has a quick answer. */
+    /** Starts to index the files, and reads some lines on trial, so that the first question has a quick answer. */
     LineReader(LogLines lines) {
         this.lines = lines;
         if (!lines.sources().isEmpty()) {
             start(() -> {
                 try {
                     lines.prepare(watched(() -> closed, () -> true));
+                    lines.around(LinePosition.at(0), LineFilter.ALL, LINES, watched(() -> closed, () -> false));
                 } catch (IOException | CancellationException stopped) {
                     // A question meets the same file again, and reports it.
                 }

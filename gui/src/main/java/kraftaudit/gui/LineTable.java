@@ -55,6 +55,12 @@ final class LineTable extends TableView<MaskedLine> {
             getColumns().add(column);
         }
         setRowFactory(any -> new TableRow<>() {
+            /** The same line can have become evidence, or have got the cursor. */
+            @Override
+            protected boolean isItemChanged(MaskedLine old, MaskedLine now) {
+                return true;
+            }
+
             @Override
             protected void updateItem(MaskedLine line, boolean empty) {
                 super.updateItem(line, empty);
@@ -103,7 +109,6 @@ final class LineTable extends TableView<MaskedLine> {
             .count() > 1;
         getSelectionModel().clearSelection();
         setItems(FXCollections.observableList(lines));
-        refresh();
         applyCss();
         fitColumns();
         layout();

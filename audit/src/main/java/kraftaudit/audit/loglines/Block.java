@@ -43,11 +43,16 @@ record Block(LogSource source, long position, long length, long firstLine, long 
             try (InputStream in = Decompressed.of(new Part(file, length, read))) {
                 LogTime[] latest = {LogTime.UNKNOWN};
                 // The audit reports a file that is damaged part of the way. The lines before the damage are still shown.
-                EntryReader.read(in, entry -> {
+                Consumer<Entry> placed = entry -> {
                     latest[0] = entry.stamp().isKnown() ? source.time(entry.stamp()) : latest[0];
                     LogLine line = new LogLine(source.file().name(), firstLine + entry.line() - 1);
                     listener.accept(new Found(source, entry, latest[0], new LinePosition(latest[0].millis(), line)));
-                });
+                };
+                if (isPlain) {
+                    EntryReader.readPart(in, placed);
+                } else {
+                    EntryReader.read(in, placed);
+                }
             }
         }
     }

@@ -45,9 +45,8 @@ final class BlockFinder {
     }
 
     private List<Block> blocks() throws IOException {
-        long length = source.file().length();
-        if (length <= BLOCK || !canBeReadInParts()) {
-            return List.of(parsed(0, length, 1, false));
+        if (!canBeReadInParts()) {
+            return List.of(parsed(0, source.file().length(), 1, false));
         }
         List<Start> starts = starts();
         List<Block> blocks = new ArrayList<>();
@@ -85,7 +84,7 @@ final class BlockFinder {
         byte[] bytes = new byte[BLOCK];
         try (InputStream in = new BufferedInputStream(StoredFiles.open(source.file().path()), 2 * LONGEST_HEAD)) {
             int count = BLOCK;
-            while (count == BLOCK && read.test(BLOCK)) {
+            while (count == BLOCK && read.test(Math.min(BLOCK, source.file().length() - position))) {
                 count = in.readNBytes(bytes, 0, BLOCK);
                 position += count;
                 line += lineBreaks(bytes, count);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,19 +36,21 @@ final class Masker {
         "((?i:--[\\w.-]{0,40}?(?:password|secret|token) |password (?=[\"'])|password (?:is|was) (?!null|not |req|inc|inv))).+",
         "^((?>.*?Invalid value )).+(?= for configuration \\S{0,200}?(?:" + NAME + "|jaas))",
         "(')[^']++(?=' in JAAS config)");
-    private static final List<Pattern> LOOKALIKES = compiled(
-        "(://)[^\\s/:@]{0,200}+:\\S{1,200}(?=@)",
-        "(\\b(?:Bearer|Basic) )(?![a-z]++(?:\\s|$))[\\w+/=.~-]{8,}+",
-        "()\\beyJ[\\w-]{8,}+\\.[\\w.-]++",
-        "()\\b(?:AKIA|ASIA)[A-Z0-9]{16}\\b",
+    private static final List<Lookalike> LOOKALIKES = List.of(
+        new Lookalike("(://)[^\\s/:@]{0,200}+:\\S{1,200}(?=@)", "://"),
+        new Lookalike("(\\b(?:Bearer|Basic) )(?![a-z]++(?:\\s|$))[\\w+/=.~-]{8,}+", "Bearer ", "Basic "),
+        new Lookalike("()\\beyJ[\\w-]{8,}+\\.[\\w.-]++", "eyJ"),
+        new Lookalike("()\\b(?:AKIA|ASIA)[A-Z0-9]{16}\\b", "AKIA", "ASIA"),
         // The tokens of GitHub, GitLab, Slack and Vault.
-        "()\\b(?:gh[oprsu]_|github_pat_|glpat-|xox[abprs]-|hv[bs]\\.)[\\w-]{20,}+",
-        "(-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----).+",
+        new Lookalike("()\\b(?:gh[oprsu]_|github_pat_|glpat-|xox[abprs]-|hv[bs]\\.)[\\w-]{20,}+", "gh", "github_pat_", "glpat-",
+            "xox", "hv"),
+        new Lookalike("(-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----).+", "-----BEGIN "),
         // Kafka's own ids are shorter, apart from the one in the name of a partition folder that is set aside.
-        "()(?<![\\w+/.-])(?!/)(?=[A-Za-z+/]*+[0-9])[A-Za-z0-9+/]{32,}+={0,2}+(?!-(?:delete|stray|future))");
+        new Lookalike("()(?<![\\w+/.-])(?!/)(?=[A-Za-z+/]*+[0-9])[A-Za-z0-9+/]{32,}+={0,2}+(?!-(?:delete|stray|future))",
+            Masker::hasLongWord));
     /** Every name of a secret has one of these. Looking for them first spares most lines the slowest patterns. */
-    private static final List<String> STEMS = List.of("pass", "pwd", "secret", "token", "credential", "salt", "hmac", "auth",
-        "key", "user", "jaas");
+    private static final String[] STEMS = {"pass", "pwd", "secret", "token", "credential", "salt", "hmac", "auth",
+        "key", "user", "jaas"};
     private static final Pattern BEGINS_KEY = Pattern.compile("-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----");
     private static final Pattern SETTING = Pattern.compile(
         "(?i)" + NAME + IS + "(?=\\\\?\"([^\"\\n]+?)\\\\?\"|'([^'\\n]++)'|([^\\n]++))");
@@ -58,6 +61,18 @@ final class Masker {
     private static final int SHORTEST = 3;
 
     private final List<Pattern> secrets;
+
+    /** @param mayBeIn a test that is much quicker than the pattern, and true for every line that it matches */
+    private record Lookalike(Pattern pattern, Predicate<String> mayBeIn) {
+        Lookalike(String regex, Predicate<String> mayBeIn) {
+            this(Pattern.compile(regex, Pattern.DOTALL), mayBeIn);
+        }
+
+        /** @param parts every match has one of them */
+        Lookalike(String regex, String... parts) {
+            this(regex, line -> hasAny(line, parts));
+        }
+    }
 
     /** @param settings the texts of files with settings, in any syntax */
     Masker(List<String> settings) {
@@ -102,20 +117,40 @@ final class Masker {
     }
 
     String masked(String line) {
-        boolean mayNameSecret = STEMS.stream().anyMatch(line.toLowerCase(Locale.ROOT)::contains);
-        String text = masked(masked(line, mayNameSecret ? NAMED : List.of()), LOOKALIKES);
+        boolean mayNameSecret = hasAny(line.toLowerCase(Locale.ROOT), STEMS);
+        String text = line;
+        for (Pattern named : mayNameSecret ? NAMED : List.<Pattern>of()) {
+            text = masked(text, named);
+        }
+        for (Lookalike lookalike : LOOKALIKES) {
+            text = lookalike.mayBeIn().test(text) ? masked(text, lookalike.pattern()) : text;
+        }
         for (Pattern secret : secrets) {
             text = secret.matcher(text).replaceAll(MASK);
         }
         return text;
     }
 
-    private static String masked(String line, List<Pattern> patterns) {
-        String text = line;
-        for (Pattern pattern : patterns) {
-            text = pattern.matcher(text).replaceAll("$1" + MASK);
+    private static boolean hasAny(String line, String... parts) {
+        for (String part : parts) {
+            if (line.contains(part)) {
+                return true;
+            }
         }
-        return text;
+        return false;
+    }
+
+    /** Whether there are 32 characters in a row that are neither a space nor a full stop. */
+    private static boolean hasLongWord(String line) {
+        int length = 0;
+        for (int i = 0; i < line.length() && length < 32; i++) {
+            length = line.charAt(i) == ' ' || line.charAt(i) == '.' ? 0 : length + 1;
+        }
+        return length == 32;
+    }
+
+    private static String masked(String line, Pattern pattern) {
+        return pattern.matcher(line).replaceAll("$1" + MASK);
     }
 
     /** The lines of one entry. A private key goes on over several. */

@@ -75,6 +75,13 @@ public final class EntryReader {
         return text.indexOf('\n') >= 0 && text.indexOf('\0') < 0 && Export.of(beginning).isEmpty();
     }
 
+    /** Reads a part of a log that {@link #canBeReadInParts}. Its form is known, and finding it again would take longer. */
+    public static void readPart(InputStream in, Consumer<Entry> listener) throws IOException {
+        EntryReader reader = new EntryReader(in, FULL_LOAD);
+        reader.step = reader.openPlain();
+        Relay.run(reader::fill, listener);
+    }
+
     static Tally read(InputStream in, Consumer<Entry> listener, int fullLoad) {
         EntryReader reader = new EntryReader(in, fullLoad);
         Relay.run(reader::fill, listener);
@@ -104,12 +111,16 @@ public final class EntryReader {
     private Step open() throws IOException {
         Optional<Export> export = Export.of(in.beginning());
         if (export.isEmpty()) {
-            Lines lines = new Lines(in);
-            return () -> readPlain(lines);
+            return openPlain();
         }
         newestFirst = export.get().isNewestFirst();
         Line.Source lines = export.get().open(in);
         return () -> readExported(lines);
+    }
+
+    private Step openPlain() throws IOException {
+        Lines lines = new Lines(in);
+        return () -> readPlain(lines);
     }
 
     private boolean readExported(Line.Source lines) throws IOException {
