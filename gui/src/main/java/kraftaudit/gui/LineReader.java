@@ -1,6 +1,7 @@
 package kraftaudit.gui;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -11,6 +12,7 @@ import javafx.beans.property.ReadOnlyDoubleWrapper;
 import kraftaudit.audit.loglines.LineFilter;
 import kraftaudit.audit.loglines.LinePosition;
 import kraftaudit.audit.loglines.LogLines;
+import kraftaudit.audit.loglines.MaskedLine;
 import kraftaudit.audit.loglines.Progress;
 
 /** Asks {@link LogLines} outside the window's thread. A new question cancels the one before it. */
@@ -28,14 +30,20 @@ final class LineReader {
         T ask(LogLines lines, Progress progress) throws IOException;
     }
 
-    /** Starts to index the files, and reads some lines on trial, so that the first question has a quick answer. */
-    LineReader(LogLines lines) {
+    /**
+     * Starts to index the files, so that the first question has a quick answer.
+     *
+     * @param ready gets the first lines on the window's thread when that is done
+     */
+    LineReader(LogLines lines, Consumer<List<MaskedLine>> ready) {
         this.lines = lines;
         if (!lines.sources().isEmpty()) {
             start(() -> {
                 try {
                     lines.prepare(watched(() -> closed, () -> true));
-                    lines.around(LinePosition.at(0), LineFilter.ALL, LINES, watched(() -> closed, () -> false));
+                    List<MaskedLine> first = lines
+                        .around(LinePosition.at(0), LineFilter.ALL, LINES, watched(() -> closed, () -> false)).later();
+                    later(() -> !closed, () -> ready.accept(first));
                 } catch (IOException | CancellationException stopped) {
                     // A question meets the same file again, and reports it.
                 }

@@ -57,7 +57,7 @@ final class LogLinesPage extends VBox implements Drawer.Barred {
      */
     LogLinesPage(LogLines lines, Supplier<Set<LogLine>> evidence, Consumer<MaskedLine> chosen) {
         this.evidence = evidence;
-        reader = new LineReader(lines);
+        reader = new LineReader(lines, this::warmUp);
         hasLogs = !lines.sources().isEmpty();
         setId("log-lines-page");
         setVisible(false);
@@ -73,6 +73,15 @@ final class LogLinesPage extends VBox implements Drawer.Barred {
         visibleProperty().addListener(any -> read.ask());
         setVgrow(table, Priority.ALWAYS);
         getChildren().addAll(bar, table);
+    }
+
+    /** JavaFX takes three times as long for the first rows of a table, so it builds them before anybody waits for them. */
+    private void warmUp(List<MaskedLine> lines) {
+        if (!isVisible() && table.getItems().isEmpty()) {
+            table.autosize();
+            table.show(lines, 0, false, Set.of());
+            table.setItems(FXCollections.observableArrayList());
+        }
     }
 
     private void controls(List<String> sources) {
