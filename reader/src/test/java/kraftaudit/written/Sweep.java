@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  */
 public final class Sweep {
     private static final String TIER = System.getProperty("tier", "all");
-    private static final int CORPUS_STRIDE = 60;
+    private static final int CORPUS_STRIDE = 120;
     private static final int GENERATED_STRIDE = 10;
     /** Far above the seeds of the slow tier. */
     private static final long QUICK_SEEDS = 1_000_000;
@@ -38,7 +38,7 @@ public final class Sweep {
         return isThorough() ? usual : usual + QUICK_SEEDS;
     }
 
-    /** This tier's share of a corpus: about one case in 60 in the quick tier, and the rest in the slow tier. */
+    /** This tier's share of a corpus: about one case in 120 in the quick tier, and the rest in the slow tier. */
     public static <T> Stream<T> share(Stream<T> corpus) {
         return share(corpus, Object::toString);
     }
