@@ -11,6 +11,7 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -67,6 +68,14 @@ final class LogLinesPage extends VBox implements Drawer.Barred {
                 position = now.position();
                 target = Optional.empty();
                 chosen.accept(now);
+            }
+        });
+        // A link selects a line too, but leaves the details as they are.
+        Runnable again = () -> Optional.ofNullable(table.getSelectionModel().getSelectedItem()).ifPresent(chosen);
+        table.setOnMouseClicked(e -> again.run());
+        table.setOnKeyPressed(e -> {
+            if (e.getCode() == KeyCode.ENTER) {
+                again.run();
             }
         });
         reader.progress().addListener((of, old, now) -> showProgress());
@@ -229,7 +238,10 @@ final class LogLinesPage extends VBox implements Drawer.Barred {
             isAtCursor = false;
         });
         table.show(lines, first, isAtCursor, evidence.get());
-        answer.target().ifPresent(line -> table.getSelectionModel().select(first));
+        // The selected line stays selected as long as it passes the filters.
+        if (first < lines.size() && lines.get(first).position().equals(position)) {
+            table.getSelectionModel().select(first);
+        }
         isFilling = false;
         cancel.setVisible(false);
         note.setText(about(lines, answer));

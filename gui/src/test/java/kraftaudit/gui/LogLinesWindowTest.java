@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javafx.scene.control.MenuButton;
+import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import kraftaudit.audit.loglines.MaskedLine;
 import kraftaudit.audit.rules.Rules;
@@ -28,6 +29,7 @@ import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
@@ -119,6 +121,22 @@ class LogLinesWindowTest {
         assertEquals(List.of(636L, 1206L), lines(all -> !all.isEmpty()).stream().map(line -> line.line().number()).toList());
         search("node3/logs/server.log:3", "Open");
         assertEquals("controller 3", selected(3).writer());
+    }
+
+    @Slow
+    @Test
+    void theLineOfALinkStaysSelectedAndEnterShowsAllOfIt(FxRobot robot) {
+        opened.open(SAMPLE);
+        search("lost", "Adding");
+        opened.follow("summary", "Open server.log:574 of controller 2");
+        MaskedLine line = selected(574);
+        choose("log-lines-node", "controller 2");
+        lines(all -> all.stream().allMatch(one -> one.writer().equals("controller 2")));
+        assertEquals(line, selected(574));
+
+        opened.run(() -> opened.view().lines().page().table().requestFocus());
+        robot.type(KeyCode.ENTER);
+        opened.shows("summary", line.text());
     }
 
     @Test
