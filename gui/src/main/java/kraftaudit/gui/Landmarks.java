@@ -22,6 +22,7 @@ import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.LogEntry;
+import kraftaudit.audit.explore.LogReferences;
 import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Symbol;
@@ -113,15 +114,21 @@ final class Landmarks {
         return explorer.references().evidenceOf(diagnosis);
     }
 
+    List<LogEntry> linesOf(ChangeFigure mark) {
+        LogReferences references = explorer.references();
+        return Stream.concat(references.citedIn(mark.evidence()).stream(), references.showing(mark.change()).stream()).distinct()
+            .toList();
+    }
+
     /** The lines that a diagnosis or the selected voter change rests on. */
     Set<LogLine> evidence(Story story) {
         Stream<Item> marks = Stream.concat(model.selected().get().stream(),
             story.diagnosis().flatMap(explorer.quorumMarks()::changeOf).stream());
-        Stream<String> sentences = Stream.concat(story.diagnosis().stream().flatMap(diagnosis -> diagnosis.why().stream()),
-            marks.flatMap(mark -> explorer.quorumMarks().figure(mark).stream()).filter(ChangeFigure.class::isInstance)
-                .map(figure -> ((ChangeFigure) figure).evidence()));
-        return Stream.concat(story.diagnosis().stream().flatMap(diagnosis -> linesOf(diagnosis).stream()),
-                sentences.flatMap(sentence -> explorer.references().citedIn(sentence).stream()))
+        Stream<LogEntry> ofChanges = marks.flatMap(mark -> explorer.quorumMarks().figure(mark).stream())
+            .filter(ChangeFigure.class::isInstance).flatMap(figure -> linesOf((ChangeFigure) figure).stream());
+        Stream<LogEntry> ofDiagnosis = story.diagnosis().stream().flatMap(diagnosis -> Stream.concat(linesOf(diagnosis).stream(),
+            diagnosis.why().stream().flatMap(sentence -> explorer.references().citedIn(sentence).stream())));
+        return Stream.concat(ofDiagnosis, ofChanges)
             .map(entry -> entry.row().line()).collect(Collectors.toSet());
     }
 

@@ -228,7 +228,7 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
             return;
         }
         out.heading("Evidence");
-        changeOf(diagnosis).ifPresent(change -> links(out, change.evidence()));
+        changeOf(diagnosis).ifPresent(change -> links(out, exploration.explorer().references().showing(change)));
         List<LogEntry> lines = exploration.landmarks().linesOf(diagnosis);
         out.list(diagnosis.evidence(), (list, place) -> {
             Optional<Runnable> open = Locator.parse(place).filter(locator -> !locator.isEmpty())
@@ -264,7 +264,11 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
     }
 
     void links(Paragraphs out, String text) {
-        for (LogEntry entry : exploration.explorer().references().citedIn(text)) {
+        links(out, exploration.explorer().references().citedIn(text));
+    }
+
+    void links(Paragraphs out, List<LogEntry> entries) {
+        for (LogEntry entry : entries) {
             String line = entry.row().line().toString();
             out.link("Open " + line.substring(line.lastIndexOf('/') + 1) + " of " + entry.nodeName(),
                 () -> exploration.inspect(new Focus.OfLog(entry)));

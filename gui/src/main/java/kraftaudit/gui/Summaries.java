@@ -179,7 +179,7 @@ record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluste
         figure.fields().forEach(field -> out.fact(field.name(), field.value()));
         if (figure instanceof ChangeFigure mark) {
             out.heading("Evidence for the outcome");
-            stories.links(out, mark.evidence());
+            stories.links(out, exploration.landmarks().linesOf(mark));
             out.text(mark.evidence());
         } else {
             figure.line().ifPresent(line -> stories.links(out, line.toString()));

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.English;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.replay.cluster.LogEvent;
@@ -25,10 +26,12 @@ public final class LogReferences {
 
     private final Map<Long, List<LogEntry>> byNumber = new HashMap<>();
     private final NodeNames names;
+    private final TextLogs logs;
 
     /** The evidence for a voter change also cites lines of the Raft client, which are not rows of {@code logs}. */
     LogReferences(TextLogs logs, List<LogEntry> rows, NodeNames names) {
         this.names = names;
+        this.logs = logs;
         for (NodeLog node : logs.nodes()) {
             for (NodeLog.RaftLine line : node.raftLines()) {
                 summary(line.message()).ifPresent(summary -> add(node, new LogRow(line.time(), line.time(), 1,
@@ -67,6 +70,28 @@ public final class LogReferences {
         return diagnosis.evidence().stream().flatMap(place -> NUMBER.matcher(place).results().flatMap(number -> at(number)
                 .filter(entry -> entry.row().line().file().equals(place.substring(0, number.start())))))
             .distinct().sorted(Comparator.comparing(entry -> entry.row().first())).toList();
+    }
+
+    /**
+     * The lines that show a voter change: those that its evidence cites. If a copy still holds a lost change, the evidence needs
+     * none. These are then the lines in which a node read its record and later truncated it.
+     */
+    public List<LogEntry> showing(Reconfiguration change) {
+        if (change.outcome() != Reconfiguration.Outcome.LOST || change.line().isPresent()) {
+            return citedIn(change.evidence());
+        }
+        return logs.nodes().stream().flatMap(node -> readAndTruncated(change, node).stream())
+            .flatMap(line -> citedIn(line.line().toString()).stream()).toList();
+    }
+
+    /** Without the truncation, the first line could be about a later change with the same offset and voters. */
+    private static List<NodeLog.RaftLine> readAndTruncated(Reconfiguration change, NodeLog node) {
+        long offset = change.offset().orElse(-1);
+        List<NodeLog.RaftLine> sinceRead = node.raftLines().stream().filter(line -> !line.mayBeForged())
+            .dropWhile(line -> !(line.message() instanceof RaftMessage.Voters read && read.offset() == offset
+                && List.copyOf(read.voters().ids()).equals(change.after()))).toList();
+        return sinceRead.stream().filter(line -> line.message() instanceof RaftMessage.Truncated cut && cut.endOffset() <= offset)
+            .findFirst().map(truncation -> List.of(sinceRead.get(0), truncation)).orElse(List.of());
     }
 
     /** The events for what a user typed, which may leave out the folders. */
