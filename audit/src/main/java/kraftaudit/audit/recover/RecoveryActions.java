@@ -218,7 +218,10 @@ final class RecoveryActions {
     }
 
     private void grow() {
-        List<Integer> former = others(node -> node.controller() && !held.contains(node.id()));
+        // A controller stays registered after it has left the voters.
+        Predicate<Node> wasVoter = node -> recovery.former().isEmpty() ? node.controller()
+            : recovery.former().contains(node.id());
+        List<Integer> former = others(wasVoter.and(node -> !held.contains(node.id())));
         if (!recovery.dynamic() || former.isEmpty()) {
             if (voters.size() == 1) {
                 actions.add(Action.of(Type.FOLLOW_UP, "One voter is a single point of failure. " + (recovery.dynamic()

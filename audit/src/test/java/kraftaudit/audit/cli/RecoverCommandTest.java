@@ -47,6 +47,13 @@ final class RecoverCommandTest {
         assertEquals(List.of("recovered"), entries());
     }
 
+    /** In the sample, controller 3 was removed from the voters 1, 2 and 3. It is still registered. */
+    @Test
+    void aRemovedControllerIsNotMadeAVoterAgain() {
+        String plan = Ran.run("recover", "--voters", "1", "--plan", SAMPLE).flat();
+        assertTrue(plan.contains("On node 2: Make each of them a voter again"), plan);
+    }
+
     @Test
     void anEmptyFolderWillDo() throws Exception {
         Ran ran = Ran.run("recover", "--voters", "1", "--output", folder.toString(), SAMPLE);
