@@ -135,6 +135,15 @@ public final class Generations {
             .max(Comparator.comparingLong(branch -> branch.held().endOffset()));
     }
 
+    /** Each {@link #lostTail} that a node still has, with its restore. The loss in a recovery was accepted, and is left out. */
+    public static Map<Branch, Break> lostTails(Analysis analysis) {
+        Map<Branch, Break> tails = new LinkedHashMap<>();
+        analysis.lineage().breaks().stream().filter(event -> event.isUnfinished() && event.basis() == Break.Basis.TEXT_LOG)
+            .filter(event -> event.fork().filter(fork -> !fork.byRecovery()).isPresent())
+            .forEach(event -> lostTail(event, analysis.cluster()).ifPresent(tail -> tails.put(tail, event)));
+        return tails;
+    }
+
     /** Whether an earlier copy ends in a {@link #lostTail}. The quorum can have used its epochs again. */
     public static boolean isOfUndoneTime(CopyHistory copy, Analysis analysis) {
         String name = copy.id().name();

@@ -11,6 +11,7 @@ import kraftaudit.audit.answers.BeyondCopies;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovery;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.repair.KeptLog;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
@@ -71,7 +72,8 @@ final class Losses {
         long cut = Math.max(0, ranked.endOffset() - kept.endOffset());
         long provenCut = Math.min(cut, Math.max(0, recovery.provenEnd() - ranked.lacksProven() - kept.endOffset()));
         // After a restore, a later epoch can replace proven records, and the offsets alone do not show that loss.
-        boolean conflict = cluster.conflict() || cluster.branches().stream().anyMatch(other -> !other.isMain()
+        boolean conflict = cluster.conflict() || !Generations.lostTails(whole.analysis(cluster)).isEmpty()
+            || cluster.branches().stream().anyMatch(other -> !other.isMain()
             && other.provenHeldEnd() > other.held().divergence(source.held()).orElse(Long.MAX_VALUE)
             && ranked.lacksProven() == 0);
         boolean complete = majorities && beyond == 0 && minority.isEmpty() && !conflict && ranked.lacksProven() == 0

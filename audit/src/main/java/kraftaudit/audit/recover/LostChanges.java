@@ -17,11 +17,13 @@ import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.changes.ChangeWords;
 import kraftaudit.audit.changes.LoggedChange;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
@@ -41,23 +43,29 @@ final class LostChanges {
     private static final Set<String> OF_THE_QUORUM = Set.of("quorumLeader", "voters");
 
     private final CaptureHistory cluster;
+    /** The high watermark of a log that a restore undid; 0 if no copy has such records. */
+    private final long reachedBeforeRestore;
     private final Set<Change> lost = new LinkedHashSet<>();
 
     private record Attribute(Entity entity, String name) {
     }
 
-    private LostChanges(CaptureHistory cluster) {
+    private LostChanges(CaptureHistory cluster, long reachedBeforeRestore) {
         this.cluster = cluster;
+        this.reachedBeforeRestore = reachedBeforeRestore;
     }
 
     /** @param end exclusive end of the kept part of the source */
     static LostChanges read(CaptureInput whole, CaptureHistory cluster, CopyHistory source, long end, ClusterState kept)
         throws IOException {
-        LostChanges changes = new LostChanges(cluster);
+        Map<Branch, Break> undone = Generations.lostTails(whole.analysis(cluster));
+        LostChanges changes = new LostChanges(cluster, undone.values().stream().mapToLong(Break::reached).max().orElse(0));
         for (Branch branch : cluster.branches()) {
             long shared = Math.min(end, source.held().divergence(branch.held()).orElse(end));
             try (StateFold fold = whole.analysis(cluster).replay(branch, true)) {
-                changes.compare(kept, fold, shared, changes.firstLost(branch), shared < end);
+                // What a restore undid had been committed, although other records have its offsets now.
+                boolean wasUndone = undone.keySet().stream().anyMatch(tail -> tail.forkOffset().equals(branch.forkOffset()));
+                changes.compare(kept, fold, shared, wasUndone ? Long.MAX_VALUE : changes.firstLost(branch), shared < end);
             }
         }
         return changes;
@@ -134,8 +142,17 @@ final class LostChanges {
     /** In the order of the log. If there are too many, those of partitions are left out first. */
     List<LostChange> changes() {
         return listed().sorted(Comparator.comparing(LostChanges::isPartition)).limit(Loss.KEPT)
-            .map(change -> new LostChange(new LoggedChange(change, cluster).status(), change.at().offset(),
+            .map(change -> new LostChange(status(change), change.at().offset(),
                 change.at().timestamp(), words(change))).sorted(Comparator.comparingLong(LostChange::offset)).toList();
+    }
+
+    /** Only a change that a restore undid can be lost in the present log. */
+    private Status status(Change change) {
+        Status now = new LoggedChange(change, cluster).status();
+        if (now != Status.LOST) {
+            return now;
+        }
+        return change.at().offset() < reachedBeforeRestore ? Status.PROVEN : Status.UNPROVEN;
     }
 
     /** The words for a single record would read an election or a reassignment into the sum of several. */

@@ -1,0 +1,33 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restore undid the topic {@code payments}. Its records look like a lost tail, but the topic was in use. */
+class UndoneTopicTest {
+    private static final String CAPTURE = CollectedBesideDisksTest.history("restore-undoes-topic");
+
+    @Test
+    void aRecoveryFromTheRestoredLogNamesTheLossAndWritesNothing(@TempDir Path folder) {
+        Path output = folder.resolve("recovered");
+        Ran ran = Ran.onLoaded("recover", "--voters", "1,2,3", "--output", output.toString(), CAPTURE);
+
+        assertEquals(1, ran.code(), ran.err());
+        assertTrue(ran.flat().contains("yes topic payments created"), ran.out());
+        assertTrue(ran.flat().contains("yes ACL added to topic payments"), ran.out());
+        assertFalse(Files.exists(output));
+    }
+
+    @Test
+    void compareSaysWhichCopiesStillHaveIt() {
+        String warning = Ran.onLoaded("compare", CAPTURE).err();
+
+        assertTrue(warning.contains("node3 and node4 count as lost here, but they had been committed"), warning);
+    }
+}
