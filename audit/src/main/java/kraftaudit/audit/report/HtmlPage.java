@@ -103,6 +103,11 @@ final class HtmlPage {
         return raw(escaped(text).replaceAll("`([^`]+)`", "<code>$1</code>"));
     }
 
+    /** Text in which no line ends after the hyphens of an option. */
+    HtmlPage withOptions(String text) {
+        return raw(escaped(text).replaceAll("(?<= )--[a-z][a-z-]*", "<span style=\"white-space: nowrap\">$0</span>"));
+    }
+
     /** Opens an element of which only some lines are printed; the caller closes it. A screen shows all of it. */
     HtmlPage clamped(String element, int lines) {
         return raw("<" + element + " class=\"clamped\" style=\"--lines: " + lines + "\">");

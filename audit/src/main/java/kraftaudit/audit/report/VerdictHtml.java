@@ -79,7 +79,7 @@ final class VerdictHtml {
 
     private void entries(String name, List<String> paragraphs) {
         for (int i = 0; i < paragraphs.size(); i++) {
-            page.inline("dt", i == 0 ? name : "").element("dd", paragraphs.get(i));
+            page.inline("dt", i == 0 ? name : "").raw("<dd>").withOptions(paragraphs.get(i)).close("dd");
         }
     }
 
