@@ -113,7 +113,8 @@ final class Membership {
         Leadership office = leader.leadership;
         boolean queued = office.queue.stream().flatMap(List::stream).anyMatch(e -> e instanceof Entry.KRaftVersion);
         if (leader.log.kraftVersion() == 0 && !queued && office.controller.isPresent()
-            && cluster.nodes.stream().allMatch(n -> n.strong)) {
+            && cluster.nodes.stream().allMatch(n -> n.strong)
+            && cluster.fixedOf(leader).members().stream().allMatch(m -> cluster.node(m.id()).isPresent())) {
             Voters set = new Voters(cluster.fixedOf(leader).members().stream().map(m -> cluster.node(m.id()).orElseThrow())
                     .map(n -> new Voters.Member(n.id, n.generation, n.endpoint)).toList(), false);
             cluster.count("upgrades to kraft.version 1");
