@@ -50,7 +50,7 @@ final class VotersByHand {
 
     /** The elections with which the survivor of an edit took over the epoch of the edit, because it had voted for itself. */
     static List<RecordAt> takeovers(CaptureHistory cluster) {
-        return cluster.copies().stream().flatMap(copy -> ForcedVoters.in(copy).stream()
+        return cluster.copies().stream().flatMap(copy -> ForcedVoters.in(copy, cluster.copies()).stream()
             .flatMap(edit -> copy.state().events().only(Event.LeaderChange.class).map(Event.LeaderChange::at)
                 .filter(election -> election.offset() == edit.endOffset() && election.epoch() == edit.first().epoch())))
             .toList();

@@ -138,7 +138,7 @@ public final class QuorumHealth {
 
     private Map<Long, ForcedVoters> forcedByEnd() {
         Map<Long, ForcedVoters> byEnd = new TreeMap<>();
-        main.copies().stream().flatMap(name -> history.copy(name).stream()).flatMap(copy -> ForcedVoters.in(copy).stream())
+        ForcedVoters.in(main.copies().stream().flatMap(name -> history.copy(name).stream()).toList())
             .forEach(forced -> byEnd.putIfAbsent(forced.endOffset(), forced));
         return byEnd;
     }

@@ -26,14 +26,18 @@ import kraftaudit.replay.copy.VoterSet;
  * @param leaderEnd when the leader wrote its last record, in milliseconds since 1970
  */
 public record ForcedVoters(RecordAt first, long endOffset, long leaderEnd) {
-    /** By offset. */
-    public static List<ForcedVoters> in(CopyHistory copy) {
+    /**
+     * Those of one copy, by offset.
+     *
+     * @param all the copies that can have the record before them, if retention has deleted it from this one
+     */
+    public static List<ForcedVoters> in(CopyHistory copy, List<CopyHistory> all) {
         List<ForcedVoters> found = new ArrayList<>();
         List<Event.Voters> records = copy.state().events().only(Event.Voters.class).toList();
         int from = 0;
         for (int i = 0; i < records.size(); i++) {
             if (i + 1 == records.size() || !areAdjacent(records.get(i).at(), records.get(i + 1).at())) {
-                among(records.subList(from, i + 1), copy).ifPresent(found::add);
+                among(records.subList(from, i + 1), copy, all).ifPresent(found::add);
                 from = i + 1;
             }
         }
@@ -42,7 +46,7 @@ public record ForcedVoters(RecordAt first, long endOffset, long leaderEnd) {
 
     /** Those of several copies, once for each copy that has them. */
     public static List<ForcedVoters> in(List<CopyHistory> copies) {
-        return copies.stream().flatMap(copy -> in(copy).stream()).toList();
+        return copies.stream().flatMap(copy -> in(copy, copies).stream()).toList();
     }
 
     private static boolean areAdjacent(RecordAt one, RecordAt next) {
@@ -50,14 +54,30 @@ public record ForcedVoters(RecordAt first, long endOffset, long leaderEnd) {
     }
 
     /** The leader's own last record can be a voter change too, so the silence can lie among adjacent voters records. */
-    private static Optional<ForcedVoters> among(List<Event.Voters> adjacent, CopyHistory copy) {
+    private static Optional<ForcedVoters> among(List<Event.Voters> adjacent, CopyHistory copy, List<CopyHistory> all) {
         Event.Voters last = adjacent.get(adjacent.size() - 1);
         if (!endsTerm(last.at(), copy)) {
             return Optional.empty();
         }
-        return adjacent.stream().map(Event.Voters::at).filter(first -> losesMajority(first, last, copy.state()))
-            .flatMap(first -> silentSince(first, copy).stream()
-                .mapToObj(leaderEnd -> new ForcedVoters(first, last.at().offset() + 1, leaderEnd))).findFirst();
+        for (Event.Voters record : adjacent) {
+            RecordAt first = record.at();
+            CopyHistory before = withRecordBefore(first, copy, all);
+            OptionalLong leaderEnd = losesMajority(first, last, before.state()) ? silentSince(first, before)
+                : OptionalLong.empty();
+            if (leaderEnd.isPresent()) {
+                return Optional.of(new ForcedVoters(first, last.at().offset() + 1, leaderEnd.getAsLong()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A tool begins a segment of its own, so the earlier records can expire first. */
+    private static CopyHistory withRecordBefore(RecordAt first, CopyHistory own, List<CopyHistory> all) {
+        if (own.held().epochAt(first.offset() - 1).isPresent()) {
+            return own;
+        }
+        return all.stream().filter(other -> other.held().epochAt(first.offset() - 1).equals(OptionalInt.of(first.epoch())))
+            .findFirst().orElse(own);
     }
 
     /** A survivor that had voted for itself wins the same epoch again. */
@@ -68,7 +88,8 @@ public record ForcedVoters(RecordAt first, long endOffset, long leaderEnd) {
             return next == copy.held().endOffset();
         }
         return epoch.getAsInt() != last.epoch()
-            || copy.state().events().only(Event.LeaderChange.class).anyMatch(election -> election.at().offset() == next);
+            || copy.state().events().from(next).stream().limit(1).map(LogState.Sourced::event)
+                .anyMatch(event -> event instanceof Event.LeaderChange && event.at().offset() == next);
     }
 
     private static boolean losesMajority(RecordAt first, Event.Voters last, LogState log) {

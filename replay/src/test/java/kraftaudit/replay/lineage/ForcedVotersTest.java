@@ -3,9 +3,11 @@ package kraftaudit.replay.lineage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.traces.ForcedVoters;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +36,12 @@ class ForcedVotersTest {
         CaptureHistory history = WrittenLineage.histories(folder, log, "2").get(0);
         assertEquals(offsets, ForcedVoters.in(history.copies()).stream()
             .map(forced -> forced.first().offset() + "-" + forced.endOffset()).collect(Collectors.joining(" ")));
+    }
+
+    @Test
+    void anotherCopyCanShowTheSilenceBeforeThem() throws Exception {
+        CaptureHistory history = WrittenLineage.histories(folder, FORCED + "; lead 2; noop 3", "1 0-10; 2 10-16").get(0);
+        assertEquals(List.of(10L), ForcedVoters.in(history.copies()).stream().map(forced -> forced.first().offset()).toList());
     }
 
     @ParameterizedTest
