@@ -72,10 +72,10 @@ final class Losses {
         long cut = Math.max(0, ranked.endOffset() - kept.endOffset());
         long provenCut = Math.min(cut, Math.max(0, recovery.provenEnd() - ranked.lacksProven() - kept.endOffset()));
         // After a restore, a later epoch can replace proven records, and the offsets alone do not show that loss.
-        boolean conflict = cluster.conflict() || !Generations.lostTails(whole.analysis(cluster)).isEmpty()
-            || cluster.branches().stream().anyMatch(other -> !other.isMain()
-            && other.provenHeldEnd() > other.held().divergence(source.held()).orElse(Long.MAX_VALUE)
-            && ranked.lacksProven() == 0);
+        boolean replacesProven = ranked.lacksProven() == 0 && cluster.branches().stream().anyMatch(other -> !other.isMain()
+            && other.provenHeldEnd() > other.held().divergence(source.held()).orElse(Long.MAX_VALUE));
+        boolean hasUndoneRecords = !Generations.lostTails(whole.analysis(cluster)).isEmpty();
+        boolean conflict = cluster.conflict() || replacesProven || hasUndoneRecords;
         boolean complete = majorities && beyond == 0 && minority.isEmpty() && !conflict && ranked.lacksProven() == 0
             && cut == 0 && !abandons
             && recovery.ranking().stream().noneMatch(other -> other.role() != Recovery.Role.OBSERVER && isAhead(other));

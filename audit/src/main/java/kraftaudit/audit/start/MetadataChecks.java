@@ -106,7 +106,8 @@ final class MetadataChecks {
         return Stream.concat(earlier, kept).reduce((first, last) -> last)
             .map(old -> new Action[] {KEEP[0], Action.of(Type.CHECK, "The old metadata log is in the copy " + old
                 + ". With that copy as --from and the controllers as --voters, `kraft-audit recover --plan` shows how to "
-                + "bring the topics back. A recovery only works on controllers that have not run since they were copied.")}).orElse(KEEP);
+                + "bring the topics back. A recovery only works on controllers that have not run since they were copied.")})
+            .orElse(KEEP);
     }
 
     /** The ids that the changes in the log of a copy name. */
