@@ -37,6 +37,8 @@ class ReleasedContractTest {
     private static final Path SAMPLE = Samples.folder("lost-voter-change");
 
     @TempDir
+    static Path writtenOnce;
+    @TempDir
     Path folder;
 
     private static String stored(String name) {
@@ -155,8 +157,11 @@ class ReleasedContractTest {
         "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz", "case-d0d7610f.tar.gz", "verdict-d0d7610f.tar.gz",
         "case-f2d8c5e5.tar.gz", "verdict-f2d8c5e5.tar.gz"})
     void aCaseFolderKeepsItsNames(String archive) throws Exception {
-        Path today = folder.resolve("case");
-        Ran.run(archive.startsWith("verdict") ? "check" : "audit", "--output", today.toString(), SAMPLE.toString());
+        String command = archive.startsWith("verdict") ? "check" : "audit";
+        Path today = writtenOnce.resolve(command);
+        if (!Files.exists(today)) {
+            Ran.run(command, "--output", today.toString(), SAMPLE.toString());
+        }
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             Path stored = archives.unpack(RELEASED.resolve(archive)).path();
             for (String line : Files.readAllLines(stored.resolve("manifest.sha256"))) {
