@@ -149,7 +149,7 @@ public record Ending(Map<String, List<Last>> byRow) {
         }
     }
 
-    /** @param width that of the column, which takes too long to find for each row */
+    /** @param width the width of the column. The caller computes it once for all rows */
     void draw(Pen pen, Row row, Planned planned, double axisEnd, double width, double y, double height, boolean folded) {
         List<Last> lasts = of(row);
         double baseline = y + height / 2 + 4;
