@@ -102,7 +102,8 @@ public final class CommandsFuzz {
         StringWriter err = new StringWriter();
         int code = CommandLineTool.run(Stream.concat(command.stream(), Stream.of("--verbose", CAPTURE.toString()))
             .toArray(String[]::new), new PrintWriter(out), new PrintWriter(err));
-        if (code < 0 || code > 3) {
+        // No file changes during a command, so a second read that fails is a bug too.
+        if (code < 0 || code > 3 || err.toString().contains("a file cannot be read any more")) {
             throw new AssertionError(command + " ended with " + code + ": " + err + out);
         }
     }

@@ -29,6 +29,11 @@ record Ran(int code, String out, String err) {
         return new Ran(code, out.toString(), err.toString());
     }
 
+    /** Whether it shows a bug, provided that no file changed while it ran. */
+    boolean isFault() {
+        return code == ExitCode.FAULT || err.contains("a file cannot be read any more");
+    }
+
     List<String> lines() {
         return out.lines().toList();
     }

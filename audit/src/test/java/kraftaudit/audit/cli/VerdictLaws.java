@@ -128,7 +128,7 @@ final class VerdictLaws {
         options.forEach((name, value) -> words.add(value.isEmpty() ? name : name + "=" + value));
         words.addAll(List.of(more));
         Ran ran = Ran.onLoaded(words.toArray(String[]::new));
-        if (ran.code() == ExitCode.FAULT) {
+        if (ran.isFault()) {
             words.add("--verbose");
             throw new IllegalStateException(words + Ran.onLoaded(words.toArray(String[]::new)).err());
         }

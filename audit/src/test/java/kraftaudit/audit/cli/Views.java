@@ -24,7 +24,7 @@ final class Views {
     private Ran run(String command) {
         Ran ran = printed.computeIfAbsent(command,
             any -> Ran.onLoaded(Stream.concat(Stream.of(command.split(" ")), copies.stream()).toArray(String[]::new)));
-        if (ran.code() == ExitCode.FAULT) {
+        if (ran.isFault()) {
             throw new IllegalStateException(command + " " + copies + ": " + ran.err());
         }
         return ran;
