@@ -88,8 +88,7 @@ public final class LogReferences {
     private static List<NodeLog.RaftLine> readAndTruncated(Reconfiguration change, NodeLog node) {
         long offset = change.offset().orElse(-1);
         List<NodeLog.RaftLine> sinceRead = node.raftLines().stream().filter(line -> !line.mayBeForged())
-            .dropWhile(line -> !(line.message() instanceof RaftMessage.Voters read && read.offset() == offset
-                && List.copyOf(read.voters().ids()).equals(change.after()))).toList();
+            .dropWhile(line -> !line.showsVoters(offset, change.after())).toList();
         return sinceRead.stream().filter(line -> line.message() instanceof RaftMessage.Truncated cut && cut.endOffset() <= offset)
             .findFirst().map(truncation -> List.of(sinceRead.get(0), truncation)).orElse(List.of());
     }

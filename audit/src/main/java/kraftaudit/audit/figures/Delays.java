@@ -9,8 +9,6 @@ import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Stalls;
-import kraftaudit.replay.cluster.NodeLog.RaftLine;
-import kraftaudit.replay.traces.RaftMessage;
 
 /** Finds the voter changes of the main branch that had to wait for a majority. */
 public final class Delays {
@@ -47,16 +45,12 @@ public final class Delays {
         List<Delay.Late> late = new ArrayList<>();
         for (int node : change.after()) {
             table.cluster().analysis().textLogs().ofNode(node).stream().flatMap(log -> log.raftLines().stream())
-                .filter(line -> isAbout(line, change)).findFirst()
+                .filter(line -> line.time().utc().isPresent() && line.showsVoters(change.offset().orElseThrow(), change.after()))
+                .findFirst()
                 .map(line -> new Delay.Late(node, line.time().millis(), line.line()))
                 .filter(first -> !effect.beginsAfter(first.time()) && first.time() <= effect.until().orElse(-1))
                 .ifPresent(late::add);
         }
         return late;
-    }
-
-    private static boolean isAbout(RaftLine line, Reconfiguration change) {
-        return !line.mayBeForged() && line.time().utc().isPresent() && line.message() instanceof RaftMessage.Voters read
-            && read.offset() == change.offset().orElseThrow() && List.copyOf(read.voters().ids()).equals(change.after());
     }
 }

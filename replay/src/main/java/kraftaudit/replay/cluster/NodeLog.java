@@ -80,6 +80,11 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
     /** @param mayBeForged whether it stands where a client's group id could have put it */
     @SuppressWarnings("exports")
     public record RaftLine(LogTime time, LogLine line, RaftMessage message, boolean mayBeForged) {
+        /** Whether it shows that the node read a voters record. The ids are in ascending order. */
+        public boolean showsVoters(long offset, List<Integer> ids) {
+            return !mayBeForged && message instanceof RaftMessage.Voters read && read.offset() == offset
+                && List.copyOf(read.voters().ids()).equals(ids);
+        }
     }
 
     /** Requests that the authorizer refused. */
