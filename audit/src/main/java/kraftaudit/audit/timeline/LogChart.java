@@ -89,8 +89,9 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
         Branch main = history.main().orElseThrow();
         Clock clock = clocks.main();
         Stretch log = stretch(main, clock, main.held().startOffset(), clock.last());
-        return new LogChart(log, LowerBounds.proven(history, clock), Stalls.limit(history, main.provenEnd()),
-            Stalls.of(history).stream().map(stall -> stalled(stall, log)).toList(), sides(history, clocks, List.of()), List.of());
+        List<Stall> stalls = Stalls.of(history);
+        return new LogChart(log, LowerBounds.proven(history, clock), Stalls.limit(stalls, main.provenEnd()),
+            stalls.stream().map(stall -> stalled(stall, log)).toList(), sides(history, clocks, List.of()), List.of());
     }
 
     /** The same, with what only text logs or earlier generations show. */

@@ -53,7 +53,12 @@ public final class Stalls {
 
     /** The high watermark of the main branch if all records below an offset are final: an ongoing stall keeps it lower. */
     public static long limit(CaptureHistory cluster, long finalEnd) {
-        return Math.min(finalEnd, ongoing(cluster).map(Stall::highWatermark).orElse(finalEnd));
+        return limit(ongoing(cluster).stream().toList(), finalEnd);
+    }
+
+    /** The same for a caller that has the stalls already. */
+    public static long limit(List<Stall> stalls, long finalEnd) {
+        return stalls.stream().filter(Stall::isOngoing).mapToLong(Stall::highWatermark).reduce(finalEnd, Math::min);
     }
 
     /** The highest high watermark that any leader can have reached on a branch. Only stopped voters limit it. */
