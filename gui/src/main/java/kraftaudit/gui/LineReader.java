@@ -40,6 +40,7 @@ final class LineReader {
         if (!lines.sources().isEmpty()) {
             start(() -> {
                 try {
+                    // Only the index reports its progress, to a question that waits for it.
                     lines.prepare(watched(() -> closed, () -> true));
                     List<MaskedLine> first = lines
                         .around(LinePosition.at(0), LineFilter.ALL, LINES, watched(() -> closed, () -> false)).later();
