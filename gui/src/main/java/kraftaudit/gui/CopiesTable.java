@@ -64,8 +64,7 @@ final class CopiesTable {
 
     private static Comparison compare(Explorer explorer) {
         CaptureInput capture = explorer.capture();
-        return Compare.compare(explorer.report().cluster(), capture.schemas().with(capture.profile()),
-            explorer.report().wrongCheckpoints());
+        return Compare.compare(explorer.report(), capture.schemas().with(capture.profile()));
     }
 
     private static List<Copy> copies(Comparison comparison) {

@@ -80,7 +80,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             List<String> rules = (alone ? report.outcomes() : cluster.outcomes()).stream().filter(o -> !o.undecided().isEmpty())
                 .filter(o -> o.rule().family() != Family.H)
                 .map(o -> o.rule().id()).toList();
-            Recovery recovery = Recovering.recovery(cluster.cluster(), cluster.wrongCheckpoints());
+            Recovery recovery = Recovering.recovery(cluster.analysis(), cluster.wrongCheckpoints());
             ClusterAnswers answers = ClusterAnswers.of(cluster, report, recovery, rules,
                 FindingLine.of(alone ? report.findings() : cluster.findings()));
             clusters.add(answers);

@@ -97,9 +97,13 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
             reasons.add("CONFLICT: there are two committed histories, and a recovery keeps only one");
         } else if (recovery.provenEnd() == 0) {
             reasons.add("the longest log of the latest epoch; nothing is proven");
+        } else if (!best.holdsProven()) {
+            reasons.add("INCOMPLETE: no copy has every record known to be committed");
+        } else if (!recovery.holdersOfUndone(best.copy()).isEmpty()) {
+            reasons.add("it has the restored log, but NOT the committed records that the restore undid, which are in "
+                + English.and(recovery.holdersOfUndone(best.copy())));
         } else {
-            reasons.add(best.holdsProven() ? "it has every metadata record known to be committed"
-                : "INCOMPLETE: no copy has every record known to be committed");
+            reasons.add("it has every metadata record known to be committed");
         }
         if (!history.series().isCurrent(best.copy())) {
             reasons.add("it is from an EARLIER capture, because the newest holds less");

@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -76,12 +78,24 @@ public final class Recovering {
      * @param wrong names of copies with a checkpoint whose state is not that of the log; an equal copy is preferred
      */
     public static Recovery recovery(CaptureHistory history, Set<String> wrong) {
-        return history.main().map(main -> new Recovering(history, main).recovery(wrong))
+        return recovery(history, wrong, List.of());
+    }
+
+    /** The same, with the restores that only text logs or the folders of topics show. */
+    public static Recovery recovery(Analysis analysis, Set<String> wrong) {
+        List<Recovery.Undone> undone = new ArrayList<>();
+        Generations.lostTails(analysis).forEach((tail, restore) ->
+            undone.add(new Recovery.Undone(tail.copies(), tail.forkOffset().orElse(0), restore.reached())));
+        return recovery(analysis.cluster(), wrong, undone);
+    }
+
+    private static Recovery recovery(CaptureHistory history, Set<String> wrong, List<Recovery.Undone> undone) {
+        return history.main().map(main -> new Recovering(history, main).ranking(wrong, undone))
             .orElse(new Recovery(List.of(), Optional.empty(), List.of(), Optional.empty(), List.of(), List.of(), 0,
             Optional.empty(), true, List.of()));
     }
 
-    private Recovery recovery(Set<String> wrong) {
+    private Recovery ranking(Set<String> wrong, List<Recovery.Undone> undone) {
         Predicate<CopyHistory> bad = copy -> wrong.contains(copy.id().name()) || copy.checkpoints().stream()
             .filter(checkpoint -> checkpoint.file().kind() == FileKind.CHECKPOINT).reduce((first, last) -> last)
             .filter(newest -> !newest.usable()).isPresent();
@@ -100,7 +114,7 @@ public final class Recovering {
         return new Recovery(ranking, best.map(copy -> copy.id().name()), equals, lastProven,
             voters.stream().filter(v -> !Copies.of(history, v).isEmpty()).toList(),
             voters.stream().filter(v -> Copies.of(history, v).isEmpty()).toList(), provenEnd, rest(current),
-            everAppended.isEmpty(), history.copies().stream().filter(bad).map(copy -> copy.id().name()).toList());
+            everAppended.isEmpty(), history.copies().stream().filter(bad).map(copy -> copy.id().name()).toList(), undone);
     }
 
     /**

@@ -21,16 +21,43 @@ import kraftaudit.replay.VoterSpan;
  * @param rest        records that an observer holds beyond every voter's copy
  * @param voterless   whether no voters are known, so that every copy counts the same
  * @param badCheckpoints names of copies whose newest checkpoint is damaged, or that have one with a wrong state
+ * @param undone      what a restore undid, and a node still has. The ranking counts it as a lost tail
  */
 public record Recovery(List<Ranked> ranking, Optional<String> recommended, List<String> equals, Optional<VoterSpan> lastProven,
                        List<Voter> present, List<Voter> missing, long provenEnd, Optional<Rest> rest, boolean voterless,
-                       List<String> badCheckpoints) {
+                       List<String> badCheckpoints, List<Undone> undone) {
     public Recovery {
         ranking = List.copyOf(ranking);
         equals = List.copyOf(equals);
         present = List.copyOf(present);
         missing = List.copyOf(missing);
         badCheckpoints = List.copyOf(badCheckpoints);
+        undone = List.copyOf(undone);
+    }
+
+    /** For a log that no restore has taken back. */
+    public Recovery(List<Ranked> ranking, Optional<String> recommended, List<String> equals, Optional<VoterSpan> lastProven,
+                    List<Voter> present, List<Voter> missing, long provenEnd, Optional<Rest> rest, boolean voterless,
+                    List<String> badCheckpoints) {
+        this(ranking, recommended, equals, lastProven, present, missing, provenEnd, rest, voterless, badCheckpoints, List.of());
+    }
+
+    /**
+     * Records that had been committed before a restore. The main branch has other records at their offsets.
+     *
+     * @param copies  names of the copies that have them
+     * @param from    their first offset
+     * @param reached the high watermark that the log is known to have had before the restore; 0 if none is known
+     */
+    public record Undone(List<String> copies, long from, long reached) {
+        public Undone {
+            copies = List.copyOf(copies);
+        }
+    }
+
+    /** The other copies that have records which a restore undid, and which this copy lacks. */
+    public List<String> holdersOfUndone(String copy) {
+        return undone.stream().filter(tail -> !tail.copies().contains(copy)).flatMap(tail -> tail.copies().stream()).toList();
     }
 
     /** The role of a copy's node in the quorum. */

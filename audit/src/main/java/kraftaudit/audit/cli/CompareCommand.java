@@ -37,7 +37,7 @@ final class CompareCommand extends CaptureCommand {
         tellOfMissing(BreakWords.leftOut(capture));
         Schemas schemas = input().settings().schemas().with(capture.profile());
         List<Comparison> clusters = Rules.checkCheckpoints(capture).stream()
-            .map(report -> Compare.compare(report.cluster(), schemas, report.wrongCheckpoints())).toList();
+            .map(report -> Compare.compare(report, schemas)).toList();
         List<Comparison.Unrelated> unrelated = Compare.unrelated(capture.clusters());
         print(switch (format.format()) {
             case TEXT -> text(clusters, unrelated);

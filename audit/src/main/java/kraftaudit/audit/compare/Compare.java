@@ -6,9 +6,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.Recovering;
+import kraftaudit.audit.answers.Recovery;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
@@ -26,9 +28,17 @@ public final class Compare {
      * @param wrong   names of copies with a checkpoint whose state is wrong
      */
     public static Comparison compare(CaptureHistory history, Schemas schemas, Set<String> wrong) {
+        return compare(history, schemas, Recovering.recovery(history, wrong));
+    }
+
+    /** The same for an audited cluster, where text logs can show that a restore undid a branch. */
+    public static Comparison compare(ClusterReport report, Schemas schemas) {
+        return compare(report.cluster(), schemas, Recovering.recovery(report.analysis(), report.wrongCheckpoints()));
+    }
+
+    private static Comparison compare(CaptureHistory history, Schemas schemas, Recovery recovery) {
         Forks forks = Forks.read(history, schemas);
-        return new Comparison(history, Pairs.of(history), forks.branches(), forks.clashes(), claimedTwice(history),
-            Recovering.recovery(history, wrong));
+        return new Comparison(history, Pairs.of(history), forks.branches(), forks.clashes(), claimedTwice(history), recovery);
     }
 
     private static List<Comparison.ClaimedTwice> claimedTwice(CaptureHistory history) {

@@ -55,6 +55,8 @@ final class RecoveryText {
             .anyMatch(copies -> copies.contains(copy.copy()) && !copies.contains(best.copy()));
         if (isOtherSide) {
             page.line(2, 4, text + " Choose it only if you want to keep its side of the split.");
+        } else if (comparison.recovery().holdersOfUndone(best.copy()).contains(copy.copy())) {
+            page.line(2, 4, text + " Choose it only if you want to go back to the log from before the restore.");
         } else {
             page.line(Page.Mark.BAD, "WRONG CHOICE", 2, 4, ": " + text + " As in an election, the epoch counts first.");
         }
@@ -82,7 +84,8 @@ final class RecoveryText {
         if (recovery.provenEnd() == 0) {
             page.line(2, 4, "The files do not show which records were committed, so every copy may lack some.");
         } else if (best.holdsProven()) {
-            page.line(2, 4, "It holds every record known to be committed" + (conflict ? " on the main branch" : "")
+            boolean isOneSide = conflict || !recovery.undone().isEmpty();
+            page.line(2, 4, "It holds every record known to be committed" + (isOneSide ? " on the main branch" : "")
                 + ", up to high watermark " + recovery.provenEnd() + "."
                 + (best.dead() > 0 ? " It diverges from the main branch at offset " + best.deadFrom().orElse(0) + "." : ""));
         } else {
@@ -128,12 +131,15 @@ final class RecoveryText {
                 page.line(2, 4, "Recovering from it discards " + English.count(content.records(), "record") + " of "
                     + CompareText.names(content.branch().copies()) + ", from offset " + content.from() + " on"
                     + (changes.isEmpty() ? "" : ", including the voter change at " + English.and(changes)) + ". "
-                    + status(content));
+                    + status(content, comparison.recovery()));
             }
         }
     }
 
-    private static String status(BranchContent content) {
+    private static String status(BranchContent content, Recovery recovery) {
+        if (recovery.undone().stream().anyMatch(tail -> tail.copies().equals(content.branch().copies()))) {
+            return "That branch has records that had been committed before a restore undid them.";
+        }
         return switch (content.status()) {
             case LOST -> "That branch is lost: the quorum committed other records in its place.";
             case UNPROVEN -> content.proven() == 0 ? "It is not known whether that branch was committed."
@@ -151,7 +157,7 @@ final class RecoveryText {
         rows.add(List.of("copy", "role", "last epoch", "log end", "recovering from it would lose"));
         recovery.ranking().stream().filter(copy -> all || cluster.series().isCurrent(copy.copy())).forEach(copy -> rows.add(
             List.of(copy.copy(), role(copy.role()), copy.lastEpoch() < 0 ? "none" : Integer.toString(copy.lastEpoch()),
-            Long.toString(copy.endOffset()), loss(copy, cluster.conflict()))));
+            Long.toString(copy.endOffset()), loss(copy, recovery, cluster.conflict()))));
         page.table(2, rows);
         Words.earlierCopies(cluster).filter(earlier -> !all)
             .ifPresent(earlier -> page.line(2, 4, "Not listed: " + earlier + ". --format csv ranks all."));
@@ -166,7 +172,7 @@ final class RecoveryText {
         };
     }
 
-    private static String loss(Recovery.Ranked copy, boolean conflict) {
+    private static String loss(Recovery.Ranked copy, Recovery recovery, boolean conflict) {
         List<String> parts = new ArrayList<>();
         if (!copy.holdsProven()) {
             parts.add(lacks(copy));
@@ -176,6 +182,9 @@ final class RecoveryText {
         }
         if (conflict && copy.dead() == 0) {
             parts.add("what the other branch committed");
+        }
+        if (!recovery.holdersOfUndone(copy.copy()).isEmpty()) {
+            parts.add("the committed records that the restore undid");
         }
         if (parts.isEmpty()) {
             parts.add("nothing that another copy holds");

@@ -11,7 +11,6 @@ import kraftaudit.audit.answers.BeyondCopies;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovery;
-import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.repair.KeptLog;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
@@ -74,15 +73,14 @@ final class Losses {
         // After a restore, a later epoch can replace proven records, and the offsets alone do not show that loss.
         boolean replacesProven = ranked.lacksProven() == 0 && cluster.branches().stream().anyMatch(other -> !other.isMain()
             && other.provenHeldEnd() > other.held().divergence(source.held()).orElse(Long.MAX_VALUE));
-        boolean hasUndoneRecords = !Generations.lostTails(whole.analysis(cluster)).isEmpty();
-        boolean conflict = cluster.conflict() || replacesProven || hasUndoneRecords;
+        boolean conflict = cluster.conflict() || replacesProven || !recovery.undone().isEmpty();
         boolean complete = majorities && beyond == 0 && minority.isEmpty() && !conflict && ranked.lacksProven() == 0
             && cut == 0 && !abandons
             && recovery.ranking().stream().noneMatch(other -> other.role() != Recovery.Role.OBSERVER && isAhead(other));
         if (complete) {
             return new Loss(true, false, 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), List.of());
         }
-        LostChanges lost = LostChanges.read(whole, cluster, source, kept.endOffset(), state.state());
+        LostChanges lost = LostChanges.read(whole.analysis(cluster), recovery.undone(), source, kept.endOffset(), state.state());
         return new Loss(false, conflict, ranked.lacksProven() + provenCut, beyond,
             ranked.lacksUnproven() + cut - provenCut,
             List.copyOf(unseen.values()), lost.changes(), lost.more(), lost.replicas(), minority, lost.topics(),

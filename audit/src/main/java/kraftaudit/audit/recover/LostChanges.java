@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.changes.ChangeWords;
 import kraftaudit.audit.changes.LoggedChange;
-import kraftaudit.audit.lineage.Generations;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
-import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
@@ -56,15 +56,15 @@ final class LostChanges {
     }
 
     /** @param end exclusive end of the kept part of the source */
-    static LostChanges read(CaptureInput whole, CaptureHistory cluster, CopyHistory source, long end, ClusterState kept)
+    static LostChanges read(Analysis analysis, List<Recovery.Undone> undone, CopyHistory source, long end, ClusterState kept)
         throws IOException {
-        Map<Branch, Break> undone = Generations.lostTails(whole.analysis(cluster));
-        LostChanges changes = new LostChanges(cluster, undone.values().stream().mapToLong(Break::reached).max().orElse(0));
+        CaptureHistory cluster = analysis.cluster();
+        LostChanges changes = new LostChanges(cluster, undone.stream().mapToLong(Recovery.Undone::reached).max().orElse(0));
         for (Branch branch : cluster.branches()) {
             long shared = Math.min(end, source.held().divergence(branch.held()).orElse(end));
-            try (StateFold fold = whole.analysis(cluster).replay(branch, true)) {
+            try (StateFold fold = analysis.replay(branch, true)) {
                 // What a restore undid had been committed, although other records have its offsets now.
-                boolean wasUndone = undone.keySet().stream().anyMatch(tail -> tail.forkOffset().equals(branch.forkOffset()));
+                boolean wasUndone = undone.stream().anyMatch(tail -> branch.forkOffset().equals(OptionalLong.of(tail.from())));
                 changes.compare(kept, fold, shared, wasUndone ? Long.MAX_VALUE : changes.firstLost(branch), shared < end);
             }
         }

@@ -79,7 +79,7 @@ public final class Planner {
         this.request = request;
         this.checkpoints = whole.analysis(cluster).orThrow().checkpoints();
         // The same ranking as in an audit, where C11 says which checkpoints are wrong.
-        this.recovery = Recovering.recovery(cluster, Rules.checkCheckpoints(whole).stream()
+        this.recovery = Recovering.recovery(whole.analysis(cluster), Rules.checkCheckpoints(whole).stream()
             .flatMap(report -> report.wrongCheckpoints().stream()).collect(Collectors.toSet()));
         this.ranked = source();
         this.copy = cluster.copy(ranked.copy()).orElseThrow();

@@ -26,8 +26,12 @@ class UndoneTopicTest {
 
     @Test
     void compareSaysWhichCopiesStillHaveIt() {
-        String warning = Ran.onLoaded("compare", CAPTURE).err();
+        Ran ran = Ran.onLoaded("compare", CAPTURE);
 
-        assertTrue(warning.contains("node3 and node4 count as lost here, but they had been committed"), warning);
+        assertTrue(ran.err().contains("node3 and node4 count as lost here, but they had been committed"), ran.err());
+        assertTrue(ran.flat().contains("NOT the committed records that the restore undid, which are in node3 and node4"),
+            ran.out());
+        assertTrue(ran.flat().contains("node1 voter 2 158 the committed records that the restore undid"), ran.out());
+        assertFalse(ran.flat().contains("nothing that another copy holds"), ran.out());
     }
 }
