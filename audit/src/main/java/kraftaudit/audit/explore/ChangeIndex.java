@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -64,6 +65,10 @@ public final class ChangeIndex {
     private final List<Decision> decisions = new ArrayList<>();
     private final PartitionLists lists = new PartitionLists();
     private final List<Effect> effects = new ArrayList<>();
+    /** The decisions that can concern a scope through a change that is not of a partition. */
+    private final BitSet withOthers = new BitSet();
+    /** {@link Decision#first} of each decision, and then the number of all changes. Visiting each decision would be slow. */
+    private int[] firsts = NONE;
     private List<ChangeEntry> all = List.of();
 
     private ChangeIndex() {
@@ -83,6 +88,8 @@ public final class ChangeIndex {
             });
             queue.finish();
         }
+        index.firsts = IntStream.concat(index.decisions.stream().mapToInt(Decision::first), IntStream.of(index.lists.size()))
+            .toArray();
         index.all = index.decisions.stream().map(index::whole).toList();
         return index;
     }
@@ -116,6 +123,7 @@ public final class ChangeIndex {
         String head = group.cause().map(cause -> ChangeWords.of(cause.change())).orElse("");
         String words = count < 2 || isOfTopic(others) ? ChangeWords.of(group)
             : joined(head, PartitionSentences.summary(counts(itsEffects, IntStream.range(0, count).toArray())));
+        withOthers.set(decisions.size(), others.stream().anyMatch(change -> change.entity().kind() != Kind.CLUSTER));
         decisions.add(new Decision(at, group.first().status(),
             branch.flatMap(one -> one.copies().stream().findFirst()).orElse(""), !branch.map(Branch::isMain).orElse(true), words,
             head, List.copyOf(others), first, topics, partitions, itsEffects, offsets, values));
@@ -140,22 +148,31 @@ public final class ChangeIndex {
             return all;
         }
         int[] listed = lists.of(scope);
+        int[] starts = starts(listed);
         Wanted wanted = scope.wanted();
         Map<Map<PartitionSentences.Event, Integer>, String> summaries = new ConcurrentHashMap<>();
         // A broker has thousands of entries, whose values lie all over the heap.
-        return decisions.parallelStream().<ChangeEntry>mapMulti((decision, entries) -> {
-            int from = countBelow(listed, decision.first());
-            int to = countBelow(listed, decision.first() + decision.partitions().length);
-            int[] chosen = from == to ? NONE : among(decision, Arrays.copyOfRange(listed, from, to), scope);
-            if (chosen.length > 0 || wantsOthers(wanted, decision)) {
-                entries.accept(part(decision, chosen, summaries));
-            }
-        }).toList();
+        return IntStream.range(0, decisions.size()).parallel().filter(i -> starts[i] < starts[i + 1] || withOthers.get(i))
+            .boxed().<ChangeEntry>mapMulti((i, entries) -> {
+                Decision decision = decisions.get(i);
+                int[] chosen = among(decision, Arrays.copyOfRange(listed, starts[i], starts[i + 1]), scope);
+                if (chosen.length > 0 || wantsOthers(wanted, decision)) {
+                    entries.accept(part(decision, chosen, summaries));
+                }
+            }).toList();
     }
 
-    private static int countBelow(int[] ascending, int limit) {
-        int found = Arrays.binarySearch(ascending, limit);
-        return found >= 0 ? found : -found - 1;
+    /** For each of {@link #firsts}, how many numbers of an ascending list are below it. */
+    private int[] starts(int[] listed) {
+        int[] starts = new int[firsts.length];
+        int below = 0;
+        for (int i = 0; i < firsts.length; i++) {
+            while (below < listed.length && listed[below] < firsts[i]) {
+                below++;
+            }
+            starts[i] = below;
+        }
+        return starts;
     }
 
     private static boolean wantsOthers(Wanted wanted, Decision decision) {
