@@ -111,8 +111,9 @@ final class CaptureView extends BorderPane implements Links {
         String typed = NextCommand.paths(paths.stream().map(path -> path.toAbsolutePath().normalize()).toList(),
             services.options());
         stories = new StorySummary(exploration, triage, answers.nodeFacts(), typed, this);
-        summary = new SummaryPane(new Summaries(exploration, answers, ofCluster, stories, this), exploration);
+        // The tables listen first, so that another thread finds their rows while this one writes the details.
         tables = new Tables(exploration, services, this);
+        summary = new SummaryPane(new Summaries(exploration, answers, ofCluster, stories, this), exploration);
         lines = new LinesAtCursor(exploration, () -> drawer().open(Drawer.Section.LINES));
         moment = new MomentPane(model, exploration.answers(), this::showRecord);
         Button describe = button(Feather.TERMINAL, Action.DESCRIBE, run);

@@ -41,6 +41,7 @@ final class DetailPane extends VBox {
     private final Label title = Controls.label("Record", "title");
     private final Label subtitle = Controls.label("", "small");
     private final TableView<RecordDetail.Field> fields = new TableView<>();
+    private final Label placeholder = new Label();
     private final HexPane hex = new HexPane(this::byteClicked);
     private final TextArea json = Sheets.text("record-json", "");
     private final TabPane tabs = new TabPane();
@@ -77,7 +78,9 @@ final class DetailPane extends VBox {
             column("bytes", 96, f -> f.to() > f.from() ? f.from() + "+" + (f.to() - f.from()) : "")));
         fields.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_NEXT_COLUMN);
         fields.getStyleClass().addAll(Styles.DENSE, Styles.STRIPED);
-        fields.setPlaceholder(new Label("Select something in the timeline or the list"));
+        placeholder.setWrapText(true);
+        placeholder.setStyle("-fx-padding: 12;");
+        fields.setPlaceholder(placeholder);
         fields.setAccessibleText("Fields of the record");
         fields.getSelectionModel().selectedItemProperty().addListener((of, old, now) -> {
             if (now != null) {
@@ -180,18 +183,11 @@ final class DetailPane extends VBox {
         shown = Optional.empty();
         title.setText("Record");
         fields.getItems().clear();
-        fields.setPlaceholder(wrapped(why));
+        placeholder.setText(why);
         hex.show(List.of());
         json.setText("");
         copyText.setDisable(item.isEmpty());
         copyJson.setDisable(item.isEmpty());
-    }
-
-    private static Label wrapped(String words) {
-        Label label = new Label(words);
-        label.setWrapText(true);
-        label.setStyle("-fx-padding: 12;");
-        return label;
     }
 
     private void fill(RecordDetail record) {

@@ -171,7 +171,11 @@ final class FindingsPane extends VBox {
 
         @Override
         protected void updateItem(Entry entry, boolean empty) {
+            boolean isUnchanged = entry == getItem() && empty == isEmpty();
             super.updateItem(entry, empty);
+            if (isUnchanged && getGraphic() != null) {
+                return;
+            }
             setText(null);
             setGraphic(null);
             setAccessibleText("");
