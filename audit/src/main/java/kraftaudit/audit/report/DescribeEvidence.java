@@ -96,7 +96,10 @@ final class DescribeEvidence {
         String voters = part == Part.BOTH ? AnswerWords.voters(quorum) : AnswerWords.withReason(quorum);
         String source = answer.committed() instanceof Description.Recorded recorded ? source(recorded.span())
             : ". A static quorum has no voters record, and KIP-1204 does not say what Kafka would list";
-        page.line(2, 6, "Committed voters: " + voters + source + ".");
+        // Each log has its voters, even if it is unknown which log is in use.
+        String ofThisLog = answer.committedVoters().filter(any -> quorum.committed().candidates().isEmpty())
+            .map(set -> ". This log has " + English.list(List.copyOf(set.ids()))).orElse("");
+        page.line(2, 6, "Committed voters: " + voters + ofThisLog + source + ".");
     }
 
     private static List<Proof> shownFor(Description answer) {

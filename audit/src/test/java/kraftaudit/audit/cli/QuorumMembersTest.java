@@ -461,6 +461,13 @@ class QuorumMembersTest {
     }
 
     @Test
+    void theEvidenceForEachSideOfASplitNamesItsOwnVoters() throws Exception {
+        String said = run("describe", "twin-and-clone").flat();
+        assertTrue(said.matches(".*CommittedVoters: \\[1].*unknown. This log has 1, set at offset 17.*"), said);
+        assertTrue(said.matches(".*CommittedVoters: \\[1, 3].*unknown. This log has 1, 3, set at offset 49.*"), said);
+    }
+
+    @Test
     void theToolsDoNotFindALeaderThatHasNotRegisteredItsNewAddress() throws Exception {
         String said = run("plan", "leader-moved-unregistered --voters 1,2,3").flat();
         assertTrue(said.matches(".*1\\. Check ((?!describe).)*tools cannot ask this quorum now.*2\\. Restart controller 3.*"),
