@@ -79,10 +79,10 @@ public final class AnswerBenchmark {
     }
 
     /** With the seconds after which the first screen and the table of changes were there. */
-    private record Loaded(MainWindow window, double firstScreen, double changes) {
+    record Loaded(MainWindow window, double firstScreen, double changes) {
     }
 
-    private static Loaded opened(Path capture) throws Exception {
+    static Loaded opened(Path capture) throws Exception {
         long start = System.nanoTime();
         Platform.startup(() -> { });
         Path memory = Files.createTempDirectory("benchmark").resolve("window.json");
@@ -104,7 +104,7 @@ public final class AnswerBenchmark {
         return new Loaded(window.get(), firstScreen, changes);
     }
 
-    private static void await(BooleanSupplier condition, long pauseMs) throws Exception {
+    static void await(BooleanSupplier condition, long pauseMs) throws Exception {
         AtomicBoolean met = new AtomicBoolean();
         while (!met.get()) {
             Thread.sleep(pauseMs);
