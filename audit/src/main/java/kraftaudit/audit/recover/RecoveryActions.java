@@ -231,7 +231,8 @@ final class RecoveryActions {
             return;
         }
         actions.add(Action.of(Type.ADMINISTER, former, "Make each of them a voter again. If you replace a lost controller, reuse "
-            + "its node id, or its old registration can block a later upgrade.").with(tasks.addController(former)));
+            + "its node id, or its old registration can block a later upgrade. Skip one that you do not want back.")
+            .with(tasks.addController(former)));
         String addresses = former.stream().map(id -> "," + Quote.property(formerAddress(id))).collect(Collectors.joining());
         List<Integer> running = nodes.all().stream().filter(id -> !held.contains(id)).toList();
         // A broker without a leader asks only the addresses in its settings, not the voters that it knows.
