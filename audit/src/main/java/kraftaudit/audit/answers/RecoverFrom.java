@@ -103,7 +103,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
             reasons.add("it has the restored log, but NOT the committed records that the restore undid, which are in "
                 + English.and(recovery.holdersOfUndone(best.copy())));
         } else {
-            reasons.add("it has every metadata record known to be committed");
+            reasons.add("it has every metadata record known to be committed"
+                + (recovery.undone().stream().anyMatch(tail -> tail.copies().isEmpty()) ? ", except what a restore undid" : ""));
         }
         if (!history.series().isCurrent(best.copy())) {
             reasons.add("it is from an EARLIER capture, because the newest holds less");

@@ -25,6 +25,8 @@ import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.order.CopyDates;
 
 /** Ranks copies by what recovering from them would lose. */
@@ -86,6 +88,11 @@ public final class Recovering {
         List<Recovery.Undone> undone = new ArrayList<>();
         Generations.lostTails(analysis).forEach((tail, restore) ->
             undone.add(new Recovery.Undone(tail.copies(), tail.forkOffset().orElse(0), restore.reached())));
+        Generations.undoneWithoutCopy(analysis, Interval.ALWAYS).stream()
+            .filter(event -> event.kind() == Break.Kind.RESTORE && event.isCertain() && !event.fork().orElseThrow().byRecovery())
+            .filter(restore -> Generations.lostTail(restore, analysis.cluster()).isEmpty())
+            .forEach(restore -> undone.add(new Recovery.Undone(List.of(), restore.fork().orElseThrow().offset(),
+                restore.reached())));
         return recovery(analysis.cluster(), wrong, undone);
     }
 

@@ -21,7 +21,7 @@ import kraftaudit.replay.VoterSpan;
  * @param rest        records that an observer holds beyond every voter's copy
  * @param voterless   whether no voters are known, so that every copy counts the same
  * @param badCheckpoints names of copies whose newest checkpoint is damaged, or that have one with a wrong state
- * @param undone      what a restore undid, and a node still has. The ranking counts it as a lost tail
+ * @param undone      what a restore undid. If a copy still has it, the ranking counts it as a lost tail
  */
 public record Recovery(List<Ranked> ranking, Optional<String> recommended, List<String> equals, Optional<VoterSpan> lastProven,
                        List<Voter> present, List<Voter> missing, long provenEnd, Optional<Rest> rest, boolean voterless,
@@ -45,7 +45,7 @@ public record Recovery(List<Ranked> ranking, Optional<String> recommended, List<
     /**
      * Records that had been committed before a restore. The main branch has other records at their offsets.
      *
-     * @param copies  names of the copies that have them
+     * @param copies  names of the copies that have them; empty if none does
      * @param from    their first offset
      * @param reached the high watermark that the log is known to have had before the restore; 0 if none is known
      */

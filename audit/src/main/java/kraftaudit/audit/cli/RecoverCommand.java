@@ -137,12 +137,12 @@ final class RecoverCommand extends CaptureCommand {
         boolean goesBack = from.filter(name -> present.analyses().stream().flatMap(one -> one.lineage().earlier().stream())
             .anyMatch(earlier -> earlier.history().copy(name).isPresent())).isPresent();
         CaptureInput capture = goesBack ? Generations.together(present) : present;
-        tellOfMissing(BreakWords.leftOut(capture));
         Optional<String> copy = from.map(text -> {
             List<String> names = capture.clusters().stream()
                 .flatMap(cluster -> cluster.copy(CopyName.of(text, cluster)).stream()).map(one -> one.id().name()).toList();
             return names.size() == 1 ? names.get(0) : text;
         });
+        tellOfMissing(BreakWords.leftOut(capture, copy));
         AcceptedLoss accepted = AcceptedLoss.of(acceptLoss);
         CaptureInput chosen = capture.acceptingLossIn(accepted.partitions());
         RecoveryPlan made = Planner.plan(chosen, new Request(wanted, copy, dynamic, margin,

@@ -84,8 +84,8 @@ final class RecoveryText {
         if (recovery.provenEnd() == 0) {
             page.line(2, 4, "The files do not show which records were committed, so every copy may lack some.");
         } else if (best.holdsProven()) {
-            boolean isOneSide = conflict || !recovery.undone().isEmpty();
-            page.line(2, 4, "It holds every record known to be committed" + (isOneSide ? " on the main branch" : "")
+            String ofRestore = recovery.undone().isEmpty() ? "" : " in the restored log";
+            page.line(2, 4, "It holds every record known to be committed" + (conflict ? " on the main branch" : ofRestore)
                 + ", up to high watermark " + recovery.provenEnd() + "."
                 + (best.dead() > 0 ? " It diverges from the main branch at offset " + best.deadFrom().orElse(0) + "." : ""));
         } else {

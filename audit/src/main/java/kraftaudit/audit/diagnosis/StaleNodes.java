@@ -11,6 +11,7 @@ import kraftaudit.audit.lineage.BreakIncidents;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.LaterLog;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Move;
@@ -21,7 +22,7 @@ import kraftaudit.replay.order.CopyDates;
  * Keeps a plan from starting a node that may still have the log from before a restore or a wipe. A voter with that log can win
  * an election with its higher epoch, and the running controllers then halt. Any other node discards what only it still has.
  */
-final class StaleNodes {
+public final class StaleNodes {
     private final Analysis analysis;
     private final Nodes nodes;
     private final LaterLog log;
@@ -49,11 +50,26 @@ final class StaleNodes {
         return Stream.concat(hold.stream(), wanted.stream()).toList();
     }
 
+    /**
+     * The voters and brokers that may still have the committed records that the last restore or wipe undid. Empty if that was a
+     * recovery, whose loss the operator has accepted.
+     */
+    public static List<Integer> withUndoneRecords(Analysis analysis) {
+        return LaterLog.of(analysis.lineage())
+            .filter(log -> log.start().isCertain() && log.start().fork().filter(Break.Fork::byRecovery).isEmpty())
+            .map(log -> new StaleNodes(analysis, log))
+            .map(stale -> stale.unseen(Ids.union(stale.nodes.quorum().voters(), stale.nodes.brokers()).stream()))
+            .orElse(List.of());
+    }
+
     private List<Integer> ids() {
         Stream<Integer> copiedEarlier = analysis.lineage().earlier().stream()
             .flatMap(generation -> generation.history().copies().stream()).flatMap(copy -> copy.id().nodeId().stream().boxed());
-        return Stream.concat(nodes.quorum().voters().stream(), copiedEarlier)
-            .filter(id -> !log.seen().contains(id) && !hasServedSince(id)).distinct().sorted().toList();
+        return unseen(Stream.concat(nodes.quorum().voters().stream(), copiedEarlier));
+    }
+
+    private List<Integer> unseen(Stream<Integer> candidates) {
+        return candidates.filter(id -> !log.seen().contains(id) && !hasServedSince(id)).distinct().sorted().toList();
     }
 
     /** A broker that was not fenced soon after the break has followed the later log, even if retention has deleted the signs. */

@@ -21,10 +21,11 @@ import kraftaudit.reader.event.Voter;
  * @param topics   names of topics whose creation is lost, so that brokers set their data aside
  * @param leaders  number of partitions that go back to another leader
  * @param isrs     number of partitions that keep their leader, but go back to other in-sync replicas
+ * @param stale    ids of the nodes that may still have committed records which a restore or a wipe undid
  */
 public record Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
     List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,
-    long isrs) {
+    long isrs, List<Integer> stale) {
     /** How many changes are listed. */
     public static final int KEPT = 1000;
 
@@ -32,6 +33,15 @@ public record Loss(boolean none, boolean conflict, long proven, long beyond, lon
         unseen = List.copyOf(unseen);
         changes = List.copyOf(changes);
         topics = List.copyOf(topics);
+        stale = List.copyOf(stale);
+    }
+
+    /** A loss in a cluster that was not restored or wiped. */
+    public Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
+        List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,
+        long isrs) {
+        this(none, conflict, proven, beyond, unproven, unseen, changes, more, replicas, minority, topics, leaders, isrs,
+            List.of());
     }
 
     /** A loss without counts of partitions. */

@@ -11,6 +11,7 @@ import kraftaudit.audit.answers.BeyondCopies;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovery;
+import kraftaudit.audit.diagnosis.StaleNodes;
 import kraftaudit.audit.repair.KeptLog;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
@@ -73,9 +74,12 @@ final class Losses {
         // After a restore, a later epoch can replace proven records, and the offsets alone do not show that loss.
         boolean replacesProven = ranked.lacksProven() == 0 && cluster.branches().stream().anyMatch(other -> !other.isMain()
             && other.provenHeldEnd() > other.held().divergence(source.held()).orElse(Long.MAX_VALUE));
-        boolean conflict = cluster.conflict() || replacesProven || !recovery.undone().isEmpty();
+        boolean conflict = cluster.conflict() || replacesProven
+            || recovery.undone().stream().anyMatch(tail -> !tail.copies().isEmpty());
+        // If the copies have both logs, they show what each choice loses.
+        List<Integer> stale = conflict || abandons ? List.of() : StaleNodes.withUndoneRecords(whole.analysis(cluster));
         boolean complete = majorities && beyond == 0 && minority.isEmpty() && !conflict && ranked.lacksProven() == 0
-            && cut == 0 && !abandons
+            && cut == 0 && !abandons && stale.isEmpty()
             && recovery.ranking().stream().noneMatch(other -> other.role() != Recovery.Role.OBSERVER && isAhead(other));
         if (complete) {
             return new Loss(true, false, 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), List.of());
@@ -85,7 +89,7 @@ final class Losses {
             ranked.lacksUnproven() + cut - provenCut,
             List.copyOf(unseen.values()), lost.changes(), lost.more(), lost.replicas(), minority, lost.topics(),
             lost.partitions(change -> change.has(Partitions.LEADER)),
-            lost.partitions(change -> change.has(Partitions.ISR) && !change.has(Partitions.LEADER)));
+            lost.partitions(change -> change.has(Partitions.ISR) && !change.has(Partitions.LEADER)), stale);
     }
 
     /** Whether a later leader is none of the voters known here: then the log went on, and changed them. */

@@ -11,6 +11,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Status;
 
@@ -118,6 +119,12 @@ public final class Sentences {
                 LOST: the copies have two histories that were both committed, so the quorum was split,
                 a controller was restored from an older disk, or files were edited.
                 Whatever you start from, the other history is lost; `kraft-audit compare` shows both.""" + harmless);
+        }
+        if (!loss.stale().isEmpty()) {
+            lines.add("""
+                LOST: the committed metadata that a restore or a wipe undid. It may still be on %s, and so may the messages of
+                lost topics. Copy the whole log directories there, and run `recover` again before you decide."""
+                .formatted(Names.nodes("node", loss.stale())));
         }
         loss.minority().ifPresent(leader -> lines.add("""
             MAY BE LOST: %s, whose log this is. The other voters may have elected another leader and continued without what it

@@ -24,6 +24,28 @@ class UndoneTopicTest {
         assertFalse(Files.exists(output));
     }
 
+    /** On real Kafka, a plan that ignored the other nodes left the topic's messages in a stray folder. */
+    @Test
+    void theRestoredControllersAloneDoNotShowThatNothingIsLost(@TempDir Path folder) {
+        Path output = folder.resolve("recovered");
+        Ran ran = Ran.onLoaded("recover", "--voters", "1,2,3", "--output", output.toString(), CAPTURE + "/host1",
+            CAPTURE + "/host2");
+
+        assertEquals(1, ran.code(), ran.err());
+        assertTrue(ran.flat().contains("that a restore or a wipe undid. It may still be on nodes 3 and 4"), ran.out());
+        assertFalse(Files.exists(output));
+        String compared = Ran.onLoaded("compare", CAPTURE + "/host1", CAPTURE + "/host2").flat();
+        assertTrue(compared.contains("except what a restore undid"), compared);
+    }
+
+    @Test
+    void aRecoveryFromTheEarlierLogGetsNoHintToGoBackToIt() {
+        Ran ran = Ran.onLoaded("recover", "--voters", "1,2,3", "--from", "node3", "--plan", CAPTURE);
+
+        assertEquals(0, ran.code(), ran.err());
+        assertFalse(ran.err().contains("count as lost"), ran.err());
+    }
+
     @Test
     void compareSaysWhichCopiesStillHaveIt() {
         Ran ran = Ran.onLoaded("compare", CAPTURE);
