@@ -36,7 +36,8 @@ class ReleasedApiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"api-9c173a3f.txt", "api-4046bc51.txt", "api-e2f7e2ac.txt", "api-659087fd.txt", "api-d8f5ca48.txt",
-        "api-153ded17.txt", "api-eb36761c.txt", "api-forwarded-2e0bd51.txt", "api-d0d7610f.txt", "api-f2d8c5e5.txt"})
+        "api-153ded17.txt", "api-eb36761c.txt", "api-forwarded-2e0bd51.txt", "api-d0d7610f.txt", "api-f2d8c5e5.txt",
+        "api-d091edf8.txt"})
     void everyPublicMemberIsStillThere(String baseline) throws Exception {
         StringBuilder modules = new StringBuilder();
         for (String module : List.of("reader", "replay", "audit", "gui")) {

@@ -59,6 +59,18 @@ class ReleasedCollectorTest {
         assertTrue(Ran.run("check", evidence.toString()).out().startsWith("INCOMPLETE"));
     }
 
+    /** With {@code collect --seal}, release 0.5.0 closed the month before it was over. */
+    @Test
+    void aMonthThatWasSealedEarlyPassesUntilAFileIsMissing() throws Exception {
+        Path sealed = folder.resolve("sealed");
+        Captures.unpack(RELEASED.resolve("collected-d091edf8.tar.xz"), sealed);
+        Ran checked = Ran.run("check", "--expect-voters", "1,2,4", sealed.toString());
+        assertEquals(0, checked.code(), checked.out() + checked.err());
+
+        Files.delete(sealed.resolve("host1/2027-01/node1/logs/server.log.2026-12-30T100042Z"));
+        assertTrue(Ran.run("check", sealed.toString()).out().startsWith("INCOMPLETE"));
+    }
+
     @Test
     void theStatusKeepsItsFieldsAndValues() throws Exception {
         ObjectMapper json = new ObjectMapper();
