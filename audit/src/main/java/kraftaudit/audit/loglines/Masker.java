@@ -2,17 +2,18 @@ package kraftaudit.audit.loglines;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.reader.capture.ByteOrderMark;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -22,17 +23,19 @@ import kraftaudit.reader.stored.StoredFiles;
  * Masks the secrets of a log entry: the values that the settings of the capture give to passwords and the like, and anything that
  * looks like a credential. A password can contain any character, so the whole rest of the line goes after its name.
  */
-final class Masker {
-    static final String MASK = "(hidden)";
+public final class Masker {
+    public static final String MASK = "(hidden)";
     /** How the name of a secret ends. */
     private static final String NAME = "(?:password|passwd|passphrase|pwd|secret|token|credentials?|salt|hmac|authorization"
-        + "|(?:api|access|secret|private|stored|server|keystore)[._-]?key|user[._]info|\\buser_[\\w.@-]{1,100}+)";
+        + "|(?:api|access|secret|private|stored|server|keystore)[._-]?key|user[._]info|\\buser_[^\\s=:,;\"'\\\\]{1,100}+)";
     /** What stands between a name and its value, also where the name is the value of another field. */
     private static final String IS = "\\\\?[\"']?+(?:[ \\t]{0,8}+(?:[=:]|->)|,?\\s{1,40}+value[\"']?[ \\t]?[=:])[ \\t]{0,8}+";
     private static final String HAS_NO_VALUE = "(?:null|\\[hidden\\]|\\(redacted\\))(?:[,;)}\\]]|\\s|$)";
+    /** In Kafka's logs, an api key is the number or the name of a kind of request. */
+    private static final String NO_REQUEST = "(?![aA]piKey\\\\?\"?[=:] ?(?:[0-9]{1,3}|[A-Z][A-Z_]{3,40})(?:[,;)}\\s]|$))";
     /** In each pattern, the secret follows the first group. */
     private static final List<Pattern> NAMED = compiled(
-        "((?i:" + NAME + "|jaas[._]config)" + IS + ")(?!" + HAS_NO_VALUE + ").+",
+        "(" + NO_REQUEST + "(?i:" + NAME + "|jaas[._]config)" + IS + ")(?!" + HAS_NO_VALUE + ").+",
         "((?i:--[\\w.-]{0,40}?(?:password|secret|token) |password (?=[\"'])|password (?:is|was) (?!null|not |req|inc|inv))).+",
         "^((?>.*?Invalid value )).+(?= for configuration \\S{0,200}?(?:" + NAME + "|jaas))",
         "(')[^']++(?=' in JAAS config)");
@@ -51,16 +54,14 @@ final class Masker {
     /** Every name of a secret has one of these. Looking for them first spares most lines the slowest patterns. */
     private static final String[] STEMS = {"pass", "pwd", "secret", "token", "credential", "salt", "hmac", "auth",
         "key", "user", "jaas"};
+    private static final Pattern NAMES_SECRET = Pattern.compile("(?i)(?:" + NAME + "|jaas[._]config)$");
     private static final Pattern BEGINS_KEY = Pattern.compile("-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----");
     private static final Pattern SETTING = Pattern.compile(
         "(?i)" + NAME + IS + "(?=\\\\?\"([^\"\\n]+?)\\\\?\"|'([^'\\n]++)'|([^\\n]++))");
     private static final Pattern HAS_SETTINGS = Pattern.compile("(?i).*(?:jaas.*|\\.(?:properties|conf|env))");
     private static final long LARGEST_SETTINGS = 1 << 20;
-    /** A shorter secret is only masked as a word of its own, and one of fewer than three characters only after its name. */
-    private static final int DISTINCT = 8;
-    private static final int SHORTEST = 3;
 
-    private final List<Pattern> secrets;
+    private final ValueFinder secrets;
 
     /** @param mayBeIn a test that is much quicker than the pattern, and true for every line that it matches */
     private record Lookalike(Pattern pattern, Predicate<String> mayBeIn) {
@@ -75,10 +76,24 @@ final class Masker {
     }
 
     /** @param settings the texts of files with settings, in any syntax */
-    Masker(List<String> settings) {
-        secrets = settings.stream().flatMap(text -> SETTING.matcher(text).results()).flatMap(Masker::values)
-            .filter(value -> value.length() >= SHORTEST && !value.startsWith("${") && !value.equals("null")).distinct()
-            .sorted(Comparator.comparingInt(String::length).reversed()).map(Masker::literal).toList();
+    public Masker(List<String> settings) {
+        secrets = new ValueFinder(settings.stream().flatMap(text -> secretsIn(text).stream()).toList());
+    }
+
+    /** The values that a text with settings gives to passwords and the like, in each way in which they may be meant. */
+    public static List<String> secretsIn(String settings) {
+        return SETTING.matcher(settings).results().flatMap(Masker::values)
+            .filter(value -> value.length() >= ValueFinder.SHORTEST && !value.startsWith("${") && !value.equals("null")).toList();
+    }
+
+    /** Whether a setting or a field with this name holds a password or the like. */
+    public static boolean namesSecret(String name) {
+        return NAMES_SECRET.matcher(name).find();
+    }
+
+    /** Whether a private key continues after this line. */
+    public static boolean beginsKey(String line) {
+        return line.contains("-----BEGIN ") && BEGINS_KEY.matcher(line).find() && !line.contains("-----END");
     }
 
     private static List<Pattern> compiled(String... regexes) {
@@ -87,14 +102,19 @@ final class Masker {
 
     /** @throws IOException if the secrets of a file are unknown, because it can no longer be read */
     static Masker of(Capture capture) throws IOException {
-        List<String> settings = new ArrayList<>();
+        return new Masker(List.copyOf(settingsOf(capture).values()));
+    }
+
+    /** The texts of all files that may have settings, by name. */
+    public static Map<String, String> settingsOf(Capture capture) throws IOException {
+        Map<String, String> settings = new TreeMap<>();
         for (CapturedFile file : Stream.concat(capture.directories().stream().flatMap(directory -> directory.files().stream()),
             capture.others().stream()).filter(Masker::mayHaveSettings).toList()) {
             try (InputStream in = StoredFiles.open(file.path())) {
-                settings.add(new String(in.readNBytes((int) LARGEST_SETTINGS), StandardCharsets.UTF_8));
+                settings.put(file.name(), ByteOrderMark.decode(in.readNBytes((int) LARGEST_SETTINGS)));
             }
         }
-        return new Masker(settings);
+        return settings;
     }
 
     private static boolean mayHaveSettings(CapturedFile file) {
@@ -111,12 +131,7 @@ final class Masker {
         return written.flatMap(value -> Stream.of(value, value.replaceAll("\\\\(.)", "$1")));
     }
 
-    private static Pattern literal(String secret) {
-        String quoted = Pattern.quote(secret);
-        return Pattern.compile(secret.length() < DISTINCT ? "(?<![A-Za-z0-9])" + quoted + "(?![A-Za-z0-9])" : quoted);
-    }
-
-    String masked(String line) {
+    public String masked(String line) {
         boolean mayNameSecret = hasAny(line.toLowerCase(Locale.ROOT), STEMS);
         String text = line;
         for (Pattern named : mayNameSecret ? NAMED : List.<Pattern>of()) {
@@ -125,10 +140,7 @@ final class Masker {
         for (Lookalike lookalike : LOOKALIKES) {
             text = lookalike.mayBeIn().test(text) ? masked(text, lookalike.pattern()) : text;
         }
-        for (Pattern secret : secrets) {
-            text = secret.matcher(text).replaceAll(MASK);
-        }
-        return text;
+        return secrets.replaceAll(text, secret -> MASK);
     }
 
     private static boolean hasAny(String line, String... parts) {
@@ -159,7 +171,7 @@ final class Masker {
         boolean inKey = false;
         for (String line : lines) {
             masked.add(inKey ? MASK : masked(line));
-            inKey = (inKey || BEGINS_KEY.matcher(line).find()) && !line.contains("-----END");
+            inKey = inKey && !line.contains("-----END") || beginsKey(line);
         }
         return masked;
     }

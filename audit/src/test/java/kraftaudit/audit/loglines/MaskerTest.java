@@ -27,6 +27,7 @@ class MaskerTest {
         "Authorization: Basic c3ZjOlZq7x", "sent Bearer abcd.Zq7x.efgh", "got eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.Zq7x",
         "SCRAM-SHA-256=[salt=Zq7x,stored_key=Zq7x,server_key=Zq7x]", "-----BEGIN PRIVATE KEY----- Zq7x",
         "cloning with ghp_aaaabbbbccccddddZq7x", "posting as xoxb-aaaabbbb-ccccddddZq7x", "sent hvs.aaaabbbbccccddddZq7x",
+        "  user_svc$prod=\"Zq7x\"", "  user_é+1=\"Zq7x\";", "apiKey=Zq7x, apiVersion=1", "apiKey=18, password=Zq7x",
         "signed with wJalrXUtnFEMI/K7MDENG/bPxRfiCYZq7xAMPLEKEY"})
     void aCredentialIsMasked(String line) {
         String masked = masker.masked(line);
@@ -40,6 +41,8 @@ class MaskerTest {
         "\tpassword.encoder.iterations = 4096", "Basic authentication failed", "listeners = PLAINTEXT://127.0.0.1:9092",
         "Latest set of voters is ReplicaKey(id=4, directoryId=VG5lEsC52nx4_pX68Ms5pQ) at offset 29",
         "renamed to /var/lib/kafka/data1/orders-0.0f8fad5bd9cb469fa16570867728950e-delete",
+        "RequestHeader(apiKey=FETCH, apiVersion=18, clientId=raft-client-4) principal=User:CN=kafka-4",
+        "ApiVersion(apiKey=18, minVersion=0)", "{\"requestApiKey\":18,\"requestApiVersion\":4}",
         "Rolled new log segment /var/lib/kafka/data/orders0/00000000000000000042.log",
         "\tat org.apache.kafka.common.security.plain.internals.PlainSaslServer.evaluateResponse(PlainSaslServer.java:108)"})
     void anOrdinaryLineStays(String line) {
@@ -52,6 +55,12 @@ class MaskerTest {
         "- name: KAFKA_SSL_KEY_PASSWORD\n  value: Zq7x\n"})
     void aSecretOfTheSettingsIsMaskedWhereverItStands(String settings) {
         assertEquals("For input string: \"(hidden)\"", new Masker(List.of(settings)).masked("For input string: \"Zq7x\""));
+    }
+
+    @Test
+    void aShortSecretIsNotMaskedInsideAName() {
+        assertEquals("(hidden). (kafka.server.KafkaRaftServer)",
+            new Masker(List.of("ssl.key.password=kafka")).masked("kafka. (kafka.server.KafkaRaftServer)"));
     }
 
     @Test
