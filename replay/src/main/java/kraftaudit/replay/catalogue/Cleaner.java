@@ -27,6 +27,7 @@ public final class Cleaner {
     private static final Pattern KNOWN = Pattern.compile(String.join("|",
         "[0-9]{1,3}-[0-9]{1,3}", "(?:voters=|controller\\.quorum\\.voters=)?(?:Set\\(|Optional(?:Int|Long)?\\[)[0-9]{1,10}",
         "Optional(?:Int|Long)?\\.empty", "CONNECTING|CONNECTED|CLOSED", "topic-partition\\.uniqueId-delete", "lost\\+found",
+        "process\\.roles=(?:broker|controller)(?:,(?:broker|controller))?",
         "replica\\(s", "name=(?:metadata|kraft|transaction|group)\\.version", "(?:bad|unsupported)_certificate",
         "(?:[A-Z][a-z]{1,20}){2,6}#[a-z]{1,20}(?:[A-Z][a-z]{1,20}){0,6}",
         "[a-z]{1,20}(?:[A-Z][a-z]{1,20}){1,6}\\((?:Optional\\.empty)?",

@@ -30,6 +30,7 @@ class CleanerTest {
     @ValueSource(strings = {"this controller only supports versions 1-19", "Received fatal alert: certificate_unknown",
         "Timed out waiting for connection while in state: CONNECTING", "leader OptionalInt[2] and epoch 7",
         "is not in the form of topic-partition or topic-partition.uniqueId-delete (if marked for deletion)",
+        "must only contain KRaft controller listeners when process.roles=controller", "if process.roles=broker,controller.",
         "Java heap space", "/var/lib/kafka/data/meta.properties (Permission denied)",
         "Connection to kafka-2:9093 (id: 2 rack: null) failed.", "Unable to apply PartitionChangeRecord at offset 4711",
         "No MetadataVersion with feature level 31. Valid feature levels are from 7 to 30.",
