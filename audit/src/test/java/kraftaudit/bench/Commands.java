@@ -92,15 +92,18 @@ public final class Commands {
         group.put("audit, -Xmx1g", ours(week, "-Xmx1g"));
         group.put("a case folder, -Xmx1g", List.of("env", "JDK_JAVA_OPTIONS=-Xmx1g", launcher, "audit", "--overwrite", "--output",
             captures.folder().resolve("case").toString(), week.toString()));
+        group.put("redact, -Xmx1g", List.of("sh", "-c", "rm -rf \"$2\" && JDK_JAVA_OPTIONS=-Xmx1g \"$0\" redact \"$1\" -o \"$2\"",
+            launcher, week.toString(), captures.folder().resolve("redacted").toString()));
         group.put("kafka-dump-log --cluster-metadata-decoder, -Xmx1g", List.of(java, "-Xmx1g", "-cp", kafka,
             "org.apache.kafka.tools.DumpLogSegments", "--cluster-metadata-decoder", "--files", files));
         group.put("sha256sum", List.of("find", week.toString(), "-type", "f", "-exec", "sha256sum", "{}", "+"));
         Map<String, Double> ratios = Peers.print(group, "sha256sum", rounds);
-        Map.of("voters, -Xmx256m", 0.4, "describe, -Xmx256m", 0.4, "audit, -Xmx1g", 0.7).forEach((name, limit) -> {
-            if (ratios.get(name) >= limit) {
-                throw new IllegalStateException(name + " has to stay under " + limit + " times sha256sum");
-            }
-        });
+        Map.of("voters, -Xmx256m", 0.4, "describe, -Xmx256m", 0.4, "audit, -Xmx1g", 0.7, "redact, -Xmx1g", 2.0)
+            .forEach((name, limit) -> {
+                if (ratios.get(name) >= limit) {
+                    throw new IllegalStateException(name + " has to stay under " + limit + " times sha256sum");
+                }
+            });
     }
 
     /** @param baseline the launcher of an earlier build */

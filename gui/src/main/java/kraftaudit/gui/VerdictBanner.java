@@ -49,6 +49,9 @@ final class VerdictBanner extends HBox {
         headline.setAlignment(Pos.BASELINE_LEFT);
         answers.triage().urgency().ifPresent(worst -> headline.getChildren().add(0, Paragraphs.badge(worst)));
         FlowPane facts = new FlowPane(20, 2);
+        if (answers.isOfRedactedCopy()) {
+            facts.getChildren().add(fact("Files", "a redacted copy", "Credentials and messages were removed. It is no backup."));
+        }
         facts.getChildren().addAll(facts(cluster.committedVoters()));
         boolean applies = cluster.kip1262().state() != Readiness.State.NOT_NEEDED;
         table.ifPresent(known -> facts.getChildren().add(fact("Cluster id check",

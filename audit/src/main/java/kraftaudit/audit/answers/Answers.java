@@ -25,6 +25,7 @@ import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.DownNodes;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.replay.Status;
 
 /**
@@ -97,9 +98,17 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         Set<String> sentences = new LinkedHashSet<>(List.of(lead(triage, clusters)));
         Unread.sentence(report.findings()).ifPresent(sentences::add);
         clusters.forEach(cluster -> CoverageWords.sentence(cluster.overview().coverage()).ifPresent(sentences::add));
+        if (RedactedCopy.is(report.capture())) {
+            sentences.add(RedactedCopy.NOTICE);
+        }
         String headline = String.join(" ", sentences);
         return new Answers(headline, report.worst(), clusters, alone ? List.of() : FindingLine.of(report.sharedFindings()), told,
             triage, report.clusters().stream().flatMap(cluster -> nodeFacts(cluster, triage).stream()).distinct().toList());
+    }
+
+    /** Whether the files are a copy that {@code redact} wrote. The headline says so. */
+    public boolean isOfRedactedCopy() {
+        return headline.contains(RedactedCopy.NOTICE);
     }
 
     /** They are about the present, so a period that ended before the trouble has none. */

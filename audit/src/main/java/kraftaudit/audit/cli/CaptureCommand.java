@@ -17,6 +17,7 @@ import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.process.ProgressLine;
+import kraftaudit.audit.report.Page;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.typed.MomentNotes;
@@ -24,11 +25,13 @@ import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.clusterid.ClusterIdRequirement;
 import kraftaudit.replay.copy.CopyHistory;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
 /** A command that works on a capture: it finds, reads and replays the files, then answers. */
@@ -102,6 +105,16 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
 
     void print(String text) {
         out.print(text);
+    }
+
+    /** A text for people begins with the notice. Programs read the other formats, so there it goes to stderr. */
+    private void tellOfRedaction() {
+        OptionSpec format = spec == null ? null : spec.findOption("--format");
+        if (format == null || format.<Object>getValue().toString().equalsIgnoreCase("text")) {
+            print(new Page(output.style()).line(0, 2, RedactedCopy.NOTICE) + "\n");
+        } else {
+            tellOfMissing(List.of(RedactedCopy.NOTICE));
+        }
     }
 
     /** Prints a line about the work if {@code --verbose} was given. */
@@ -197,6 +210,9 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     /** Reads and replays, with a line of progress. */
     CaptureInput load(Capture capture, Pipe.Settings settings, boolean hashes) throws WrongUsage {
         long begun = System.nanoTime();
+        if (RedactedCopy.is(capture) && !isGiven("--each")) {
+            tellOfRedaction();
+        }
         long files = capture.directories().stream().mapToLong(d -> d.files().size()).sum();
         long bytes = capture.directories().stream().flatMap(d -> d.files().stream()).filter(f -> f.kind().used())
             .mapToLong(CapturedFile::length).sum();

@@ -7,7 +7,7 @@ enum CommandGroup {
     START("Start here", "audit", "voters", "describe", "check", "logs", "collect", "gui"),
     REPAIR("Repair a cluster", "plan", "partitions", "compare", "recover"),
     ASK("Ask about one thing", "explain", "incidents", "changes", "state", "timeline", "disk", "access"),
-    MORE("More", "verify", "dump", "rules", "schema", "completion", "man");
+    MORE("More", "redact", "verify", "dump", "rules", "schema", "completion", "man");
 
     private final String title;
     private final List<String> commands;

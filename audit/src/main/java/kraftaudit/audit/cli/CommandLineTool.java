@@ -51,6 +51,7 @@ public final class CommandLineTool {
         COMMANDS.put("timeline", TimelineCommand.class);
         COMMANDS.put("disk", DiskCommand.class);
         COMMANDS.put("access", AccessCommand.class);
+        COMMANDS.put("redact", RedactCommand.class);
         COMMANDS.put("verify", VerifyCommand.class);
         COMMANDS.put("dump", DumpCommand.class);
         COMMANDS.put("rules", RulesCommand.class);

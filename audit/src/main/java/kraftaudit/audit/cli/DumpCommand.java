@@ -28,6 +28,7 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -112,6 +113,9 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
             Capture capture = CaptureFinder.findAny(archives.given(given.paths()));
             capture.others().stream().filter(file -> file.kind() == FileKind.UNREADABLE && !output().quiet()).forEach(file ->
                 complain("Not read: " + file.name() + " (" + file.note() + ")."));
+            if (RedactedCopy.is(capture) && !output().quiet()) {
+                complain(RedactedCopy.NOTICE);
+            }
             Optional<Look> look = look(capture, given.locator());
             Optional<Period> offsets = period.ofOffsets();
             List<CaptureHistory> clusters = status || committed || offsets.isEmpty()

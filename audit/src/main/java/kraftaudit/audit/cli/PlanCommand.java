@@ -35,6 +35,8 @@ import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.report.TriageText;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
+import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.collect.RedactedCopy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -88,14 +90,18 @@ final class PlanCommand extends CaptureCommand {
     }
 
     @Override
-    int answer(CaptureInput capture) throws OutputRefused, RecoveryRefused, WrongUsage {
+    int answer(CaptureInput capture) throws OutputRefused, RecoveryRefused, WrongUsage, NothingFound {
+        boolean isRedacted = RedactedCopy.is(capture.capture());
+        if (isRedacted && folder.isPresent()) {
+            throw new NothingFound(List.of(RedactedCopy.REFUSAL));
+        }
         AcceptedLoss accepted = AcceptedLoss.of(acceptLoss);
         AuditReport report = Rules.check(capture);
         Answers answers = answers(report);
         if (voters.areGiven() && !report.hasDefect()) {
             return changeVoters(answers, voters.plan(report));
         }
-        Optional<Request> recovery = report.hasDefect() ? Optional.empty() : recovery(report, answers.triage());
+        Optional<Request> recovery = report.hasDefect() || isRedacted ? Optional.empty() : recovery(report, answers.triage());
         if (recovery.isPresent() && folder.isPresent() && !untried) {
             PlanFolder.mustBeTried(report.clusters().get(0));
         }

@@ -17,10 +17,13 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Zeros;
+import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.collect.CollectedNotes;
 import kraftaudit.reader.collect.Inventory;
 import kraftaudit.reader.collect.NewestRecord;
+import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.reader.collect.Seal;
+import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
@@ -36,10 +39,12 @@ final class CollectedEvidence {
     private final CaptureHistory cluster;
     private final FileExtents files;
     private final Inventory inventory;
+    private final Capture capture;
 
     CollectedEvidence(AuditReport report, CaptureHistory cluster, FileExtents files) throws IOException {
         this.cluster = cluster;
         this.files = files;
+        capture = report.capture();
         Map<Path, String> hashes = new HashMap<>();
         for (int i = 0; i < report.files().files().size(); i++) {
             Path file = report.files().files().get(i).path();
@@ -51,6 +56,10 @@ final class CollectedEvidence {
 
     List<Ruling> objections(Extents log) throws IOException {
         List<Ruling> objections = new ArrayList<>();
+        for (String sentence : RedactedCopy.notShown(capture)) {
+            objections.add(Judgement.incomplete("This redacted copy lacks evidence. " + sentence,
+                NextStep.of("Run the check on the original.")).shownBy(RedactionMarks.SUMMARY).during(Extent.ALWAYS));
+        }
         for (Inventory.Fault fault : inventory.faults()) {
             Extent from = fault.span().first() == Long.MIN_VALUE ? Extent.ALWAYS : log.at(fault.span().first());
             Extent until = fault.span().last() == Long.MAX_VALUE ? Extent.ALWAYS : log.at(fault.span().last());
@@ -116,7 +125,7 @@ final class CollectedEvidence {
 
     /** Sentences for a period that has passed. */
     List<String> remarks(QuorumTable period) {
-        List<String> sentences = new ArrayList<>();
+        List<String> sentences = new ArrayList<>(RedactedCopy.is(capture) ? List.of(RedactedCopy.NOTICE) : List.of());
         long from = period.coverage().from();
         long until = period.coverage().inclusive(period.coverage().until());
         List<Seal> seals = inventory.seals(from, until);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.zip.ZipInputStream;
+import kraftaudit.reader.stored.RedactionMarks;
 
 /**
  * Carries out one step of a plan in one log directory. {@code fix.sh} gives it these arguments:
@@ -78,6 +79,9 @@ public final class Fix {
     }
 
     private String carryOut() throws IOException, Refusal {
+        if (Files.exists(directory.path().resolve(RedactionMarks.NOTE))) {
+            throw new Refusal(directory.path() + " is a redacted copy, and not the log directory of a node");
+        }
         List<String> rest = arguments.subList(COMMAND + 1, arguments.size());
         return switch (arguments.get(COMMAND)) {
             case "change" -> change(new Change(directory.path(), keep(), rest));

@@ -1,6 +1,7 @@
 package kraftaudit.audit.loglines;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Finds any of many secret values in one pass over a text. A short value is only found as a word of its own, and not as a part
@@ -17,23 +19,53 @@ public final class ValueFinder {
     /** From this length on, a value is also found inside a word. */
     public static final int DISTINCT = 8;
     static final int SHORTEST = 3;
-    private static final int SLOT_BITS = 18;
+    private static final int SLOT_BITS = 20;
+    private static final int LONGEST_STEP = 16;
+    private static final Comparator<Match> IN_ORDER =
+        Comparator.comparingInt(Match::position).thenComparingInt(match -> -match.value().length());
 
-    /** Whether any value has a beginning with this slot. Most positions of a text are ruled out here. */
-    private final boolean[] used = new boolean[1 << SLOT_BITS];
-    /** The longest value comes first. */
-    private final Map<Integer, List<String>> bySlot = new HashMap<>();
+    private final List<Group> groups;
 
+    /** In a {@link Group}, the position is that of three characters within the value. */
     private record Match(int position, String value) {
     }
 
-    public ValueFinder(Collection<String> values) {
-        List<String> sorted = values.stream().filter(value -> value.length() >= SHORTEST).distinct()
-            .sorted(Comparator.comparingInt(String::length).reversed()).toList();
-        for (String value : sorted) {
-            used[slot(value, 0)] = true;
-            bySlot.computeIfAbsent(slot(value, 0), slot -> new ArrayList<>()).add(value);
+    /**
+     * Values of similar length. A text is only looked at after each step, because a value that is two characters longer than a
+     * step has three characters at one of those places.
+     */
+    private static final class Group {
+        private final int step;
+        private final BitSet used = new BitSet(1 << SLOT_BITS);
+        private final Map<Integer, List<Match>> bySlot = new HashMap<>();
+
+        Group(List<String> values) {
+            step = Math.min(LONGEST_STEP, values.stream().mapToInt(String::length).min().orElseThrow() - SHORTEST + 1);
+            for (String value : values) {
+                for (int at = 0; at < step; at++) {
+                    used.set(slot(value, at));
+                    bySlot.computeIfAbsent(slot(value, at), any -> new ArrayList<>()).add(new Match(at, value));
+                }
+            }
         }
+
+        void addMatches(String text, List<Match> matches) {
+            for (int at = 0; at <= text.length() - SHORTEST; at += step) {
+                if (used.get(slot(text, at))) {
+                    for (Match part : bySlot.get(slot(text, at))) {
+                        if (isAt(text, at - part.position(), part.value())) {
+                            matches.add(new Match(at - part.position(), part.value()));
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    public ValueFinder(Collection<String> values) {
+        groups = values.stream().filter(value -> value.length() >= SHORTEST).distinct()
+            .collect(Collectors.groupingBy(value -> Math.min(2, value.length() / DISTINCT))).values().stream().map(Group::new)
+            .toList();
     }
 
     private static int slot(String text, int at) {
@@ -58,22 +90,14 @@ public final class ValueFinder {
 
     private List<Match> matches(String text) {
         List<Match> matches = new ArrayList<>();
-        int last = bySlot.isEmpty() ? -1 : text.length() - SHORTEST;
-        for (int at = 0; at <= last; at++) {
-            if (used[slot(text, at)]) {
-                addMatchesAt(text, at, matches);
-            }
-        }
+        groups.forEach(group -> group.addMatches(text, matches));
+        matches.sort(IN_ORDER);
         return matches;
     }
 
-    private void addMatchesAt(String text, int at, List<Match> matches) {
-        for (String value : bySlot.get(slot(text, at))) {
-            if (text.startsWith(value, at)
-                    && (value.length() >= DISTINCT || !goesOn(text, at - 1, -1) && !goesOn(text, at + value.length(), 1))) {
-                matches.add(new Match(at, value));
-            }
-        }
+    private static boolean isAt(String text, int at, String value) {
+        return text.startsWith(value, at)
+            && (value.length() >= DISTINCT || !goesOn(text, at - 1, -1) && !goesOn(text, at + value.length(), 1));
     }
 
     /** Whether a word or a dotted name continues at this position, in this direction. */

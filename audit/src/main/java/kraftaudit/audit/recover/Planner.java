@@ -39,6 +39,7 @@ import kraftaudit.audit.rules.CheckpointWords;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.start.OffsetTable;
 import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
@@ -87,6 +88,9 @@ public final class Planner {
 
     /** Makes the plan for one cluster of a capture. */
     public static RecoveryPlan plan(CaptureInput whole, CaptureHistory cluster, Request request) throws RecoveryRefused {
+        if (RedactedCopy.is(whole.capture())) {
+            throw RecoveryRefused.input(RedactedCopy.REFUSAL);
+        }
         try {
             return new Planner(whole, cluster, request).plan();
         } catch (IOException unreadable) {

@@ -150,16 +150,30 @@ public final class BatchEncoder {
 
     private static byte[] batch(long baseOffset, int count, int epoch, long timestamp, short attributes, Bytes records) {
         ByteBuffer batch = ByteBuffer.allocate(HEADER + records.size());
-        batch.putLong(baseOffset).putInt(batch.capacity() - 12).putInt(epoch).put((byte) 2).putInt(0)
+        batch.putLong(baseOffset).putInt(0).putInt(epoch).put((byte) 2).putInt(0)
             .putShort(attributes).putInt(count - 1).putLong(timestamp).putLong(timestamp)
             .putLong(-1).putShort((short) -1).putInt(-1).putInt(count).put(records.toByteArray());
+        return withLengthAndChecksum(batch.array());
+    }
+
+    /** The header of a batch without a time, whose records are missing. */
+    public static byte[] withoutRecords(long baseOffset, int count, int epoch) {
+        return batch(baseOffset, count, epoch, -1, (short) 0, new Bytes());
+    }
+
+    /** Sets both fields in the header of a batch, and returns the same array. */
+    public static byte[] withLengthAndChecksum(byte[] batch) {
         CRC32C checksum = new CRC32C();
-        checksum.update(batch.array(), CHECKSUM_FROM, batch.capacity() - CHECKSUM_FROM);
-        return batch.putInt(CHECKSUM_FROM - 4, (int) checksum.getValue()).array();
+        checksum.update(batch, CHECKSUM_FROM, batch.length - CHECKSUM_FROM);
+        return ByteBuffer.wrap(batch).putInt(Long.BYTES, batch.length - 12).putInt(CHECKSUM_FROM - 4, (int) checksum.getValue())
+            .array();
     }
 
     /** Bytes in the encodings of Kafka's records. */
-    private static final class Bytes extends ByteArrayOutputStream {
+    public static final class Bytes extends ByteArrayOutputStream {
+        public Bytes() {
+        }
+
         Bytes int16(int value) {
             write(value >> 8);
             write(value);
@@ -178,7 +192,7 @@ public final class BatchEncoder {
             return int64(id.mostSignificant()).int64(id.leastSignificant());
         }
 
-        Bytes unsigned(int value) {
+        public Bytes unsigned(int value) {
             int rest = value;
             while ((rest & ~0x7F) != 0) {
                 write(rest & 0x7F | 0x80);
@@ -189,7 +203,7 @@ public final class BatchEncoder {
         }
 
         /** A length within a record frame: signed, in zigzag form. */
-        Bytes length(int value) {
+        public Bytes length(int value) {
             return unsigned(value << 1 ^ value >> 31);
         }
 

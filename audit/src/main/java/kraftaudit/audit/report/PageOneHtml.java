@@ -75,7 +75,8 @@ final class PageOneHtml {
      * @param picture  the SVG of the quorum, if there is one cluster
      */
     void write(CaseFile caseFile, boolean inFolder, Optional<String> evidence, Optional<String> picture) {
-        page.open("header").element("h1", "Audit of a Kafka cluster's metadata log");
+        page.open("header").element("h1", answers.isOfRedactedCopy()
+            ? "Audit of a redacted copy of Kafka's metadata log" : "Audit of a Kafka cluster's metadata log");
         if (clusters.size() == 1) {
             oneCluster(clusters.get(0), picture);
         } else {

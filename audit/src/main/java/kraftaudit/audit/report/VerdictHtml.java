@@ -9,6 +9,7 @@ import kraftaudit.audit.casefile.QuorumSentences;
 import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.compliance.Decision;
 import kraftaudit.audit.quorum.CoverageSentences;
+import kraftaudit.reader.collect.RedactedCopy;
 
 /** The report of {@code check}. Page one is what an auditor signs, and the later pages have the evidence. No text is cut. */
 final class VerdictHtml {
@@ -30,6 +31,10 @@ final class VerdictHtml {
         page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft compliance report for " + ids,
             "Report on " + ids + caseFile.date().map(date -> ", " + date).orElse(""));
         page.open("header", "flowing").element("h1", "Compliance report on a Kafka controller quorum");
+        if (verdicts.stream().flatMap(verdict -> verdict.history().cluster().cluster().copies().stream())
+                .anyMatch(copy -> RedactedCopy.is(copy.scan().directory()))) {
+            page.element("p", RedactedCopy.NOTICE);
+        }
         verdicts.forEach(this::summary);
         picture.ifPresent(svg -> {
             page.open("figure").raw(CoverageBar.svg(verdicts.get(0).history().coverage()).orElse("")).raw(svg);

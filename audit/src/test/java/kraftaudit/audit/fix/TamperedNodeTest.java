@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.reader.folder.SoundBatches;
+import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
@@ -42,6 +43,19 @@ class TamperedNodeTest {
 
     @TempDir
     private Path folder;
+
+    @Slow
+    @Test
+    void theProgramRefusesARedactedCopy() throws IOException {
+        unpack("two-half-replicas");
+        List<String> first = plan("fix", "node2").get(0);
+        Path machine = node("redacted");
+        Path note = Files.writeString(machine.resolve("data").resolve(RedactionMarks.NOTE), "");
+
+        assertEquals(1, InterruptedFixTest.run("real", machine, first, NOTHING));
+        Files.delete(note);
+        assertEquals(0, InterruptedFixTest.run("real", machine, first, NOTHING));
+    }
 
     /** The result is right if the files on which the plan depends are those of an undisturbed run. */
     @Slow

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import kraftaudit.reader.NothingFound;
@@ -129,7 +130,12 @@ public final class CaptureFinder {
             throw new NothingFound(nothing);
         }
         unpacked.forEach(this::dropIfRepeated);
-        return new Capture(distinctLabels(), others.stream().map(CaptureFinder::unused).sorted(BY_NAME).toList());
+        List<LogDirectory> labelled = distinctLabels();
+        Optional<String> conflict = RedactionRuns.conflict(labelled);
+        if (conflict.isPresent()) {
+            throw new NothingFound(List.of(conflict.get()));
+        }
+        return new Capture(labelled, others.stream().map(CaptureFinder::unused).sorted(BY_NAME).toList());
     }
 
     /** People often unpack an archive and keep it. That makes no second copy, unlike two equal disks in one archive. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import kraftaudit.reader.stored.RedactionMarks;
 
 /** Lists one folder. The finder asks the file system about folders only here. */
 interface FolderListing {
@@ -64,6 +65,11 @@ interface FolderListing {
 
     private static Entry look(Path path) {
         String name = nameOf(path);
+        if (name.endsWith(RedactionMarks.UNREAD) || name.endsWith(RedactionMarks.LINK)) {
+            // In a redacted copy, it stands for what the original had in this place.
+            return new Entry(path, name.substring(0, name.lastIndexOf('.')), name.endsWith(RedactionMarks.LINK) ? Type.LINK
+                : Type.UNKNOWN, 0, RedactionMarks.firstLine(path));
+        }
         try {
             BasicFileAttributes found = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             // A Windows junction is a folder and "other" at the same time. It is a link, and links are not followed.

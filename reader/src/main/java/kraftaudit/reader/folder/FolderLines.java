@@ -70,7 +70,9 @@ public final class FolderLines {
     private void entry(String name) {
         Map<String, Object> found;
         try {
-            found = Files.readAttributes(folder.resolve(name), "unix:mode,uid,gid,size,isRegularFile");
+            boolean isUnix = folder.getFileSystem().supportedFileAttributeViews().contains("unix");
+            found = Files.readAttributes(folder.resolve(name), isUnix ? "unix:mode,uid,gid,size,isRegularFile"
+                : "size,isRegularFile");
         } catch (IOException | InvalidPathException gone) {
             found = Map.of("isRegularFile", false);
         }
@@ -83,7 +85,7 @@ public final class FolderLines {
         if (isSegment) {
             lines.add(isFile ? "file " + found.get("size") + " " + name : "unread " + name);
         }
-        if ((isFile || isFolder) && KAFKAS_OWN.matcher(name).matches()) {
+        if ((isFile || isFolder) && found.containsKey("mode") && KAFKAS_OWN.matcher(name).matches()) {
             String owner = (isFile ? "-" : "d") + permissions((int) found.get("mode")) + " "
                 + Integer.toUnsignedString((int) found.get("uid")) + " " + Integer.toUnsignedString((int) found.get("gid"));
             if (owners.add(WRITTEN.matcher(name).matches() + owner)) {

@@ -24,6 +24,7 @@ import kraftaudit.reader.identity.ServerSettings.Form;
 import kraftaudit.reader.settings.ComparableSettings;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Shape;
+import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.reader.stored.StoredFiles;
 
 /** The settings of each node in a set of files: properties files, env files, Compose files and manifests. */
@@ -84,7 +85,9 @@ final class SettingsReadings {
             form = Form.COLLECTED_EARLIER;
         }
         Map<String, String> written = SettingsText.read(text, small);
-        return new ServerSettings(kept(written), form, Collections.emptySortedMap(), Optional.empty(), comparable(written));
+        Optional<Launch> launch = text.startsWith(RedactionMarks.SOME_SETTINGS) ? Optional.of(Launch.ofFile("", false, List.of()))
+            : Optional.empty();
+        return new ServerSettings(kept(written), form, Collections.emptySortedMap(), launch, comparable(written));
     }
 
     /** Kafka never reads the file itself, so its encoding does not matter. */

@@ -76,7 +76,7 @@ public record ComparableSettings(Map<String, SettingValue> values, Set<String> p
             // Kafka prints an empty password as hidden, and a missing one as null.
             return SettingValue.UNKNOWN;
         }
-        if (defaults(key).anyMatch(text::equals)) {
+        if (isDefault(key, text)) {
             return SettingValue.DEFAULT;
         }
         String value = isHarmless ? normal(key, text) : text;
@@ -84,6 +84,11 @@ public record ComparableSettings(Map<String, SettingValue> values, Set<String> p
             return SettingValue.DEFAULT;
         }
         return isHarmless && Shape.kept(key, value).equals(value) ? SettingValue.plain(value) : SettingValue.secret(value);
+    }
+
+    /** Whether a value is Kafka's default in some release. */
+    public static boolean isDefault(String key, String text) {
+        return defaults(key).anyMatch(text::equals);
     }
 
     private static boolean isPassword(String key) {

@@ -1,0 +1,66 @@
+package kraftaudit.audit.cli;
+
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.files.OutputFolder;
+import kraftaudit.audit.process.ProgressLine;
+import kraftaudit.audit.redact.Redaction;
+import kraftaudit.audit.redact.RedactionRefused;
+import kraftaudit.audit.redact.Summary;
+import kraftaudit.reader.capture.Capture;
+import kraftaudit.reader.capture.CaptureFinder;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Writes a copy that can be handed over. */
+@Command(addMethodSubcommands = false, name = "redact", header = "a copy without credentials, for an auditor or a ticket",
+    synopsisHeading = "Usage: ", customSynopsis = "kraft-audit redact --output DIR [options] PATH...",
+    description = {"", "Copies the PATHs without credentials and without the messages of topics, and lists what it removed.",
+        "The copy gives the same answers, but is no backup. Redact all nodes in one run.", ""},
+    footer = {"", "Examples:", "  kraft-audit redact /captures/incident-42 --output for-the-ticket",
+        "  kraft-audit redact --without-text-logs --output for-the-auditor /srv/evidence"})
+final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
+    @Mixin
+    private InputOptions input;
+    @Mixin
+    private OutputOptions output;
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = {"-o", "--output"}, paramLabel = "DIR", required = true,
+        description = "write the copy into this new or empty folder")
+    private Path folder;
+
+    @Option(names = "--without-text-logs",
+        description = "leave the text logs out; otherwise they are masked, which cannot be guaranteed to find every secret")
+    private boolean withoutTextLogs;
+
+    @Override
+    public OutputOptions output() {
+        return output;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        InputOptions.named("--output", folder.toString());
+        Pipe.Settings settings = input.settings();
+        Summary summary;
+        try (OutputFolder writing = OutputFolder.openNew(folder, input.paths()); Archives archives = input.archives();
+                ProgressLine line = new ProgressLine(spec.commandLine().getErr(), System::nanoTime)) {
+            Capture capture = CaptureFinder.findWithTextLogsOrSettings(archives.given(input.paths()));
+            summary = Redaction.write(capture, settings, !withoutTextLogs, writing,
+                output.progress() ? line : Pipe.Progress.NONE);
+            writing.commit();
+        } catch (RedactionRefused refused) {
+            Failures.problem(spec.commandLine().getErr(), refused.getMessage());
+            return ExitCode.INPUT;
+        }
+        spec.commandLine().getOut().print(summary.screen(folder.toString(), output.style()));
+        return ExitCode.NOTHING;
+    }
+}

@@ -1,0 +1,72 @@
+package kraftaudit.audit.redact;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import kraftaudit.audit.compression.Decompressed;
+import kraftaudit.audit.loglines.ValueFinder;
+
+/** Reads files of the copy back, and searches their names and bytes for removed values. */
+final class LeakSearch {
+    private static final int BLOCK = 1 << 17;
+    /** Three bytes occur by chance in any large file. */
+    private static final int SHORTEST = 4;
+
+    private final ValueFinder finder;
+    private final int overlap;
+
+    private LeakSearch(Collection<String> spellings) {
+        finder = new ValueFinder(spellings.stream().filter(spelling -> spelling.length() >= SHORTEST).toList());
+        overlap = spellings.stream().mapToInt(String::length).max().orElse(0) + ValueFinder.DISTINCT;
+    }
+
+    /** Returns the name of the first file in which each value was found. */
+    static Map<String, String> in(Path folder, List<String> names, Collection<String> spellings, LongConsumer progress) {
+        LeakSearch search = new LeakSearch(spellings);
+        List<Set<String>> byFile = names.parallelStream().map(name -> {
+            Set<String> values = spellings.isEmpty() ? Set.of() : search.in(folder.resolve(name), name);
+            progress.accept(folder.resolve(name).toFile().length());
+            return values;
+        }).toList();
+        Map<String, String> found = new LinkedHashMap<>();
+        for (int i = 0; i < names.size(); i++) {
+            String name = names.get(i);
+            byFile.get(i).forEach(value -> found.putIfAbsent(value, name));
+        }
+        return found;
+    }
+
+    private Set<String> in(Path file, String name) {
+        Set<String> found = new LinkedHashSet<>();
+        finder.forEachIn(Removals.asBytes(name), found::add);
+        byte[] block = new byte[BLOCK];
+        String text = "";
+        try (InputStream in = Decompressed.of(file)) {
+            for (int count = in.read(block); count >= 0; count = in.read(block)) {
+                text = tail(text) + new String(block, 0, count, StandardCharsets.ISO_8859_1);
+                finder.forEachIn(text + "0", found::add);
+            }
+        } catch (EOFException cut) {
+            // The copy of a compressed log that was cut is cut too.
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        finder.forEachIn(tail(text), found::add);
+        return found;
+    }
+
+    /** A digit stands at each cut, so that a part of a word is not taken for a short value. */
+    private String tail(String text) {
+        return text.length() <= overlap ? text : "0" + text.substring(text.length() - overlap);
+    }
+}

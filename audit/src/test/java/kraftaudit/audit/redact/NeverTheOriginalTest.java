@@ -1,0 +1,93 @@
+package kraftaudit.audit.redact;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import kraftaudit.reader.collect.RedactedCopy;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A redacted copy is never taken for the original. */
+@Slow
+class NeverTheOriginalTest {
+    private static final Path ARCHIVE = Path.of("src/test/resources/credentials.tar.xz");
+
+    @TempDir
+    private static Path folder;
+    private static Path original;
+    private static Path copy;
+
+    @BeforeAll
+    static void redact() {
+        original = Captures.unpacked(ARCHIVE).resolve("credentials/copies");
+        Run.redact(ARCHIVE, folder.resolve("copy"));
+        copy = folder.resolve("copy/credentials/copies");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"audit", "check", "voters", "describe", "logs", "plan", "partitions", "compare", "incidents",
+        "changes", "state", "timeline", "disk", "access"})
+    void everyReportSaysSo(String command) {
+        assertTrue(Run.of(command, copy).words().contains(RedactedCopy.NOTICE));
+        assertTrue(Run.of(command, "--format", "json", copy).err().contains(RedactedCopy.NOTICE));
+        assertFalse(Run.of(command, original).words().contains(RedactedCopy.NOTICE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node1/data/__cluster_metadata-0", "node1/data/__cluster_metadata-0/00000000000000000000.log",
+        "node1/logs"})
+    void soDoesAReportOnAPart(String part) {
+        assertTrue(Run.of("audit", copy.resolve(part)).words().contains(RedactedCopy.NOTICE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"audit", "check"})
+    void pageOneSaysSo(String command) throws IOException {
+        Run.of(command, copy, "--output", folder.resolve(command));
+
+        String report = Files.readString(folder.resolve(command).resolve("report.html"));
+        assertTrue(report.substring(0, report.indexOf("</header>")).contains("redacted copy"));
+    }
+
+    @Test
+    void recoverAndTheRepairRefuseIt() {
+        Path refused = folder.resolve("refused");
+        for (Run run : List.of(Run.of("recover", "--voters", "1", "--accept-loss", "--output", refused, copy),
+                Run.of("plan", "--output", refused, copy))) {
+            assertEquals(List.of(3, "kraft-audit: " + RedactedCopy.REFUSAL + "\n"), List.of(run.code(), run.err()));
+        }
+        assertFalse(Files.exists(refused));
+    }
+
+    @Test
+    void itIsNotReadTogetherWithItsOriginal() {
+        Run run = Run.of("audit", copy.resolve("node1"), original.resolve("node2"));
+
+        assertEquals(new Run(3, "", "kraft-audit: node1/data is a redacted copy and node2/data is not, so their records cannot "
+            + "be compared; give only the originals or only the redacted copies\n"), run);
+    }
+
+    @Test
+    void nodesThatWereRedactedSeparatelyAreNotCompared() {
+        Run.redact(original.resolve("node3"), folder.resolve("alone"));
+
+        Run run = Run.of("audit", copy.resolve("node1"), folder.resolve("alone"));
+        assertEquals(3, run.code());
+        assertTrue(run.err().contains("were redacted separately"), run.err());
+    }
+
+    @Test
+    void itIsNotRedactedAgain() {
+        assertEquals(3, Run.of("redact", copy, "--output", folder.resolve("again")).code());
+    }
+}

@@ -1,0 +1,70 @@
+package kraftaudit.audit.redact;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Slow;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The copy of each packed capture gives the same typed values, and the same diagnoses. */
+@Slow
+class SameAnswersTest {
+    /** Byte positions move, as the manual says. */
+    private static final Set<String> MAY_DIFFER = Set.of("position", "length");
+
+    @TempDir
+    private Path folder;
+
+    static Stream<String> captures() {
+        return Captures.names().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("captures")
+    void theCopyGivesTheSameAnswers(String name) throws IOException {
+        Path original = Captures.folder(name);
+        Path copy = folder.resolve(original.getFileName());
+        Run.redact(original, copy);
+
+        for (String command : List.of("voters", "describe", "check", "incidents", "access")) {
+            assertEquals(typedValues(command, original), typedValues(command, copy), command);
+        }
+        assertEquals(diagnoses(original), diagnoses(copy));
+    }
+
+    private static List<String> typedValues(String command, Path capture) throws IOException {
+        Run run = Run.of(command, "--format", "json", capture);
+        List<String> values = new ArrayList<>(List.of("exit code " + run.code()));
+        run.json().forEach(document -> add("", document, values));
+        return values;
+    }
+
+    /** A text of more than a few words is a sentence, which can have a position or a number of messages. */
+    private static void add(String name, JsonNode value, List<String> values) {
+        if (value.isArray()) {
+            value.forEach(element -> add(name, element, values));
+        } else if (value.isObject()) {
+            value.properties().forEach(field -> add(field.getKey(), field.getValue(), values));
+        } else if (!MAY_DIFFER.contains(name)) {
+            values.add(name + "=" + (value.asText().split(" ").length > 4 ? "a sentence" : value.asText()));
+        }
+    }
+
+    private static List<String> diagnoses(Path capture) throws IOException {
+        List<String> diagnoses = new ArrayList<>();
+        for (JsonNode document : Run.of("audit", "--format", "json", capture).json()) {
+            document.path("diagnoses").forEach(one -> diagnoses.add(Stream.of("urgency", "causeKind", "rules", "nodes",
+                "partitions").map(one::get).toList().toString()));
+        }
+        return diagnoses;
+    }
+}

@@ -1,0 +1,57 @@
+package kraftaudit.reader.collect;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.reader.capture.Capture;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.LogDirectory;
+import kraftaudit.reader.stored.RedactionMarks;
+
+/** What the marks of {@code redact} say about a capture. */
+public final class RedactedCopy {
+    /** Every report on a redacted copy has this sentence. */
+    public static final String NOTICE = "This is a redacted copy, not the original and no backup: credentials and messages were "
+        + "removed.";
+    public static final String REFUSAL = "these files are a redacted copy, which has placeholders instead of credentials; a "
+        + "recovery or a repair needs the original";
+    /** Begins each line of the summary that keeps the copy from passing. */
+    public static final String NOT_SHOWN = "Not shown by this copy: ";
+
+    private RedactedCopy() {
+    }
+
+    /** The finder never mixes redacted and original log directories, so the first one decides. */
+    public static boolean is(Capture capture) {
+        return capture.directories().isEmpty() ? !summary(capture.others()).isEmpty() : is(capture.directories().get(0));
+    }
+
+    public static boolean is(LogDirectory directory) {
+        return run(directory).isPresent();
+    }
+
+    /** The sentences about what kept the original from passing, and is not visible in the copy. */
+    public static List<String> notShown(Capture capture) {
+        Optional<LogDirectory> first = capture.directories().stream().findFirst().filter(RedactedCopy::is);
+        List<String> summary = first.map(directory -> summary(directory.files())).orElse(List.of());
+        if (summary.isEmpty() || !first.flatMap(RedactedCopy::run).orElseThrow().equals(summary.get(0))) {
+            return List.of();
+        }
+        return summary.stream().filter(line -> line.startsWith(NOT_SHOWN)).map(line -> line.substring(NOT_SHOWN.length()))
+            .toList();
+    }
+
+    private static Optional<String> run(LogDirectory directory) {
+        return RedactionMarks.runOf(directory.files().stream().filter(file -> file.kind().used()).map(CapturedFile::path));
+    }
+
+    /** It is also found if only a part of the copy was given. */
+    private static List<String> summary(List<CapturedFile> files) {
+        return files.stream().limit(1).flatMap(file -> Stream.iterate(file.path(), Objects::nonNull, Path::getParent))
+            .map(folder -> RedactionMarks.lines(folder.resolve(RedactionMarks.SUMMARY)))
+            .filter(lines -> !lines.isEmpty() && lines.get(0).startsWith(RedactionMarks.FIRST_WORDS)).findFirst()
+            .orElse(List.of());
+    }
+}

@@ -1,0 +1,51 @@
+package kraftaudit.reader.stored;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The files that {@code redact} adds to its copy, so that the copy is never taken for the original. */
+public final class RedactionMarks {
+    /** Lies beside the metadata log of each log directory. Its first line is the same in all directories of one run. */
+    public static final String NOTE = "kraft-audit-redacted.txt";
+    /** Lies at the top of the copy, and says what was removed. It has the same first line. */
+    public static final String SUMMARY = "REDACTED.txt";
+    public static final String FIRST_WORDS = "kraft-audit redact 1 ";
+    /** A file with this ending stands for one that could not be read, and has the reason. */
+    public static final String UNREAD = ".kraft-audit-unread";
+    /** A file with this ending stands for a symbolic link. */
+    public static final String LINK = ".kraft-audit-link";
+    /** Begins a properties file for a node that may have further settings. */
+    public static final String SOME_SETTINGS = "# kraft-audit redact: some settings";
+    private static final int LONGEST = 1 << 20;
+
+    private RedactionMarks() {
+    }
+
+    /** The first line of the note beside any of these files; empty if there is none. A damaged note still counts. */
+    public static Optional<String> runOf(Stream<Path> files) {
+        return files.map(file -> file.resolveSibling(NOTE)).distinct().filter(Files::isRegularFile).findFirst()
+            .map(RedactionMarks::firstLine);
+    }
+
+    public static String firstLine(Path file) {
+        return lines(file).stream().findFirst().orElse("");
+    }
+
+    /** Empty if the file cannot be read. */
+    public static List<String> lines(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return List.of();
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(LONGEST), StandardCharsets.UTF_8).lines().toList();
+        } catch (IOException unreadable) {
+            return List.of();
+        }
+    }
+}
