@@ -26,7 +26,6 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.order.CopyDates;
 
 /** Ranks copies by what recovering from them would lose. */
@@ -83,16 +82,20 @@ public final class Recovering {
         return recovery(history, wrong, List.of());
     }
 
-    /** The same, with the restores that only text logs or the folders of topics show. */
+    /** The same, with the restores that only text logs, earlier copies or the folders of topics show. */
     public static Recovery recovery(Analysis analysis, Set<String> wrong) {
         List<Recovery.Undone> undone = new ArrayList<>();
         Generations.lostTails(analysis).forEach((tail, restore) ->
             undone.add(new Recovery.Undone(tail.copies(), tail.forkOffset().orElse(0), restore.reached())));
-        Generations.undoneWithoutCopy(analysis, Interval.ALWAYS).stream()
-            .filter(event -> event.kind() == Break.Kind.RESTORE && event.isCertain() && !event.fork().orElseThrow().byRecovery())
-            .filter(restore -> Generations.lostTail(restore, analysis.cluster()).isEmpty())
-            .forEach(restore -> undone.add(new Recovery.Undone(List.of(), restore.fork().orElseThrow().offset(),
-                restore.reached())));
+        for (Break event : Generations.breaksOf(analysis)) {
+            boolean isRestore = event.kind() == Break.Kind.RESTORE || event.kind() == Break.Kind.RESTORE_OR_WIPE;
+            // If current copies are on both sides, the ranking itself shows what each of them lacks.
+            boolean isGone = event.basis() == Break.Basis.EARLIER_COPIES
+                || event.basis() == Break.Basis.TEXT_LOG && Generations.lostTail(event, analysis.cluster()).isEmpty();
+            if (isRestore && isGone && event.lostCommits()) {
+                undone.add(new Recovery.Undone(List.of(), event.undoneFrom(), event.reached()));
+            }
+        }
         return recovery(analysis.cluster(), wrong, undone);
     }
 

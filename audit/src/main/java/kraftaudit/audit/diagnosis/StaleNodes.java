@@ -11,7 +11,6 @@ import kraftaudit.audit.lineage.BreakIncidents;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
-import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.LaterLog;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.members.Move;
@@ -55,8 +54,7 @@ public final class StaleNodes {
      * recovery, whose loss the operator has accepted.
      */
     public static List<Integer> withUndoneRecords(Analysis analysis) {
-        return LaterLog.of(analysis.lineage())
-            .filter(log -> log.start().isCertain() && log.start().fork().filter(Break.Fork::byRecovery).isEmpty())
+        return LaterLog.of(analysis.lineage()).filter(log -> log.start().lostCommits())
             .map(log -> new StaleNodes(analysis, log))
             .map(stale -> stale.unseen(Ids.union(stale.nodes.quorum().voters(), stale.nodes.brokers()).stream()))
             .orElse(List.of());

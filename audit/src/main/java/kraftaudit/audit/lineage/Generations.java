@@ -101,7 +101,7 @@ public final class Generations {
     /** The number of the generation in which this history had a high watermark. */
     public static int numberAt(Analysis analysis, long highWatermark) {
         long since = breaksOf(analysis).stream().filter(event -> event.basis() == Break.Basis.EARLIER_COPIES
-            || event.fork().map(Break.Fork::offset).orElse(0L) < highWatermark).mapToLong(Break::time).max().orElse(-1);
+            || event.undoneFrom() < highWatermark).mapToLong(Break::time).max().orElse(-1);
         return analysis.lineage().numberAt(since);
     }
 
@@ -116,16 +116,15 @@ public final class Generations {
 
     /** Whether a time belongs to the log that this generation replaced, and not to their common past. */
     public static boolean isOfEarlierLog(Analysis analysis, long time) {
-        return beginningOf(analysis).filter(start -> time < start.time())
-            .filter(start -> start.fork().map(Break.Fork::keptTime).orElse(-1L) < time).isPresent();
+        return beginningOf(analysis).map(Break::undoneTime).filter(undone -> undone.first() < time && time < undone.last())
+            .isPresent();
     }
 
     /** The restores and wipes that undid a part of some time, and whose lost records no copy has. */
     public static List<Break> undoneWithoutCopy(Analysis analysis, Interval time) {
         return of(analysis).breaks().stream()
             .filter(event -> event.basis() == Break.Basis.TEXT_LOG && event.kind().isSuccession())
-            .filter(event -> time.overlaps(new Interval(event.fork().map(Break.Fork::keptTime).orElse(-1L), event.time())))
-            .toList();
+            .filter(event -> time.overlaps(event.undoneTime())).toList();
     }
 
     /** The records that a restore undid, if only a text log shows that they were committed, and some copy has them. */
@@ -139,7 +138,7 @@ public final class Generations {
     public static Map<Branch, Break> lostTails(Analysis analysis) {
         Map<Branch, Break> tails = new LinkedHashMap<>();
         analysis.lineage().breaks().stream().filter(event -> event.isUnfinished() && event.basis() == Break.Basis.TEXT_LOG)
-            .filter(event -> event.fork().filter(fork -> !fork.byRecovery()).isPresent())
+            .filter(Break::lostCommits)
             .forEach(event -> lostTail(event, analysis.cluster()).ifPresent(tail -> tails.put(tail, event)));
         return tails;
     }

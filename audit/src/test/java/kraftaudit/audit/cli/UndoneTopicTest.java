@@ -39,6 +39,13 @@ class UndoneTopicTest {
     }
 
     @Test
+    void compareKnowsARestoreThatOnlyEarlierCopiesShow() {
+        String compared = Ran.onLoaded("compare", CollectedBesideDisksTest.history("collected-restore-passes")).flat();
+
+        assertTrue(compared.contains("except what a restore undid"), compared);
+    }
+
+    @Test
     void aRecoveryFromTheEarlierLogGetsNoHintToGoBackToIt() {
         Ran ran = Ran.onLoaded("recover", "--voters", "1,2,3", "--from", "node3", "--plan", CAPTURE);
 

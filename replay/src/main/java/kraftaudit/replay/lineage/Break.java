@@ -128,9 +128,29 @@ public record Break(Kind kind, Doubt doubt, Basis basis, Interval during, Option
         return period.first() < firstSecondAfter() && period.last() >= during.first();
     }
 
+    /** Whether {@code recover} made it, so that the operator has accepted the loss. */
+    public boolean isByRecovery() {
+        return fork.filter(Fork::byRecovery).isPresent();
+    }
+
+    /** Whether it certainly undid committed records, and nobody has accepted that. */
+    public boolean lostCommits() {
+        return cause().isSuccession() && isCertain() && !isByRecovery();
+    }
+
+    /** The first offset that it undid. */
+    public long undoneFrom() {
+        return fork.map(Fork::offset).orElse(0L);
+    }
+
+    /** From the last record that both logs have until the later log is first seen. */
+    public Interval undoneTime() {
+        return new Interval(fork.map(Fork::keptTime).orElse(-1L), time());
+    }
+
     /** Whether it undid a record that was written at this offset and time. */
     public boolean undid(long offset, long written) {
-        return kind.isSuccession() && written < time() && offset >= fork.map(Fork::offset).orElse(0L);
+        return kind.isSuccession() && written < time() && offset >= undoneFrom();
     }
 
     /** The same break, with what a certain one from a text log adds to the copies. */

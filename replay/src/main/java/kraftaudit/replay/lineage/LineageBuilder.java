@@ -99,7 +99,7 @@ final class LineageBuilder {
 
     /** The lines about the common past stay. A node that the present log does not know leaves with all its lines. */
     private static TextLogs after(Break event, TextLogs logs, CaptureHistory present) {
-        long kept = event.fork().map(Break.Fork::keptTime).orElse(-1L);
+        long kept = event.undoneTime().first();
         return new TextLogs(logs.nodes().stream().filter(node -> node.last().millis() > event.time() || isCopied(node, present))
             .map(node -> without(node, new Interval(kept + 1, restart(node, event) - 1))).toList(), logs.files());
     }
