@@ -74,6 +74,7 @@
     <kafka.version>4.4.0</kafka.version>
     <!-- The last release with the record layouts of 3.0 to 3.2, of which the schemas alone are taken. -->
     <kafka.old.version>3.2.3</kafka.old.version>
+    <log4j.version>2.25.4</log4j.version>
     <jmh.version>1.37</jmh.version>
     <slf4j.version>2.0.17</slf4j.version>
     <junit.version>5.14.5</junit.version>

@@ -20,6 +20,7 @@ public final class EntryReader {
     private static final int FULL_LOAD = 1 << 17;
     /** What an entry adds to a load besides its text. */
     private static final int ENTRY_WEIGHT = 200;
+    private static final List<String> OF_QUORUM = List.of("[RaftManager ", "[QuorumController ", "[SnapshotGenerator ");
 
     private final Peeked in;
     private final int fullLoad;
@@ -31,10 +32,13 @@ public final class EntryReader {
     private List<Entry> load;
     private long weight;
     private boolean newestFirst;
+    /** Null unless the file has an unusual one. */
+    private Layout layout;
     private Optional<IOException> failure = Optional.empty();
     private long number;
     private long highestNumber;
     private long notUnderstood;
+    private long unreadOfQuorum;
     private long shortened;
     /** The characters that a client's id can still have after a coordinator's entry in a file without named writers. */
     private int clientText;
@@ -53,11 +57,13 @@ public final class EntryReader {
      * What a file held besides its entries.
      *
      * @param notUnderstood lines that neither begin nor continue an entry
+     * @param unreadOfQuorum those of them that the Raft client or the controller wrote
      * @param shortened     lines that were longer than {@link #LONGEST_LINE}
      * @param failure       why the file could not be read to its end
      * @param newestFirst   whether the file was turned around, so that the numbers of its lines fall
      */
-    public record Tally(long lines, long notUnderstood, long shortened, Optional<IOException> failure, boolean newestFirst) {
+    public record Tally(long lines, long notUnderstood, long unreadOfQuorum, long shortened, Optional<IOException> failure,
+        boolean newestFirst) {
     }
 
     /**
@@ -86,7 +92,8 @@ public final class EntryReader {
         EntryReader reader = new EntryReader(in, fullLoad);
         Relay.run(reader::fill, listener);
         long lines = Math.max(reader.number, reader.highestNumber);
-        return new Tally(lines, Math.min(lines, reader.notUnderstood), reader.shortened, reader.failure, reader.newestFirst);
+        return new Tally(lines, Math.min(lines, reader.notUnderstood), reader.unreadOfQuorum, reader.shortened, reader.failure,
+            reader.newestFirst);
     }
 
     /** False at the end. */
@@ -114,6 +121,7 @@ public final class EntryReader {
             return openPlain();
         }
         newestFirst = export.get().isNewestFirst();
+        layout = export.get().layout().orElse(null);
         Line.Source lines = export.get().open(in);
         return () -> readExported(lines);
     }
@@ -174,7 +182,9 @@ public final class EntryReader {
             clientText -= length + 1;
             wrapped = new Wrapped(Writer.PLAIN, wrapped.stamp(), wrapped.text(), wrapped.partial());
         }
-        boolean isSameWriter = wrapped.writer() == current.writer || wrapped.writer() == Wrapped.SAME_WRITER;
+        // What looks like the name of a container can be part of a layout, which leaves stack traces bare.
+        boolean isSameWriter = wrapped.writer() == current.writer || wrapped.writer() == Wrapped.SAME_WRITER
+            || layout != null && wrapped.writer() == Writer.PLAIN;
         if (!isSameWriter && !wrapped.writer().equals(current.writer)) {
             streams.putIfAbsent(current.writer, current);
             if (streams.size() == MOST_WRITERS && !streams.containsKey(wrapped.writer())) {
@@ -186,6 +196,18 @@ public final class EntryReader {
             streams.put(current.writer, current);
         }
         current.accept(wrapped);
+    }
+
+    /** Whether a message about the quorum follows other text, which the layout should have accounted for. */
+    private static boolean hasQuorumInside(String text) {
+        for (int at = text.indexOf('[', 1); at > 0; at = text.indexOf('[', at + 1)) {
+            for (String context : OF_QUORUM) {
+                if (text.startsWith(context, at)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** The lines of one writer. */
@@ -235,11 +257,19 @@ public final class EntryReader {
                 open.addIndented(text);
                 return;
             }
-            Head head = text.startsWith("{") ? JsonLayout.parse(text) : Heads.parse(text);
+            Head head = layout == null ? null : layout.parse(text);
+            if (head == null) {
+                head = text.startsWith("{") ? JsonLayout.parse(text) : Heads.parse(text);
+            }
             if (head == null) {
                 head = ForeignLines.parse(writer, text);
             }
-            if (head == null && open != null && open.add(text)) {
+            // The first line can be the rest of one that was cut.
+            boolean isOfQuorum = head == null ? number > 1 && hasQuorumInside(" " + text)
+                : !text.startsWith("[2") && hasQuorumInside(head.text());
+            unreadOfQuorum += isOfQuorum ? 1 : 0;
+            notUnderstood += isOfQuorum && head != null ? 1 : 0;
+            if (head == null && !isOfQuorum && open != null && open.add(text)) {
                 return;
             }
             if (head == null && Thrown.parse(text.strip()).isPresent()) {

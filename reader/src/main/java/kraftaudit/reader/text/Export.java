@@ -21,13 +21,15 @@ final class Export {
 
     private final Unpacking unpacking;
     private final boolean newestFirst;
+    private final Optional<Layout> layout;
 
-    private Export(Unpacking unpacking, boolean newestFirst) {
+    private Export(Unpacking unpacking, boolean newestFirst, Optional<Layout> layout) {
         this.unpacking = unpacking;
         this.newestFirst = newestFirst;
+        this.layout = layout;
     }
 
-    /** Empty for a log that can be read line by line, as Kafka or a container runtime wrote it. */
+    /** Empty for a log that can be read line by line, in a usual layout and at most with a container runtime's wrapper. */
     static Optional<Export> of(byte[] sample) throws IOException {
         if (Base64Log.isIn(Sniffer.text(sample))) {
             throw new IOException(Base64Log.ADVICE);
@@ -37,12 +39,27 @@ final class Export {
         // A JSON document can be a single line.
         boolean mayHaveRecords = raw.size() == 1 || hasEntriesInside || raw.stream().limit(2).anyMatch(Export::hasTag);
         Optional<Unpacking> special = mayHaveRecords ? ofRecords(raw, sample) : Optional.empty();
-        if (special.isEmpty()) {
+        boolean hasRecords = special.isPresent();
+        if (!hasRecords) {
             special = ofLines(raw, hasEntriesInside, sample);
         }
         Unpacking unpacking = special.orElse(in -> raw(in).unwrapped(Wrapped::of));
-        boolean newestFirst = NewestFirst.isOrderOf(lines(unpacking, sample));
-        return special.isPresent() || newestFirst ? Optional.of(new Export(unpacking, newestFirst)) : Optional.empty();
+        List<Line> unpacked = lines(unpacking, sample);
+        if (!hasRecords && Layout.isCutBy(raw.stream().map(Export::withoutColours).toList(), unpacked)) {
+            Unpacking whole = in -> raw(in).unwrapped(line -> withoutColours(Line.raw(0, line)).wrapped());
+            Optional<Layout> layout = Layout.learn(lines(whole, sample));
+            if (layout.isPresent()) {
+                return Optional.of(new Export(whole, false, layout));
+            }
+        }
+        Optional<Layout> layout = Layout.learn(unpacked);
+        boolean newestFirst = NewestFirst.isOrderOf(unpacked);
+        boolean isPlain = special.isEmpty() && !newestFirst && layout.isEmpty();
+        return isPlain ? Optional.empty() : Optional.of(new Export(unpacking, newestFirst, layout));
+    }
+
+    private static Line withoutColours(Line line) {
+        return Line.raw(line.number(), Wrapped.withoutColours(line.text()));
     }
 
     private static boolean hasTag(Line line) {
@@ -120,6 +137,11 @@ final class Export {
         } catch (IOException endsInRecord) {
             return lines;
         }
+    }
+
+    /** Empty for the layouts that need not be learnt. */
+    Optional<Layout> layout() {
+        return layout;
     }
 
     boolean isNewestFirst() {

@@ -3,19 +3,32 @@ package kraftaudit.reader.text;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Reads an entry that is one JSON object. There is no common schema, so each part is looked up under its usual names. */
+/**
+ * Reads an entry that is one JSON object. There is no common schema, so each part is looked up under its usual names, and
+ * otherwise recognised by its value.
+ */
 final class JsonLayout {
     private static final List<String> MESSAGE = List.of("message", "msg", "short_message", "formattedMessage");
-    private static final List<String> LEVEL = List.of("level", "log.level", "severity", "priority", "loglevel");
+    private static final List<String> LEVEL = List.of("level", "log.level", "severity");
     private static final List<String> LOGGER = List.of("logger", "logger_name", "loggerName", "log.logger", "category", "class");
-    private static final List<String> TIME = List.of("@timestamp", "timestamp", "time", "ts", "timeMillis", "date");
-    private static final List<String> TRACE = List.of("error.stack_trace", "exception.stacktrace", "stack_trace", "stacktrace",
-        "stackTrace", "exception", "throwable");
+    private static final List<String> TIME = List.of("@timestamp", "timestamp", "time");
+    private static final Pattern ANY_LEVEL = Pattern.compile("\"\\s*(?i:" + Level.NAMES + ")\\s*\"");
+    /** GELF has the levels of syslog. */
+    private static final List<Level> BY_SEVERITY = List.of(Level.FATAL, Level.FATAL, Level.FATAL, Level.ERROR, Level.WARN,
+        Level.INFO, Level.INFO, Level.DEBUG);
+    private static final Pattern NOT_MESSAGE = Pattern.compile("(?i).*(thread|exception|throw|error|stack).*");
+    private static final Pattern SECONDS = Pattern.compile("(.*)(?:[sS]econds|epochSecond)");
     private static final int DEEPEST_CAUSE = 32;
 
     /** Starting it takes a sixth of a small audit, and most captures have no log in JSON. */
@@ -41,61 +54,106 @@ final class JsonLayout {
 
     /** Null if the line is not an entry. */
     static Head parse(String line) {
-        boolean mayHaveMessage = MESSAGE.stream().anyMatch(line::contains) || line.contains("\\u");
-        JsonNode object = mayHaveMessage ? object(line) : null;
+        boolean mayBeEntry = MESSAGE.stream().anyMatch(line::contains) || line.contains("\\u") || ANY_LEVEL.matcher(line).find();
+        JsonNode object = mayBeEntry ? object(line) : null;
         if (object == null) {
             return null;
         }
-        JsonNode message = first(object, MESSAGE);
-        Level level = Level.at(first(object, LEVEL).asText().toUpperCase(Locale.ROOT), 0);
-        if (level == null || !message.isTextual()) {
+        Map<String, JsonNode> values = new LinkedHashMap<>();
+        flatten("", object, values);
+        Level level = level(values);
+        Stamp stamp = stamp(values);
+        Optional<String> message = first(values, MESSAGE).filter(JsonNode::isTextual).map(JsonNode::asText)
+            .or(() -> stamp.isKnown() ? longestText(values) : Optional.empty());
+        if (level == null || message.isEmpty()) {
             return null;
         }
-        List<String> lines = new ArrayList<>(List.of(message.asText().split("\r?\n", -1)));
+        List<String> lines = new ArrayList<>(List.of(message.get().split("\r?\n", -1)));
         String firstLine = lines.remove(0);
         Head inner = Heads.parse(firstLine);
         if (inner != null && inner.stamp().isKnown()) {
             // A log shipper has wrapped Kafka's own line, and its level says nothing.
             return new Head(inner.origin(), inner.stamp(), inner.level(), inner.logger(), inner.text(), lines);
         }
-        first(object, TRACE).asText().lines().forEach(lines::add);
+        values.values().stream().map(JsonNode::asText).filter(text -> !text.equals(message.get()) && isTrace(text))
+            .max(Comparator.comparingInt(String::length)).ifPresent(trace -> trace.lines().forEach(lines::add));
         JsonNode thrown = object.path("thrown");
         for (int depth = 0; thrown.has("name") && depth < DEEPEST_CAUSE; depth++) {
             lines.add((depth == 0 ? "" : "Caused by: ") + thrown.get("name").asText() + ": "
                 + thrown.path("message").asText("").lines().findFirst().orElse(""));
             thrown = thrown.path("cause");
         }
-        return new Head(Entry.Origin.LOGGER, stamp(object), level, first(object, LOGGER).asText(), firstLine, lines);
+        return new Head(Entry.Origin.LOGGER, stamp, level, logger(values), firstLine, lines);
     }
 
-    private static Stamp stamp(JsonNode object) {
-        JsonNode instant = object.path("instant");
-        if (instant.has("epochSecond")) {
-            return ofEpoch(instant.get("epochSecond").asLong() * 1000 + instant.path("nanoOfSecond").asLong() / 1_000_000);
+    /** Collects the plain values by their paths, with dots between the keys. */
+    private static void flatten(String path, JsonNode object, Map<String, JsonNode> values) {
+        for (Map.Entry<String, JsonNode> field : object.properties()) {
+            if (field.getValue().isObject()) {
+                flatten(path + field.getKey() + ".", field.getValue(), values);
+            } else if (field.getValue().isValueNode() && !field.getValue().isNull()) {
+                values.put(path + field.getKey(), field.getValue());
+            }
         }
-        JsonNode time = first(object, TIME);
-        if (!time.isNumber()) {
-            return Stamp.parse(time.asText(), 0);
+    }
+
+    private static Optional<JsonNode> first(Map<String, JsonNode> values, List<String> names) {
+        return names.stream().map(values::get).filter(Objects::nonNull).findFirst();
+    }
+
+    /** The values under the usual names, and then all others. */
+    private static Stream<JsonNode> preferring(Map<String, JsonNode> values, List<String> names) {
+        return Stream.concat(first(values, names).stream(), values.values().stream());
+    }
+
+    private static Level level(Map<String, JsonNode> values) {
+        int severity = values.containsKey("short_message") ? first(values, LEVEL).map(code -> code.asInt(-1)).orElse(-1) : -1;
+        if (severity >= 0 && severity < BY_SEVERITY.size()) {
+            return BY_SEVERITY.get(severity);
         }
-        boolean inSeconds = time.asDouble() < 1e11;
-        return ofEpoch(inSeconds ? Math.round(time.asDouble() * 1000) : time.asLong());
+        return preferring(values, LEVEL).map(JsonNode::asText).filter(text -> text.length() <= "EMERGENCY".length())
+            .map(Level::named).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    private static Stamp stamp(Map<String, JsonNode> values) {
+        for (Map.Entry<String, JsonNode> value : values.entrySet()) {
+            Matcher seconds = value.getValue().isIntegralNumber() ? SECONDS.matcher(value.getKey()) : null;
+            if (seconds != null && seconds.matches() && ofEpoch(value.getValue().asLong() * 1000).isKnown()) {
+                long nanos = first(values, Stream.of("nanos", "Nanos", "nanoOfSecond").map(seconds.group(1)::concat).toList())
+                    .map(JsonNode::asLong).orElse(0L);
+                return ofEpoch(value.getValue().asLong() * 1000 + nanos / 1_000_000);
+            }
+        }
+        return preferring(values, TIME).map(JsonLayout::time).filter(Stamp::isKnown).findFirst().orElse(Stamp.NONE);
+    }
+
+    private static Stamp time(JsonNode value) {
+        if (value.isFloatingPointNumber()) {
+            return ofEpoch(Math.round(value.asDouble() < 1e11 ? value.asDouble() * 1000 : value.asDouble()));
+        }
+        Stamp usual = Stamp.parse(value.asText(), 0);
+        return usual.isKnown() ? usual : TimeFormats.parse(value.asText());
+    }
+
+    private static Optional<String> longestText(Map<String, JsonNode> values) {
+        return values.entrySet().stream().filter(value -> !NOT_MESSAGE.matcher(value.getKey()).matches())
+            .map(Map.Entry::getValue).filter(value -> value.asText().strip().contains(" ") && !time(value).isKnown())
+            .map(JsonNode::asText).filter(text -> !isTrace(text)).max(Comparator.comparingInt(String::length));
+    }
+
+    private static boolean isTrace(String text) {
+        return text.contains("\n") && Thrown.parse(text.stripLeading().lines().findFirst().orElse("")).isPresent()
+            || text.contains(": ") && Thrown.parse(text).isPresent();
+    }
+
+    private static String logger(Map<String, JsonNode> values) {
+        return first(values, LOGGER).map(JsonNode::asText).or(() -> values.entrySet().stream()
+            .filter(value -> !NOT_MESSAGE.matcher(value.getKey()).matches()).map(value -> value.getValue().asText())
+            .filter(Part::isQualifiedLogger).findFirst().map(Part::logger)).orElse("");
     }
 
     /** The stamp of an instant; {@link Stamp#NONE} if it is not between 1971 and 9998. */
     static Stamp ofEpoch(long millis) {
         return millis > 31_536_000_000L && millis < 253_370_764_800_000L ? new Stamp(millis, 0, 0) : Stamp.NONE;
-    }
-
-    /** The first plain value under one of the names, each of which may be one key or a path with a dot. */
-    private static JsonNode first(JsonNode object, List<String> names) {
-        for (String name : names) {
-            int dot = name.indexOf('.');
-            JsonNode value = object.has(name) || dot < 0 ? object.path(name)
-                : object.path(name.substring(0, dot)).path(name.substring(dot + 1));
-            if (value.isValueNode() && !value.isNull()) {
-                return value;
-            }
-        }
-        return MissingNode.getInstance();
     }
 }

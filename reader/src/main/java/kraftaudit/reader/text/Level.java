@@ -1,14 +1,28 @@
 package kraftaudit.reader.text;
 
+import java.util.Locale;
+
 /** The level of a log entry, from the least to the most severe. */
 public enum Level {
     TRACE, DEBUG, INFO, WARN, ERROR, FATAL;
 
+    /** A regular expression for what layouts call them. */
+    static final String NAMES = "INFO|WARN(?:ING)?|ERROR|DEBUG|TRACE|FATAL|SEVERE|CRITICAL|EMERGENCY";
     private static final Level[] BY_FREQUENCY = {INFO, WARN, ERROR, DEBUG, TRACE, FATAL};
 
     /** Whether this level is as severe as another, or more. */
     public boolean isAtLeast(Level other) {
         return compareTo(other) >= 0;
+    }
+
+    /** The level with one of the {@link #NAMES} in any case, or null. */
+    static Level named(String name) {
+        String upper = name.strip().toUpperCase(Locale.ROOT);
+        return switch (upper) {
+            case "SEVERE" -> ERROR;
+            case "CRITICAL", "EMERGENCY" -> FATAL;
+            default -> upper.length() <= "WARNING".length() ? at(upper, 0) : null;
+        };
     }
 
     /** The level whose name begins at a position, or null. */

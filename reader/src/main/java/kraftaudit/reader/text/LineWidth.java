@@ -65,7 +65,8 @@ record LineWidth(int columns, int tab, String glue) {
         }
         Line unwrapped = new Line(0, Wrapped.of(text));
         boolean isOwnLine = unwrapped.text().length() < text.length() || text.contains("\t") || unwrapped.isFrame()
-            || unwrapped.isException() || Heads.beginsWithTime(text, 0) || Prefix.entryInside(text) > 0;
+            || unwrapped.isException() || Heads.beginsWithTime(text, 0) || Prefix.entryInside(text) > 0
+            || Layout.hasTimeAndLevel(text);
         return !isOwnLine;
     }
 
