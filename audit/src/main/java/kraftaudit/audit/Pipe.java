@@ -2,7 +2,6 @@ package kraftaudit.audit;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import kraftaudit.audit.analysis.Analysis;
@@ -24,6 +23,7 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.lineage.SortedCopies;
 import kraftaudit.replay.lives.NodeFolders;
+import kraftaudit.replay.lives.RecordedTimes;
 
 /** Loads a capture: finds its files, reads them and replays them. Every command and the window use this. */
 public final class Pipe {
@@ -139,9 +139,9 @@ public final class Pipe {
             }
             throw failed;
         }
-        Map<String, Long> registrations = textFiles.isEmpty() ? Map.of() : TextLogReading.registrations(scans);
+        RecordedTimes records = new RecordedTimes(textFiles.isEmpty() ? List.of() : scans);
         TextLogs textLogs = textFiles.isEmpty() ? TextLogs.NONE
-            : TextLogReading.read(textFiles, registrations, NodeFolders.of(scans), settings, progress::read);
+            : TextLogReading.read(textFiles, records, NodeFolders.of(scans), settings, progress::read);
         Witnessed files = look.again(taking, progress::read);
         progress.read(0);
         SortedCopies sorted = new SortedCopies(scans, reading, settings.options());
@@ -151,7 +151,7 @@ public final class Pipe {
             .toList();
         List<Analysis> analyses = Analysis.ofLineages(lineages, capture.others(), settings.schemas(),
             cluster -> FoundProfile.of(settings.profile(), reading.apiKey(), cluster),
-            generation -> ClusterLogs.settings(generation.logs(), registrations.keySet()), progress::examined);
+            generation -> ClusterLogs.settings(generation.logs(), records.registrations().keySet()), progress::examined);
         List<CaptureHistory> clusters = analyses.stream().map(Analysis::cluster).toList();
         Profile profile = analyses.size() == 1 ? analyses.get(0).profile() : reading;
         return new CaptureInput(capture, clusters, profile, settings.schemas(), files, analyses, textLogs);

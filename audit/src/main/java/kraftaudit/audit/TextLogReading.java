@@ -3,24 +3,21 @@ package kraftaudit.audit;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
 import kraftaudit.audit.compression.Decompressed;
-import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.SystemReason;
-import kraftaudit.reader.event.Event;
 import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.threads.SecondThread;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lives.LogScanner;
 import kraftaudit.replay.lives.NodeFolders;
 import kraftaudit.replay.lives.NodeLogs;
+import kraftaudit.replay.lives.RecordedTimes;
 import kraftaudit.replay.lives.ScannedFile;
 
 /** Reads the text logs of a capture, several at a time. */
@@ -28,14 +25,14 @@ final class TextLogReading {
     private TextLogReading() {
     }
 
-    /** @param registrations those of the same capture, which can show the time zone of a node */
-    static TextLogs read(List<CapturedFile> files, Map<String, Long> registrations, NodeFolders folders, Pipe.Settings settings,
+    /** @param records those of the same capture, which can show the time zone of a node */
+    static TextLogs read(List<CapturedFile> files, RecordedTimes records, NodeFolders folders, Pipe.Settings settings,
         LongConsumer progress) {
         ExecutorService threads = Executors.newFixedThreadPool(Math.min(settings.threads(), files.size()));
         try {
             List<Future<ScannedFile>> pending = files.stream()
                 .map(file -> threads.submit(() -> scan(file, files.size(), progress))).toList();
-            return NodeLogs.of(pending.stream().map(SecondThread::await).toList(), settings.logZones(), registrations, folders);
+            return NodeLogs.of(pending.stream().map(SecondThread::await).toList(), settings.logZones(), records, folders);
         } finally {
             threads.shutdownNow();
         }
@@ -47,17 +44,6 @@ final class TextLogReading {
         } catch (IOException unreadable) {
             return LogScanner.unreadable(file.name(), SystemReason.of(unreadable));
         }
-    }
-
-    /** When the metadata logs recorded each incarnation id of a broker. */
-    static Map<String, Long> registrations(List<DirectoryScan> scans) {
-        Map<String, Long> times = new HashMap<>();
-        scans.stream().flatMap(scan -> scan.segments().stream()).flatMap(segment -> segment.events().stream()).forEach(event -> {
-            if (event instanceof Event.RegisterBroker registered) {
-                times.merge(registered.incarnationId().toString(), registered.at().timestamp(), Math::min);
-            }
-        });
-        return times;
     }
 
     /** Reports how many bytes of the file were read. */

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.logs.ChosenLogs;
@@ -79,8 +78,7 @@ public final class TextLogsFuzz {
 
     public static void fuzzerTestOneInput(byte[] input) throws IOException {
         Sniffer.isTextLog(new ByteArrayInputStream(input));
-        TextLogs logs = NodeLogs.of(List.of(LogScanner.scan("server.log", new ByteArrayInputStream(input), 1)), LogZones.NONE,
-            Map.of());
+        TextLogs logs = NodeLogs.of(List.of(LogScanner.scan("server.log", new ByteArrayInputStream(input), 1)), LogZones.NONE);
         for (NodeLog node : logs.nodes()) {
             node.truncations();
             node.denials();

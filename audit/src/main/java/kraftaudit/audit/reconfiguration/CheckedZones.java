@@ -37,8 +37,15 @@ public final class CheckedZones {
         this.lines = lines;
     }
 
-    /** The lines of a node. Between two lines that are known to have different offsets from UTC, the zone is unknown. */
+    /**
+     * The lines of a node, with its {@link OpeningEpochs}. Between two lines that are known to have different offsets from UTC,
+     * the zone is unknown.
+     */
     public static List<RaftLine> of(NodeLog log, Branch main, LogClock clock) {
+        return new OpeningEpochs(log.nodeId(), main).addedTo(withCheckedZones(log, main, clock));
+    }
+
+    private static List<RaftLine> withCheckedZones(NodeLog log, Branch main, LogClock clock) {
         if (log.zoneSource() == NodeLog.ZoneSource.LINES || log.zoneSource() == NodeLog.ZoneSource.OPTION) {
             return log.raftLines();
         }

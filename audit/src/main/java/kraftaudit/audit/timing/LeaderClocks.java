@@ -1,8 +1,11 @@
 package kraftaudit.audit.timing;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import kraftaudit.replay.Branch;
@@ -60,17 +63,34 @@ final class LeaderClocks {
         return difference > TOLERANCE_MS && difference <= Witness.NEAR_MS ? difference : 0;
     }
 
-    /** Early lines can only come from a clock. Late ones count if several nodes are late by the same amount. */
+    /** Early lines can only come from a clock. Late ones count if several nodes are equally late, and one of them kept up. */
     private Skew byTextLogs(int epoch, long time) {
         OptionalInt leader = leaders.apply(epoch);
-        List<Long> lags = witnesses.stream().filter(witness -> !leader.equals(OptionalInt.of(witness.node())))
-            .flatMap(witness -> witness.lag(epoch, time).stream().boxed()).sorted().toList();
-        long withLeader = 1 + lags.stream().filter(lag -> Math.abs(lag) <= TOLERANCE_MS).count();
-        List<Long> early = lags.stream().filter(lag -> lag < -TOLERANCE_MS).toList();
-        List<Long> late = lags.stream().filter(lag -> lag > TOLERANCE_MS).toList();
-        long equallyLate = late.stream().filter(lag -> lag - late.get(0) <= TOLERANCE_MS).count();
+        long withLeader = 1;
+        List<Long> early = new ArrayList<>();
+        List<Long> late = new ArrayList<>();
+        long clockAhead = Long.MAX_VALUE;
+        for (Witness witness : witnesses) {
+            OptionalLong lag = leader.equals(OptionalInt.of(witness.node())) ? OptionalLong.empty() : witness.lag(epoch, time);
+            if (lag.isEmpty()) {
+                continue;
+            }
+            if (lag.getAsLong() < -TOLERANCE_MS) {
+                early.add(lag.getAsLong());
+            } else if (lag.getAsLong() <= TOLERANCE_MS) {
+                withLeader++;
+            } else {
+                late.add(lag.getAsLong());
+                if (witness.keptUp(epoch)) {
+                    clockAhead = Math.min(clockAhead, lag.getAsLong());
+                }
+            }
+        }
+        Collections.sort(early);
+        long shown = clockAhead;
+        List<Long> equallyLate = late.stream().filter(lag -> Math.abs(lag - shown) <= TOLERANCE_MS).sorted().toList();
         long ahead = early.size() >= withLeader ? TOLERANCE_MS - early.get(0) : 0;
-        long behind = equallyLate > withLeader ? late.get(0) : 0;
+        long behind = equallyLate.size() > withLeader ? equallyLate.get(0) : 0;
         return new Skew(ahead, behind);
     }
 }

@@ -135,6 +135,11 @@ final class Witness {
             .filter(delay -> delay >= -NEAR_MS).min();
     }
 
+    /** Whether its lines show that it kept up with the leader of an epoch, so that a long delay must come from a clock. */
+    boolean keptUp(int epoch) {
+        return PromptLines.areIn(lines, epoch, echoes.getOrDefault(epoch, List.of()), line -> timeOfSubject(line, epoch));
+    }
+
     /** When the record that a line is about was written, if that was in this epoch. */
     private OptionalLong timeOfSubject(RaftLine line, int epoch) {
         if (line.message() instanceof RaftMessage.Committed commit) {

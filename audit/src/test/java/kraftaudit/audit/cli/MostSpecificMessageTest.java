@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import kraftaudit.audit.logs.Explanation;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.replay.cluster.KnownMessage;
@@ -26,7 +25,7 @@ class MostSpecificMessageTest {
 
     private static TextLogs read(String name) throws IOException {
         try (InputStream in = Files.newInputStream(excerpt(name))) {
-            return NodeLogs.of(List.of(LogScanner.scan("server.log", in, 1)), LogZones.NONE, Map.of());
+            return NodeLogs.of(List.of(LogScanner.scan("server.log", in, 1)), LogZones.NONE);
         }
     }
 

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -81,7 +80,7 @@ class NodeStatesTest {
 
     private static Startup lastStart(Path log) throws IOException {
         try (InputStream in = Files.newInputStream(log)) {
-            return NodeLogs.of(List.of(LogScanner.scan("server.log", in, 1)), LogZones.NONE, Map.of()).ofNode(1).get(0).current()
+            return NodeLogs.of(List.of(LogScanner.scan("server.log", in, 1)), LogZones.NONE).ofNode(1).get(0).current()
                 .orElseThrow().startup().orElseThrow();
         }
     }

@@ -60,7 +60,7 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
         START_LINES,
         /** The log of the garbage collector names it. */
         GC_LOG,
-        /** A registration is both in the text log and in the metadata log. */
+        /** A registration or another record is both in the text log and in the metadata log. */
         METADATA_LOG,
         /** The user gave it. */
         OPTION,

@@ -47,9 +47,8 @@ final class NodeClock {
         this.source = fitting.isPresent() && source != ZoneSource.LINES ? ZoneSource.OPTION : source;
     }
 
-    /** @param registrations when the metadata log recorded each incarnation of a broker, in UTC */
-    static NodeClock of(List<Run> runs, Optional<ZoneId> given, Map<String, Long> registrations) {
-        NodeClock clock = fromBestSource(runs, given, registrations);
+    static NodeClock of(List<Run> runs, Optional<ZoneId> given, RecordedTimes records) {
+        NodeClock clock = fromBestSource(runs, given, records);
         runs.stream().filter(run -> run.last.setBack())
             .forEach(run -> clock.startsInAutumn.put(run.line.file(), new ArrayList<>()));
         runs.stream().filter(run -> clock.startsInAutumn.containsKey(run.line.file()))
@@ -57,7 +56,7 @@ final class NodeClock {
         return clock;
     }
 
-    private static NodeClock fromBestSource(List<Run> runs, Optional<ZoneId> given, Map<String, Long> registrations) {
+    private static NodeClock fromBestSource(List<Run> runs, Optional<ZoneId> given, RecordedTimes records) {
         List<Stamp> ofStarts = runs.stream().flatMap(run -> run.derived.stream()).toList();
         List<Stamp> ofCollector = named(runs, Entry.Origin.GC);
         if (!ofStarts.isEmpty()) {
@@ -71,9 +70,13 @@ final class NodeClock {
         if (!ofKafka.isEmpty() && ofKafka.stream().noneMatch(run -> run.named.isEmpty())) {
             return new NodeClock(ZoneSource.LINES, named(runs, Entry.Origin.LOGGER), given);
         }
-        List<Stamp> ofRecords = runs.stream().flatMap(run -> registered(run, registrations).stream()).toList();
+        List<Stamp> registered = runs.stream().flatMap(run -> registered(run, records.registrations()).stream()).toList();
+        List<Stamp> ofRecords = registered.isEmpty() ? RecordedZone.samples(runs, records) : registered;
         if (!ofRecords.isEmpty()) {
-            return new NodeClock(ZoneSource.METADATA_LOG, ofRecords, given);
+            NodeClock clock = new NodeClock(ZoneSource.METADATA_LOG, ofRecords, given);
+            // If no region changes its offset then, the lines with the higher one were an hour late.
+            boolean isExplained = clock.constant.isPresent() || !clock.regions.isEmpty() || !registered.isEmpty();
+            return isExplained ? clock : new NodeClock(ZoneSource.METADATA_LOG, ofRecords.subList(0, 1), given);
         }
         if (!ofCollector.isEmpty() && given.isEmpty()) {
             return new NodeClock(ZoneSource.GC_LOG, ofCollector, given);

@@ -47,16 +47,12 @@ public final class NodeLogs {
     }
 
     /** Joins files that came without log directories. */
-    public static TextLogs of(List<ScannedFile> files, LogZones zones, Map<String, Long> registrations) {
-        return of(files, zones, registrations, NodeFolders.NONE);
+    public static TextLogs of(List<ScannedFile> files, LogZones zones) {
+        return of(files, zones, new RecordedTimes(List.of()), NodeFolders.NONE);
     }
 
-    /**
-     * Joins the files.
-     *
-     * @param registrations when the metadata log recorded each incarnation id of a broker, in milliseconds since 1970
-     */
-    public static TextLogs of(List<ScannedFile> scanned, LogZones zones, Map<String, Long> registrations, NodeFolders folders) {
+    /** Joins the files. */
+    public static TextLogs of(List<ScannedFile> scanned, LogZones zones, RecordedTimes records, NodeFolders folders) {
         List<ScannedFile> files = Quotations.setAside(scanned, folders);
         List<Run> runs = files.stream().flatMap(file -> file.runs.stream()).toList();
         Owners.assign(runs, folders);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import kraftaudit.reader.text.Stamp;
 import kraftaudit.replay.cluster.LogLine;
@@ -28,6 +29,24 @@ final class RaftLines {
         int index = seen.size();
         seen.add(new Seen(stamp, line, message));
         return () -> doubted.set(index);
+    }
+
+    /** Whether it has a line that the Raft client logs at INFO whenever it starts or finds a leader. */
+    boolean hasState() {
+        return seen.stream().map(Seen::message).anyMatch(message -> message instanceof RaftMessage.Initialized
+            || message instanceof RaftMessage.Entered || message == RaftMessage.Break.START);
+    }
+
+    /** Passes on the lines that neither a start has repeated nor a client could have forged. */
+    void outsideStarts(BiConsumer<Stamp, RaftMessage> receiver) {
+        boolean inStart = false;
+        for (int i = seen.size() - 1; i >= 0; i--) {
+            RaftMessage message = seen.get(i).message();
+            inStart = message instanceof RaftMessage.Initialized || inStart && message != RaftMessage.Break.START;
+            if (!inStart && !doubted.get(i)) {
+                receiver.accept(seen.get(i).stamp(), message);
+            }
+        }
     }
 
     /** The lines of one node in their order, each once, and with a mark wherever some may be missing. */

@@ -44,6 +44,7 @@ final class RaftMessages {
         Pattern.compile(" to FollowerState\\(.*? epoch=([0-9]{1,9}), .*?voters=\\[([0-9, ]+)\\]");
     private static final Pattern LEFT = Pattern.compile(" from (Leader|FollowerState)\\(.*? epoch=([0-9]{1,9}), .*?"
         + "highWatermark=Optional\\[LogOffsetMetadata\\(offset=" + NUMBER + ",");
+    private static final Pattern STORED = Pattern.compile(" to (ResignedState|FollowerState)\\(.*? epoch=([0-9]{1,9}),");
     private static final Pattern LISTED_ID = Pattern.compile("(?:^|, )([0-9]{1,10})(?==ReplicaState|,|$)");
     private static final Pattern ABORTED = Pattern.compile("Aborting add voter operation for " + KEY + ".*? since (\\w+)");
     private static final Pattern WENT_BACK =
@@ -112,6 +113,10 @@ final class RaftMessages {
     static Optional<RaftMessage> stateLeft(String entry, int from) {
         if (!isTransition(entry, from)) {
             return Optional.empty();
+        }
+        if (entry.stripTrailing().endsWith(" from null")) {
+            return Optional.of(new RaftMessage.Initialized(STORED.matcher(entry).results().findFirst()
+                .map(line -> new RaftMessage.Entered(Integer.parseInt(line.group(2)), line.group(1).equals("ResignedState")))));
         }
         return LEFT.matcher(entry).results().findFirst().map(line -> new RaftMessage.Left(Integer.parseInt(line.group(2)),
             line.group(1).equals("Leader"), Long.parseLong(line.group(3))));

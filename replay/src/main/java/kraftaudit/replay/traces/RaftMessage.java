@@ -1,6 +1,7 @@
 package kraftaudit.replay.traces;
 
 import java.util.List;
+import java.util.Optional;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -32,6 +33,14 @@ public sealed interface RaftMessage {
 
     /** It has begun to lead or to follow. */
     record Entered(int epoch, boolean leads) implements RaftMessage {
+    }
+
+    /**
+     * A start has read the log. The lines since it began only repeat what the node knew before.
+     *
+     * @param stored the epoch that it led or followed when it stopped
+     */
+    record Initialized(Optional<Entered> stored) implements RaftMessage {
     }
 
     /** It led an epoch with these voters. It logs them when it becomes the leader, and again when it steps down. */

@@ -106,7 +106,7 @@ class AbsencesTest {
                 + LINES.get(words[2]).replace("#", words[0]) + " (a.B)\n", String::concat);
         }
         return NodeLogs.of(texts.entrySet().stream().map(text -> LogScanner.scan(text.getKey() + "/server.log",
-            new ByteArrayInputStream(text.getValue().getBytes(StandardCharsets.UTF_8)), 1)).toList(), LogZones.NONE, Map.of());
+            new ByteArrayInputStream(text.getValue().getBytes(StandardCharsets.UTF_8)), 1)).toList(), LogZones.NONE);
     }
 
     private static CauseKind cause(Notice.Type type, OptionalLong back, CopyNotes.Kafka process, String lines) {

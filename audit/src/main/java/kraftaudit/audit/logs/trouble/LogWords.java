@@ -255,7 +255,7 @@ public final class LogWords {
             case LINES -> zone;
             case START_LINES -> zone + " (from its start lines)";
             case GC_LOG -> zone + " (from its GC log)";
-            case METADATA_LOG -> zone + " (from its registration in the metadata log)";
+            case METADATA_LOG -> zone + " (from the times in the metadata log)";
             case OPTION -> zone + " (from --log-zone)";
             case UNKNOWN -> "time zone unknown, so times are as written (set it with --log-zone)";
         };

@@ -1,0 +1,94 @@
+package kraftaudit.replay.lives;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.batch.Batches;
+import kraftaudit.reader.batch.Region;
+import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.event.Event;
+import kraftaudit.replay.traces.RaftMessage;
+
+/** When the metadata logs of a capture wrote the records that text logs name, in milliseconds since 1970. */
+public final class RecordedTimes {
+    private final Map<String, Long> registrations = new HashMap<>();
+    private final Map<Long, Set<Long>> votersByOffset = new HashMap<>();
+    private final Map<Integer, Set<Long>> electionsByEpoch = new HashMap<>();
+    private final Map<Integer, Set<Long>> startsByController = new HashMap<>();
+    private final Map<Integer, List<Piece>> piecesByEpoch = new HashMap<>();
+
+    private record Piece(Scan segment, long baseOffset, long endOffset) {
+    }
+
+    public RecordedTimes(List<DirectoryScan> scans) {
+        for (Scan segment : scans.stream().flatMap(scan -> scan.segments().stream()).toList()) {
+            segment.events().forEach(this::add);
+            for (Region region : segment.regions()) {
+                if (region instanceof kraftaudit.reader.batch.Run run) {
+                    piecesByEpoch.computeIfAbsent(run.epoch(), first -> new ArrayList<>())
+                        .add(new Piece(segment, run.baseOffset(), run.endOffset()));
+                }
+            }
+        }
+    }
+
+    private void add(Event event) {
+        long time = event.at().timestamp();
+        if (event instanceof Event.RegisterBroker registered) {
+            registrations.merge(registered.incarnationId().toString(), time, Math::min);
+        } else if (event instanceof Event.RegisterController registered) {
+            startsByController.computeIfAbsent(registered.controllerId(), first -> new HashSet<>()).add(time);
+        } else if (event instanceof Event.Voters) {
+            votersByOffset.computeIfAbsent(event.at().offset(), first -> new HashSet<>()).add(time);
+        } else if (event instanceof Event.LeaderChange) {
+            electionsByEpoch.computeIfAbsent(event.at().epoch(), first -> new HashSet<>()).add(time);
+        }
+    }
+
+    /** By the incarnation id of the broker. */
+    public Map<String, Long> registrations() {
+        return registrations;
+    }
+
+    Set<Long> registrationsOfController(int node) {
+        return startsByController.getOrDefault(node, Set.of());
+    }
+
+    /**
+     * The times of the record that a node logs a message right after, unless it is catching up. Branches and clusters can each
+     * have such a record. A follower's election is left out, because it logs that again whenever it gets back in touch.
+     */
+    Set<Long> before(RaftMessage message) {
+        if (message instanceof RaftMessage.Voters voters) {
+            return votersByOffset.getOrDefault(voters.offset(), Set.of());
+        } else if (message instanceof RaftMessage.Entered entered && entered.leads()) {
+            return electionsByEpoch.getOrDefault(entered.epoch(), Set.of());
+        }
+        return message instanceof RaftMessage.Committed commit ? at(commit.endOffset() - 1, commit.epoch()) : Set.of();
+    }
+
+    private Set<Long> at(long offset, int epoch) {
+        Set<Long> times = new HashSet<>();
+        for (Piece piece : piecesByEpoch.getOrDefault(epoch, List.of())) {
+            if (piece.baseOffset() <= offset && offset < piece.endOffset()) {
+                times.add(read(piece.segment(), offset));
+            }
+        }
+        return times;
+    }
+
+    /** -1 if the file is gone. The rules about files report that. */
+    private static long read(Scan segment, long offset) {
+        try {
+            Batches batches = Batches.open(segment, offset, offset + 1);
+            return batches.nextBatch() ? batches.maxTimestamp() : -1;
+        } catch (IOException gone) {
+            return -1;
+        }
+    }
+}
