@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.ComplianceRequest;
@@ -20,8 +19,6 @@ import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.words.Names;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.traces.RaftMessage;
 
 /** The control {@code changes-completed}: no change is open, and each lost one was repeated or accepted. */
 final class ChangesCompleted implements PeriodControl {
@@ -54,7 +51,7 @@ final class ChangesCompleted implements PeriodControl {
             Extent place = places.get(i);
             unrepaired(whole.changes().get(i)).ifPresent(judgement -> objections.add(judgement.during(place)));
         }
-        objections.addAll(unreadableText());
+        objections.addAll(UnreadableText.in(whole.cluster().textLogs(), analysis, log));
         if (request.strict()) {
             elections.forEach(election -> objections.add(Judgement.incomplete("No text log covers the election"
                 + When.text(" at ", election.at().timestamp()) + ", so a change that was lost then may not show.",
@@ -78,28 +75,6 @@ final class ChangesCompleted implements PeriodControl {
             + OpenChanges.describe(change) + ".", NextStep.of("Repeat the change, and copy the controllers again. If it was "
                 + "given up on purpose, record that with --accept " + accept + ".", "--accept", accept))
             .shownBy(change.reason(), change.evidence()));
-    }
-
-    private List<Ruling> unreadableText() throws IOException {
-        List<Ruling> doubts = new ArrayList<>();
-        whole.cluster().textLogs().files().stream().filter(file -> file.failure().isPresent())
-            .forEach(file -> doubts.add(unreadable(file.name() + " could not be read to the end", file.name())
-                .during(Extent.ALWAYS)));
-        for (NodeLog node : analysis.textLogs().nodes()) {
-            for (NodeLog.RaftLine line : node.raftLines()) {
-                if (line.message() == RaftMessage.Break.UNREADABLE) {
-                    OptionalLong time = line.time().utc();
-                    doubts.add(unreadable("a line about the voters could not be read", line.line().file())
-                        .shownBy(line.line().toString()).during(time.isPresent() ? log.at(time.getAsLong()) : Extent.ALWAYS));
-                }
-            }
-        }
-        return doubts;
-    }
-
-    private static Judgement unreadable(String why, String file) {
-        return Judgement.incomplete("A lost change may not show, because " + why + ".",
-            NextStep.of("Copy " + file + " again, as Kafka wrote it."));
     }
 
     /** A dynamic quorum records each change. A static one does not, so unknown voters mean that a change is possible. */

@@ -15,6 +15,7 @@ import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Symptoms;
 import kraftaudit.audit.logs.trouble.Tale;
+import kraftaudit.audit.logs.trouble.UnreadLog;
 import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.words.AbsenceWords;
@@ -270,16 +271,19 @@ public final class LogsText {
         List<String> sentences = new ArrayList<>();
         for (TextLogs.FileRead file : files) {
             String where = file.lines() == 0 ? "" : " after line " + file.lines();
-            file.failure().ifPresent(failure -> sentences.add(file.name() + " could not be read" + where + ": " + failure + "."));
+            file.failure().ifPresent(failure -> sentences.add(file.name() + " could not be read" + where + ": " + failure + "."
+                + (file.lines() == 0 ? "" : " " + UnreadLog.copyAgain(file.name()))));
             if (file.hasMuchUnread()) {
-                sentences.add("Much of " + file.name() + " is in no known layout of Kafka's logs. Give server.log itself, or "
-                    + "export the lines whole, each with Kafka's own time and level.");
+                sentences.add((file.notUnderstood() * 10 > file.lines() ? "Much" : "Part") + " of " + file.name() + " is in no "
+                    + "known layout of Kafka's logs. Give server.log itself, or export the lines whole, each with Kafka's own "
+                    + "time and level.");
             }
             if (file.overLimit() > 0) {
                 sentences.add(String.format(Locale.ROOT, "%s has too many different entries: %,d were only counted by kind, or "
                     + "left out. Give fewer files at a time to see more.", file.name(), file.overLimit()));
             }
         }
+        sentences.addAll(LogWords.quietLoggers(files));
         return sentences;
     }
 

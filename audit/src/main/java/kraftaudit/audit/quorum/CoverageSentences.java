@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.logs.trouble.UnreadLog;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.reconfiguration.BlindSpot;
 import kraftaudit.audit.words.Names;
@@ -143,6 +144,10 @@ public final class CoverageSentences {
     private static Optional<String> textLogs(QuorumTable table, List<BlindSpot> spots) {
         if (spots.isEmpty()) {
             return Optional.empty();
+        }
+        Optional<String> unusable = UnreadLog.explanation(table.cluster().textLogs().files());
+        if (unusable.isPresent() && spots.stream().anyMatch(spot -> spot.reason() == BlindSpot.Reason.NO_LOG)) {
+            return Optional.of(unusable.get() + " Without those lines, " + MAY_NOT_SHOW);
         }
         if (table.cluster().analysis().textLogs().nodes().isEmpty()) {
             return Optional.of("Without the controllers' server.log, a change that was truncated or aborted would not show.");

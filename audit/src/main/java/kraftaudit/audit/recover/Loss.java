@@ -3,6 +3,7 @@ package kraftaudit.audit.recover;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.cluster.TextLogs;
 
 /**
  * What a recovered quorum will not have.
@@ -22,10 +23,11 @@ import kraftaudit.reader.event.Voter;
  * @param leaders  number of partitions that go back to another leader
  * @param isrs     number of partitions that keep their leader, but go back to other in-sync replicas
  * @param stale    ids of the nodes that may still have committed records which a restore or a wipe undid
+ * @param unread   the text logs that could not be read, and could show a restore or a wipe
  */
 public record Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
     List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,
-    long isrs, List<Integer> stale) {
+    long isrs, List<Integer> stale, List<TextLogs.FileRead> unread) {
     /** How many changes are listed. */
     public static final int KEPT = 1000;
 
@@ -34,6 +36,15 @@ public record Loss(boolean none, boolean conflict, long proven, long beyond, lon
         changes = List.copyOf(changes);
         topics = List.copyOf(topics);
         stale = List.copyOf(stale);
+        unread = List.copyOf(unread);
+    }
+
+    /** A loss in a capture whose text logs were all read. */
+    public Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
+        List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,
+        long isrs, List<Integer> stale) {
+        this(none, conflict, proven, beyond, unproven, unseen, changes, more, replicas, minority, topics, leaders, isrs, stale,
+            List.of());
     }
 
     /** A loss in a cluster that was not restored or wiped. */

@@ -12,11 +12,13 @@ import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.diagnosis.StaleNodes;
+import kraftaudit.audit.logs.trouble.UnreadLog;
 import kraftaudit.audit.repair.KeptLog;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.VoterSet;
@@ -78,8 +80,10 @@ final class Losses {
             || recovery.undone().stream().anyMatch(tail -> !tail.copies().isEmpty());
         // If the copies have both logs, they show what each choice loses.
         List<Integer> stale = conflict || abandons ? List.of() : StaleNodes.withUndoneRecords(whole.analysis(cluster));
+        List<TextLogs.FileRead> unread = UnreadLog.among(whole.textLogsOf(cluster).files()).stream().map(UnreadLog::file)
+            .toList();
         boolean complete = majorities && beyond == 0 && minority.isEmpty() && !conflict && ranked.lacksProven() == 0
-            && cut == 0 && !abandons && stale.isEmpty()
+            && cut == 0 && !abandons && stale.isEmpty() && unread.isEmpty()
             && recovery.ranking().stream().noneMatch(other -> other.role() != Recovery.Role.OBSERVER && isAhead(other));
         if (complete) {
             return new Loss(true, false, 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), List.of());
@@ -89,7 +93,7 @@ final class Losses {
             ranked.lacksUnproven() + cut - provenCut,
             List.copyOf(unseen.values()), lost.changes(), lost.more(), lost.replicas(), minority, lost.topics(),
             lost.partitions(change -> change.has(Partitions.LEADER)),
-            lost.partitions(change -> change.has(Partitions.ISR) && !change.has(Partitions.LEADER)), stale);
+            lost.partitions(change -> change.has(Partitions.ISR) && !change.has(Partitions.LEADER)), stale, unread);
     }
 
     /** Whether a later leader is none of the voters known here: then the log went on, and changed them. */

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.logs.trouble.UnreadLog;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.report.Times;
@@ -101,7 +102,7 @@ public final class Sentences {
         if (loss.none()) {
             lines.add("No metadata that was committed before the copies were taken is lost.");
         } else {
-            losses(loss, source, circumstances.before().isPresent() ? "the kept log" : copy, lines);
+            losses(loss, source, circumstances.before().isPresent() ? "the kept log" : copy, quote, lines);
             if (plan.preparation().hasCollected()) {
                 lines.add("""
                     A collected folder is not a copy of a disk: it ends when its collector last ran. If the cluster went on after
@@ -111,7 +112,8 @@ public final class Sentences {
         return lines.stream().map(line -> line.replace('\n', ' ')).toList();
     }
 
-    private static void losses(Loss loss, RecoveryPlan.Source source, String copy, List<String> lines) {
+    private static void losses(Loss loss, RecoveryPlan.Source source, String copy, UnaryOperator<String> quote,
+        List<String> lines) {
         int before = lines.size();
         String harmless = loss.changes().isEmpty() ? " The copies show no difference in the metadata." : "";
         if (loss.conflict()) {
@@ -148,6 +150,14 @@ public final class Sentences {
                 committed records. If %s can still be read, copy it and run `recover` again.""".formatted(
                 Times.local(source.timestamp()).orElse("offset " + source.endOffset()), one ? "controller" : "controllers",
                 ids(loss.unseen().stream().map(Voter::id).toList()), one ? "its disk" : "one of their disks"));
+        }
+        if (!loss.unread().isEmpty()) {
+            UnreadLog first = new UnreadLog(loss.unread().get(0));
+            int more = loss.unread().size() - 1;
+            lines.add("MAY BE LOST: any metadata that a restore undid. Only the text logs may show a restore, and %s. %s%s"
+                .formatted(quote.apply(first.problem()), quote.apply(first.remedy()), more == 0 ? ""
+                    : " `kraft-audit logs` lists " + English.count(more, "more such file") + ".")
+                + " Then run `recover` again.");
         }
         if (lines.size() == before) {
             lines.add("""

@@ -27,12 +27,19 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
      * @param shortened     lines that were too long to keep whole
      * @param overLimit     entries that were only counted, or left out, because the file has too many different ones
      * @param failure       why it could not be read to its end
+     * @param unreadOfQuorum those of the lines that were not understood which the Raft client or the controller wrote
+     * @param quietLogger   a logger whose INFO lines about the quorum are missing from it
      */
     public record FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit,
-        Optional<String> failure) {
-        /** Whether more than a tenth of its lines were not understood, so that they could hide trouble. */
+        Optional<String> failure, long unreadOfQuorum, Optional<String> quietLogger) {
+        /** A file that lacks no line about the quorum. */
+        public FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit, Optional<String> failure) {
+            this(name, lines, notUnderstood, shortened, overLimit, failure, 0, Optional.empty());
+        }
+
+        /** Whether the lines that were not understood could hide trouble: they are more than a tenth, or about the quorum. */
         public boolean hasMuchUnread() {
-            return notUnderstood * 10 > lines;
+            return notUnderstood * 10 > lines || unreadOfQuorum > 0;
         }
     }
 

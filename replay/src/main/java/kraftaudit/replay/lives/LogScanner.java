@@ -75,7 +75,8 @@ public final class LogScanner {
         scanner.complaints.finish();
         scanner.dropOtherPrograms();
         return new ScannedFile(new TextLogs.FileRead(name, tally.lines(), tally.notUnderstood(), tally.shortened(),
-            scanner.overLimit, tally.failure().map(SystemReason::of)), List.copyOf(scanner.runs), tally.newestFirst());
+            scanner.overLimit, tally.failure().map(SystemReason::of), tally.unreadOfQuorum(), Optional.empty()),
+            List.copyOf(scanner.runs), tally.newestFirst());
     }
 
     /** A file that could not be opened. */
@@ -149,6 +150,10 @@ public final class LogScanner {
             message = catalogue.message("Kafka Server started", 0, false);
         }
         Run run = runOf(Context.node(text, contextEnd), message);
+        run.loggers.accept(entry.level(), text, from);
+        if (message == null && QuietLoggers.endsShutdown(run, text, from)) {
+            message = catalogue.message("App info kafka.server for " + run.node + " unregistered", 0, false);
+        }
         run.spells.accept(text, from, stamp, entry.line(), message);
         run.ends.accept(text, from, stamp, entry.line(), message);
         run.loading.accept(text, from, stamp);

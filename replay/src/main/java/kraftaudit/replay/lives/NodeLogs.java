@@ -3,6 +3,7 @@ package kraftaudit.replay.lives;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +63,10 @@ public final class NodeLogs {
         Map<Owner, NodeLog> parts = new TreeMap<>(OWNERS);
         Comparator<Mark> order = order(files);
         ShortLogs shortLogs = new ShortLogs();
+        Map<String, String> quietLoggers = new HashMap<>();
         byOwner.forEach((owner, own) -> {
-            NodeClock clock = NodeClock.of(own, zones.of(owner.id()), registrations);
+            own.forEach(run -> QuietLoggers.in(run, own).ifPresent(logger -> quietLoggers.put(run.line.file(), logger)));
+            NodeClock clock = NodeClock.of(own, zones.of(owner.id()), records);
             own.forEach(run -> shortLogs.add(owner.node(), run, stamp -> clock.time(run, stamp)));
             NodeLog node = node(owner, own, clock, order, continuations.after(own).isPresent());
             if (node.nodeId().isPresent() || !node.events().isEmpty() || !node.processes().isEmpty()) {
@@ -74,7 +77,9 @@ public final class NodeLogs {
         List<NodeLog> nodes = new ArrayList<>();
         parts.forEach((owner, part) -> nodes.add(continuations.after(byOwner.get(owner))
             .map(end -> continued(part, parts.get(Owner.of(end)))).orElse(part)));
-        return new TextLogs(nodes, files.stream().map(file -> file.read).toList());
+        return new TextLogs(nodes, files.stream().map(file -> file.read).map(read -> new TextLogs.FileRead(read.name(),
+            read.lines(), read.notUnderstood(), read.shortened(), read.overLimit(), read.failure(), read.unreadOfQuorum(),
+            Optional.ofNullable(quietLoggers.get(read.name())))).toList());
     }
 
     private static NodeLog continued(NodeLog part, NodeLog last) {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.replay.cluster.TextLogs;
 
 /** Keeps a README that quotes a log out of the nodes' histories. Its lines can be from any cluster and any time. */
 final class Quotations {
@@ -35,7 +36,9 @@ final class Quotations {
 
     /** Either way, it is listed as not examined. */
     private static ScannedFile unused(ScannedFile file) {
-        return file.read.hasMuchUnread() ? new ScannedFile(file.read, List.of(), false)
+        TextLogs.FileRead read = new TextLogs.FileRead(file.read.name(), file.read.lines(), file.read.notUnderstood(),
+            file.read.shortened(), file.read.overLimit(), file.read.failure());
+        return read.hasMuchUnread() ? new ScannedFile(read, List.of(), false)
             : LogScanner.unreadable(file.read.name(), "it is a document, and nothing ties its log lines to these nodes");
     }
 }

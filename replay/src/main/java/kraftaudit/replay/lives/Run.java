@@ -27,6 +27,7 @@ final class Run {
     final LogEnds ends = new LogEnds();
     final RaftLines raft = new RaftLines();
     final LogLoading loading = new LogLoading();
+    final QuietLoggers loggers = new QuietLoggers();
     /** The latest burst of each key. */
     Map<Burst.Key, Burst> open = new HashMap<>();
     /** Times whose offset from UTC the lines themselves show: the first, and those on both sides of a change. */

@@ -6,10 +6,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.catalogue.Cleaner;
@@ -276,8 +277,33 @@ public final class LogWords {
                     file.notUnderstood(), file.lines(), file.name()));
             }
         }
-        return phrases.size() <= MOST_FILES ? phrases : Stream.concat(phrases.stream().limit(MOST_FILES),
-            Stream.of("parts of " + English.count(phrases.size() - (long) MOST_FILES, "more text log"))).toList();
+        List<String> shown = new ArrayList<>(phrases.stream().limit(MOST_FILES).toList());
+        if (phrases.size() > MOST_FILES) {
+            shown.add("parts of " + English.count(phrases.size() - (long) MOST_FILES, "more text log"));
+        }
+        filesByQuietLogger(files).forEach((logger, names) -> shown.add("the voter changes and elections in " + names
+            + " (set the logger " + logger + " to INFO)"));
+        return shown;
+    }
+
+    /** A sentence for each logger that was too quiet, with the remedy. */
+    public static List<String> quietLoggers(List<TextLogs.FileRead> files) {
+        List<String> sentences = new ArrayList<>();
+        filesByQuietLogger(files).forEach((logger, names) -> sentences.add("The INFO lines of the logger " + logger + " are "
+            + "missing from " + names + (logger.endsWith(".raft") ? ", so voter changes and elections"
+            : ", so voter changes, elections and signals") + " do not show. Unless those lines were filtered out, set that "
+            + "logger to INFO in Kafka's log4j settings. In a container, use KAFKA_LOG4J_LOGGERS=" + logger + "=INFO."));
+        return sentences;
+    }
+
+    private static Map<String, String> filesByQuietLogger(List<TextLogs.FileRead> files) {
+        Map<String, List<String>> names = new TreeMap<>();
+        files.forEach(file -> file.quietLogger()
+            .ifPresent(logger -> names.computeIfAbsent(logger, first -> new ArrayList<>()).add(file.name())));
+        Map<String, String> words = new TreeMap<>();
+        names.forEach((logger, all) -> words.put(logger, all.size() <= MOST_FILES ? English.and(all)
+            : all.get(0) + " and " + English.count(all.size() - 1L, "more text log")));
+        return words;
     }
 
     /** Such as {@code 24 of 42 logs recovered, about 1 min 31 s to go}. */

@@ -1,0 +1,39 @@
+package kraftaudit.audit.logs.trouble;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import kraftaudit.replay.cluster.TextLogs;
+
+/** A text log whose unread part could show a lost voter change or a restore. */
+public record UnreadLog(TextLogs.FileRead file) {
+    private static final Pattern SERVER_LOG = Pattern.compile("(?s)(.*/)?server\\.log[^/]*");
+
+    /** A journal also has lines that are not understood, but they are those of other programs. */
+    public static List<UnreadLog> among(List<TextLogs.FileRead> files) {
+        return files.stream().filter(file -> file.failure().isPresent() || file.unreadOfQuorum() > 0
+            || file.hasMuchUnread() && SERVER_LOG.matcher(file.name()).matches()).map(UnreadLog::new).toList();
+    }
+
+    /** Sentences on why files that were given have no usable lines about the quorum; empty if all have. */
+    public static Optional<String> explanation(List<TextLogs.FileRead> files) {
+        return among(files).stream().findFirst().map(first -> "Not all lines could be used, because " + first.problem() + ".")
+            .or(() -> LogWords.quietLoggers(files).stream().findFirst());
+    }
+
+    /** A clause that names the file. */
+    public String problem() {
+        return file.failure().isPresent() ? file.name() + " could not be read to the end"
+            : "the layout of " + file.name() + " was not understood";
+    }
+
+    /** A sentence. */
+    public String remedy() {
+        return file.failure().isPresent() ? copyAgain(file.name())
+            : "Replace " + file.name() + " with a log that has the time, the level and the whole message on each line.";
+    }
+
+    public static String copyAgain(String file) {
+        return "Copy " + file + " again, as Kafka wrote it.";
+    }
+}
