@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import kraftaudit.audit.repair.BatchEncoder;
@@ -33,6 +36,7 @@ final class BatchFiles {
     private final RecordRedactor records;
     private final LongConsumer progress;
     private byte[] buffer = new byte[BLOCK];
+    private final Map<Path, Long> soundEnds = new HashMap<>();
     private long damagedRegions;
 
     BatchFiles(RecordRedactor records, LongConsumer progress) {
@@ -44,6 +48,11 @@ final class BatchFiles {
         return damagedRegions;
     }
 
+    /** The offset at which a file ends, or its first damage begins; 0 if it was not copied. */
+    long soundEnd(Path file) {
+        return soundEnds.getOrDefault(file, 0L);
+    }
+
     void copy(CapturedFile file, OutputStream out, Positions positions) throws IOException {
         Batches batches = Batches.open(file);
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(StoredFiles.open(file.path()), BLOCK))) {
@@ -51,6 +60,7 @@ final class BatchFiles {
             do {
                 copySound(batches, in, out, positions);
                 long expected = batches.nextOffset().orElse(0);
+                soundEnds.putIfAbsent(file.path(), expected);
                 region = batches.nextRegion();
                 if (region.isPresent()) {
                     replace(region.get(), expected, batches.position() == batches.readable(), out, positions);

@@ -13,8 +13,8 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.stored.StoredFiles;
 
 /**
- * Copies the indexes of the metadata log. Kafka adds an entry every 4 KiB, so the entries show how long the records were. Only
- * the last one is kept, which shows how far the log went.
+ * Copies the indexes of the metadata log. Kafka adds an entry every 4 KiB, so the entries show how long the records were. The
+ * last one is kept if it shows that the log went further than its segment does. Kafka's tools accept an index without entries.
  */
 final class Indexes {
     private static final int OFFSET_ENTRY = 8;
@@ -29,7 +29,7 @@ final class Indexes {
     }
 
     /** Its segment must have been copied. */
-    static void copy(CapturedFile index, Copy copy) throws IOException, OutputRefused {
+    static void copy(CapturedFile index, BatchFiles segments, Copy copy) throws IOException, OutputRefused {
         int width = index.kind() == FileKind.TIME_INDEX ? TIME_ENTRY : OFFSET_ENTRY;
         byte[] bytes;
         try (InputStream in = StoredFiles.open(index.path())) {
@@ -42,9 +42,11 @@ final class Indexes {
         }
         boolean isIndex = used > 0 && bytes.length % width == 0 && isPlausible(entry(bytes, 0, width))
             && isPlausible(entry(bytes, used - width, width));
-        ByteBuffer last = isIndex ? entry(bytes, used - width, width) : ByteBuffer.allocate(0);
-        if (isIndex && width == OFFSET_ENTRY) {
-            Path segment = index.path().resolveSibling(index.path().getFileName().toString().replace(".index", ".log"));
+        Path segment = index.path().resolveSibling(index.path().getFileName().toString().replaceFirst("\\.\\w+$", ".log"));
+        boolean goesFurther = isIndex && index.offset().orElse(0)
+            + entry(bytes, used - width, width).getInt(width == TIME_ENTRY ? Long.BYTES : 0) >= segments.soundEnd(segment);
+        ByteBuffer last = goesFurther ? entry(bytes, used - width, width) : ByteBuffer.allocate(0);
+        if (goesFurther && width == OFFSET_ENTRY) {
             long position = Math.max(copy.length(segment, last.getInt(Integer.BYTES)), (long) last.getInt(0) * SHORTEST_RECORD);
             last.putInt(Integer.BYTES, (int) Math.min(position, Integer.MAX_VALUE));
         }

@@ -133,7 +133,7 @@ public final class Redaction {
         }
         summary.damagedRegions = batches.damagedRegions();
         for (CapturedFile index : all(kind -> kind == FileKind.OFFSET_INDEX || kind == FileKind.TIME_INDEX)) {
-            Indexes.copy(index, copy);
+            Indexes.copy(index, batches, copy);
         }
     }
 

@@ -54,16 +54,26 @@ final class SettingsCopies {
         for (FileReading<ServerSettings> reading : NodeCopies.settingsAmong(files)) {
             CapturedFile file = reading.file();
             if (reading.value().isEmpty()) {
-                copy.add(file.name() + RedactionMarks.UNREAD, reading.oddities().get(0).found());
-            } else {
-                String text = text(file, reading.value().get());
-                copy.write(file.path(), name(file, reading.value().get()), text);
+                markAsNotCopied(file, reading.oddities().get(0).found());
+                continue;
+            }
+            ServerSettings settings = reading.value().get();
+            copy.write(file.path(), name(file, settings), text(file, settings));
+            if (settings.launch().filter(Launch::isContainer).isPresent()) {
+                markAsNotCopied(file, "a redacted copy has only Kafka's settings from it, and nothing about its containers");
             }
         }
         // A text log can quote a password from any file, such as a JAAS file. These are guesses, so ordinary words do not count.
         Masker.settingsOf(capture).forEach((name, text) -> Masker.secretsIn(text).stream()
             .filter(value -> !Removals.isOrdinary(value) && !removals.knows(value))
             .forEach(value -> removals.remove(value, new Subject(Kind.IN_FILE, name), name)));
+    }
+
+    /** Reports then name the file among what they did not examine. */
+    private void markAsNotCopied(CapturedFile file, String reason) throws OutputRefused {
+        if (!copy.has(file.name())) {
+            copy.add(file.name(), RedactionMarks.NO_SETTINGS + reason + "\n");
+        }
     }
 
     /** A name by which the file is still recognised when it is no PATH of its own. */

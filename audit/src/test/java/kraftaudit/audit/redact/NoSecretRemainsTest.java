@@ -64,6 +64,17 @@ class NoSecretRemainsTest {
         assertEquals(Map.of(), second);
     }
 
+    /** Kafka adds an entry after every 4 KiB, so its offset shows roughly how long the records before it were. */
+    @Test
+    void anIndexOfAWholeSegmentKeepsNoEntry() throws IOException {
+        PlantedNode.empty().segment(0, PlantedNode.noOp(0), PlantedNode.noOp(1))
+            .inLog("00000000000000000000.index", ByteBuffer.allocate(8).putInt(1).putInt(72).array())
+            .write(folder.resolve("original"));
+        Run.redact(folder.resolve("original"), folder.resolve("copy"));
+
+        assertEquals(0, Files.size(folder.resolve("copy/__cluster_metadata-0/00000000000000000000.index")));
+    }
+
     @Test
     void theMessagesOfATopicBecomeASummary() throws IOException {
         PlantedNode.empty().segment(0, PlantedNode.noOp(0))

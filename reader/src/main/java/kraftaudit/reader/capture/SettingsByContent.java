@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Pattern;
+import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.reader.stored.StoredFiles;
 import kraftaudit.reader.text.Phrases;
 
@@ -68,7 +69,7 @@ final class SettingsByContent {
             return file;
         }
         boolean isValues = name.contains("values") && OF_CHART.matcher(text).find();
-        if (isStructured && (isValues || IN_STRUCTURE.areIn(text))) {
+        if (isStructured && (isValues || IN_STRUCTURE.areIn(text)) || text.startsWith(RedactionMarks.NO_SETTINGS)) {
             return file.as(FileKind.SERVER_SETTINGS, STRUCTURED);
         }
         if (!isStructured && IN_TEXT.matcher(text).find()) {

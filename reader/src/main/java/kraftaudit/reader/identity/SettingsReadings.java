@@ -60,6 +60,10 @@ final class SettingsReadings {
             return List.of(new FileReading<>(file, Optional.empty(), List.of(new FileReading.Oddity(FileReading.Kind.NOT_READ,
                 OptionalInt.empty(), "", EXPECTED, "more than 4 MiB")), Collections.emptySortedMap()));
         }
+        String firstLine = RedactionMarks.firstLine(file.path());
+        if (firstLine.startsWith(RedactionMarks.NO_SETTINGS)) {
+            return List.of(refused(file, firstLine.substring(RedactionMarks.NO_SETTINGS.length())));
+        }
         try {
             return deployments.nodes(file.name()).map(nodes -> nodes.stream().map(node -> described(file, node)).toList())
                 .orElseGet(() -> List.of(SmallFile.read(file, small -> properties(file, small))));

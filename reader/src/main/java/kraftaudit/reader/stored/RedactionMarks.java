@@ -22,6 +22,8 @@ public final class RedactionMarks {
     public static final String LINK = ".kraft-audit-link";
     /** Begins a properties file for a node that may have further settings. */
     public static final String SOME_SETTINGS = "# kraft-audit redact: some settings";
+    /** Begins a file that stands for settings which the copy does not have. The reason follows on the same line. */
+    public static final String NO_SETTINGS = "# kraft-audit redact: not copied: ";
     private static final int LONGEST = 1 << 20;
 
     private RedactionMarks() {
