@@ -52,8 +52,11 @@ public final class Masker {
         new Lookalike("()(?<![\\w+/.-])(?!/)(?=[A-Za-z+/]*+[0-9])[A-Za-z0-9+/]{32,}+={0,2}+(?!-(?:delete|stray|future))",
             Masker::hasLongWord));
     /** Every name of a secret has one of these. Looking for them first spares most lines the slowest patterns. */
-    private static final String[] STEMS = {"pass", "pwd", "secret", "token", "credential", "salt", "hmac", "auth",
-        "key", "user", "jaas"};
+    private static final String[] STEMS = {"pass", "pwd", "secret", "token", "credential", "salt", "hmac", "authorization",
+        "user_", "user.info", "jaas"};
+    /** Or one of these. Many of Kafka's lines have other keys, such as a ReplicaKey. */
+    private static final String[] KEYS = Stream.of("api", "access", "secret", "private", "stored", "server", "keystore")
+        .flatMap(owner -> Stream.of("", ".", "_", "-").map(separator -> owner + separator + "key")).toArray(String[]::new);
     private static final Pattern NAMES_SECRET = Pattern.compile("(?i)(?:" + NAME + "|jaas[._]config)$");
     private static final Pattern BEGINS_KEY = Pattern.compile("-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----");
     private static final Pattern SETTING = Pattern.compile(
@@ -132,7 +135,8 @@ public final class Masker {
     }
 
     public String masked(String line) {
-        boolean mayNameSecret = hasAny(line.toLowerCase(Locale.ROOT), STEMS);
+        String lowerCase = line.toLowerCase(Locale.ROOT);
+        boolean mayNameSecret = hasAny(lowerCase, STEMS) || lowerCase.contains("key") && hasAny(lowerCase, KEYS);
         String text = line;
         for (Pattern named : mayNameSecret ? NAMED : List.<Pattern>of()) {
             text = masked(text, named);

@@ -28,6 +28,7 @@ class MaskerTest {
         "SCRAM-SHA-256=[salt=Zq7x,stored_key=Zq7x,server_key=Zq7x]", "-----BEGIN PRIVATE KEY----- Zq7x",
         "cloning with ghp_aaaabbbbccccddddZq7x", "posting as xoxb-aaaabbbb-ccccddddZq7x", "sent hvs.aaaabbbbccccddddZq7x",
         "  user_svc$prod=\"Zq7x\"", "  user_é+1=\"Zq7x\";", "apiKey=Zq7x, apiVersion=1", "apiKey=18, password=Zq7x",
+        "basic.auth.user.info=a:Zq7x", "ssl.keystore.key = Zq7x", "ACCESS_KEY: Zq7x", "private-key=Zq7x",
         "signed with wJalrXUtnFEMI/K7MDENG/bPxRfiCYZq7xAMPLEKEY"})
     void aCredentialIsMasked(String line) {
         String masked = masker.masked(line);
