@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import kraftaudit.written.Captures;
@@ -62,6 +63,26 @@ class CollectedMonthsTest {
         assertFalse(all.contains(ofLog));
         assertEquals(1, ofSeals.size());
         assertFalse(all.contains(ofSeals.get(0)));
+    }
+
+    @Test
+    void aMonthWithCredentialsHasTheLengthsOfItsCopy() throws IOException {
+        Path node = Captures.unpacked(Path.of("src/test/resources/credentials.tar.xz")).resolve("credentials/copies/node1/data");
+        Path collected = folder.resolve("collected");
+        Run.of("collect", "--into", collected, node);
+        Run.of("collect", "--into", collected, "--seal");
+        Run.redact(collected, copy);
+
+        String checkpoint = "00000000000000000060-0000000001.checkpoint";
+        long before = Files.size(node.resolve("__cluster_metadata-0").resolve(checkpoint));
+        Map<String, String> files = Run.contents(copy);
+        int after = files.entrySet().stream().filter(file -> file.getKey().endsWith(checkpoint)).findFirst().orElseThrow()
+            .getValue().length();
+        assertTrue(after < before);
+        for (String noted : List.of(checkpoint + " %d\n", "# bytes %d\n")) {
+            assertTrue(files.toString().contains(noted.formatted(after)), noted);
+            assertFalse(files.toString().contains(noted.formatted(before)), noted);
+        }
     }
 
     @Test
