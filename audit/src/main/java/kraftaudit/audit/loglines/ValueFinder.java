@@ -19,7 +19,7 @@ public final class ValueFinder {
     /** From this length on, a value is also found inside a word. */
     public static final int DISTINCT = 8;
     static final int SHORTEST = 3;
-    private static final int SLOT_BITS = 20;
+    private static final int SLOT_BITS = 22;
     private static final int LONGEST_STEP = 16;
     private static final Comparator<Match> IN_ORDER =
         Comparator.comparingInt(Match::position).thenComparingInt(match -> -match.value().length());

@@ -38,9 +38,9 @@ public final class Summary {
         this.hasTextLogs = hasTextLogs;
     }
 
-    /** False if the copy differs only in the values of secrets, on which no verdict depends. */
+    /** False if the copy lacks only the values of secrets and files that are never read. No verdict depends on those. */
     boolean mayHaveLostEvidence() {
-        return textLogs > 0 || !months.isEmpty() || !omissions().isEmpty()
+        return textLogs + damagedRegions + partitionFolders > 0 || !months.isEmpty() || !unread.isEmpty()
             || removals.tallies().stream().anyMatch(entry -> entry.getKey().kind() == Removals.Kind.UNKNOWN);
     }
 
