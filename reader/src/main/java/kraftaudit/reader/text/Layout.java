@@ -27,6 +27,8 @@ final class Layout {
         + "|Kafka version: |Registered `?kafka:type|Exiting Kafka due to ");
     private static final int LONGEST_SIDE = 300;
     private static final int MOST_EXAMPLES = 60;
+    /** An ending with more words that show nothing by themselves is part of a message that is repeated. */
+    private static final int MOST_WORDS = 3;
     /** A thread's name can have spaces. */
     private static final String ANY = "(?:SIG[A-Z]+ handler|\\S{0,200}?(?: \\S{1,60}?){0,2}?)";
     private static final String TEXT = "(?<text>.*)(?! handler)";
@@ -139,15 +141,19 @@ final class Layout {
     /** The longest ending that most lines share. Its first word cannot be one of the message. */
     private static Shape ending(List<Example> examples, Shape before) {
         Map<Shape, Integer> counts = new HashMap<>();
+        boolean isOneMessage = examples.size() == 1;
         for (Example example : examples) {
             String line = example.line();
             List<Part> parts = Part.of(line.substring(Math.max(example.message(), line.length() - LONGEST_SIDE)));
             Set<Kind> taken = new HashSet<>(before.fields());
             boolean isOfLayout = false;
-            for (int i = parts.size() - 1; i > 0; i--) {
+            int words = 0;
+            for (int i = parts.size() - 1; i > 0 && words <= MOST_WORDS; i--) {
                 Part first = parts.get(i);
+                words += first.kind() == Kind.WORD ? 1 : 0;
                 // A line has one logger, time and level. Another one is a word of the message.
-                isOfLayout = first.isTelling() && !taken.contains(first.kind()) || isOfLayout && first.kind() == Kind.PUNCTUATION;
+                boolean mayBeWord = taken.contains(first.kind()) || isOneMessage && first.text().matches("[A-Z][A-Za-z]*[a-z]");
+                isOfLayout = first.isTelling() && !mayBeWord || isOfLayout && first.kind() == Kind.PUNCTUATION;
                 if (first.kind() == Kind.LOGGER) {
                     taken.add(Kind.LOGGER);
                 }

@@ -124,6 +124,17 @@ class LayoutTest {
         assertTrue(ofRaft > 0 && tally.unreadOfQuorum() >= ofRaft, tally.toString());
     }
 
+    @Test
+    void theWordsOfASingleMessageAreNotTakenForALayout() {
+        String message = "[QuorumController id=1] Performing controller activation.";
+        List<Entry> read = new ArrayList<>();
+
+        EntryReader.read(new ByteArrayInputStream(("WARN 2026-12-01 02:13:07,120 " + message).getBytes(StandardCharsets.UTF_8)),
+            read::add);
+
+        assertEquals(List.of(message), read.stream().map(Entry::message).toList());
+    }
+
     private static String one(List<String> choices, Random random) {
         return choices.get(random.nextInt(choices.size()));
     }
