@@ -1,6 +1,7 @@
 package kraftaudit.replay.lives;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.event.Voter;
@@ -19,6 +19,7 @@ import kraftaudit.replay.traces.RaftMessage;
 /** Parses the lines of Kafka's Raft client that {@link RaftMessage} describes. They are the same from Kafka 3.9 to 4.4. */
 final class RaftMessages {
     private static final String NUMBER = "([0-9]{1,18})";
+    private static final String TRANSITION = "Completed transition";
     private static final String INT = "([0-9]{1,10})";
     private static final String KEY = "ReplicaKey\\(id=" + INT + ", directoryId=(?:Optional\\[)?([\\w-]{22})\\]?\\)";
     private static final Pattern VOTERS = Pattern.compile("Latest set of voters is VoterSet\\(voters=\\{(.+)\\}\\) at offset "
@@ -36,22 +37,26 @@ final class RaftMessages {
     private static final Pattern NEW_CHECKPOINT =
         Pattern.compile("Creating new KRaft snapshot file snapshot 00" + NUMBER + "-" + INT + " ");
     private static final Pattern ENTERED = Pattern.compile("Completed transition to (Leader|FollowerState)\\(.*? epoch=" + INT);
-    private static final Pattern LEADER_STATE =
-        Pattern.compile(" (?:to|from) Leader\\(.*? epoch=([0-9]{1,9}), .*?voterStates=\\{([^{}]+)\\}\\)");
+    private static final Phrase LEADS = new Phrase(" Leader(", "(?<= to Leader\\(| from Leader\\()");
+    private static final Phrase FOLLOWS = new Phrase(" to FollowerState(", "");
+    private static final Phrase LEFT = new Phrase(" from ", "(Leader|FollowerState)\\(");
+    private static final Phrase EPOCH = new Phrase(" epoch=", "([0-9]{1,9}), ");
+    private static final Phrase VOTER_STATES = new Phrase("voterStates={", "");
+    private static final Phrase VOTER_IDS = new Phrase("voters=[", "([0-9, ]+)\\]");
+    private static final Phrase REACHED = new Phrase("highWatermark=Optional[LogOffsetMetadata(offset=", NUMBER + ",");
+    private static final String OF_VOTER = "=ReplicaState";
     private static final Pattern RESIGNED = Pattern.compile(
         " to ResignedState\\(localId=[0-9]+, epoch=([0-9]{1,9}), voters=\\[([0-9, ]+)\\].*? from Leader\\(");
-    private static final Pattern FOLLOWER_STATE =
-        Pattern.compile(" to FollowerState\\(.*? epoch=([0-9]{1,9}), .*?voters=\\[([0-9, ]+)\\]");
-    private static final Pattern LEFT = Pattern.compile(" from (Leader|FollowerState)\\(.*? epoch=([0-9]{1,9}), .*?"
-        + "highWatermark=Optional\\[LogOffsetMetadata\\(offset=" + NUMBER + ",");
     private static final Pattern STORED = Pattern.compile(" to (ResignedState|FollowerState)\\(.*? epoch=([0-9]{1,9}),");
-    private static final Pattern LISTED_ID = Pattern.compile("(?:^|, )([0-9]{1,10})(?==ReplicaState|,|$)");
+    private static final Pattern LISTED_ID = Pattern.compile("[0-9]{1,10}");
     private static final Pattern ABORTED = Pattern.compile("Aborting add voter operation for " + KEY + ".*? since (\\w+)");
     private static final Pattern WENT_BACK =
         Pattern.compile("Detected non-monotonic update of fetch offset from nodeId (?:ReplicaKey\\(id=)?" + INT);
     private static final Pattern LACKS_MAJORITY = Pattern.compile("Did not receive fetch request from the majority of the voters "
         + "within " + INT + "ms\\. Current fetched voters are \\[([0-9, ]*)\\]");
 
+    /** Each of the patterns begins with this many characters of plain text. */
+    private static final int PLAIN_BEGINNING = 8;
     private static final Map<Pattern, Function<Matcher, RaftMessage>> PARSERS = Map.ofEntries(
         Map.entry(Pattern.compile("Reading KRaft snapshot and log as part"), line -> RaftMessage.Break.START),
         Map.entry(VOTERS, RaftMessages::voters),
@@ -68,13 +73,35 @@ final class RaftMessages {
     private RaftMessages() {
     }
 
+    /** A fixed text, and what follows it. A transition has thousands of characters, which a pattern searches far more slowly. */
+    private record Phrase(String beginning, Pattern rest) {
+        Phrase(String beginning, String rest) {
+            this(beginning, Pattern.compile(rest));
+        }
+
+        /** The match of the rest, or null. */
+        Matcher find(String entry, int from) {
+            for (int at = entry.indexOf(beginning, from); at >= 0; at = entry.indexOf(beginning, at + 1)) {
+                Matcher found = rest.matcher(entry).useTransparentBounds(true).region(at + beginning.length(), entry.length());
+                if (found.lookingAt()) {
+                    return found;
+                }
+            }
+            return null;
+        }
+
+        Matcher after(Matcher earlier, String entry) {
+            return earlier == null ? null : find(entry, earlier.end());
+        }
+    }
+
     /** @param from where the text of the entry begins, after its context */
     static Optional<RaftMessage> parse(String entry, int from) {
         if (from == entry.length() || !entry.startsWith("[RaftManager ") && !entry.startsWith("[SnapshotGenerator ")) {
             return Optional.empty();
         }
         for (Map.Entry<Pattern, Function<Matcher, RaftMessage>> parser : PARSERS.entrySet()) {
-            if (parser.getKey().pattern().charAt(0) != entry.charAt(from)) {
+            if (!entry.regionMatches(from, parser.getKey().pattern(), 0, PLAIN_BEGINNING)) {
                 continue;
             }
             Matcher line = parser.getKey().matcher(entry).region(from, entry.length());
@@ -100,13 +127,35 @@ final class RaftMessages {
             return Optional.empty();
         }
         try {
-            return Stream.of(RESIGNED, LEADER_STATE).map(form -> form.matcher(entry)).filter(Matcher::find).findFirst()
-                .<RaftMessage>map(line -> new RaftMessage.Led(Integer.parseInt(line.group(1)), ids(line.group(2))))
-                .or(() -> FOLLOWER_STATE.matcher(entry).results().findFirst()
-                    .map(line -> new RaftMessage.Followed(Integer.parseInt(line.group(1)), ids(line.group(2)))));
+            Matcher resigned = RESIGNED.matcher(entry).region(from + TRANSITION.length(), entry.length());
+            if (resigned.lookingAt()) {
+                return Optional.of(new RaftMessage.Led(Integer.parseInt(resigned.group(1)), ids(resigned.group(2))));
+            }
+            return led(entry, from).or(() -> followed(entry, from));
         } catch (NumberFormatException tooLarge) {
             return Optional.of(RaftMessage.Break.UNREADABLE);
         }
+    }
+
+    private static Optional<RaftMessage> led(String entry, int from) {
+        Matcher epoch = EPOCH.after(LEADS.find(entry, from), entry);
+        Matcher states = VOTER_STATES.after(epoch, entry);
+        int end = states == null ? -1 : entry.indexOf('}', states.end());
+        if (end < 0 || end == states.end() || !entry.startsWith("})", end)) {
+            return Optional.empty();
+        }
+        List<Integer> ids = new ArrayList<>();
+        for (int at = entry.indexOf(OF_VOTER, states.end()); at > 0 && at < end; at = entry.indexOf(OF_VOTER, at + 1)) {
+            ids.add(Integer.valueOf(entry.substring(Math.max(states.end(), entry.lastIndexOf(' ', at) + 1), at)));
+        }
+        Collections.sort(ids);
+        return Optional.of(new RaftMessage.Led(Integer.parseInt(epoch.group(1)), List.copyOf(ids)));
+    }
+
+    private static Optional<RaftMessage> followed(String entry, int from) {
+        Matcher epoch = EPOCH.after(FOLLOWS.find(entry, from), entry);
+        return Optional.ofNullable(VOTER_IDS.after(epoch, entry))
+            .map(voters -> new RaftMessage.Followed(Integer.parseInt(epoch.group(1)), ids(voters.group(1))));
     }
 
     /** A transition also prints the state before it, which is the only place where Kafka logs an epoch's last high watermark. */
@@ -118,16 +167,18 @@ final class RaftMessages {
             return Optional.of(new RaftMessage.Initialized(STORED.matcher(entry).results().findFirst()
                 .map(line -> new RaftMessage.Entered(Integer.parseInt(line.group(2)), line.group(1).equals("ResignedState")))));
         }
-        return LEFT.matcher(entry).results().findFirst().map(line -> new RaftMessage.Left(Integer.parseInt(line.group(2)),
-            line.group(1).equals("Leader"), Long.parseLong(line.group(3))));
+        Matcher state = LEFT.find(entry, from);
+        Matcher epoch = EPOCH.after(state, entry);
+        return Optional.ofNullable(REACHED.after(epoch, entry)).map(reached -> new RaftMessage.Left(
+            Integer.parseInt(epoch.group(1)), state.group(1).equals("Leader"), Long.parseLong(reached.group(1))));
     }
 
     private static boolean isTransition(String entry, int from) {
-        return entry.startsWith("Completed transition to ", from) && entry.startsWith("[RaftManager ");
+        return entry.startsWith(TRANSITION + " to ", from) && entry.startsWith("[RaftManager ");
     }
 
     private static List<Integer> ids(String list) {
-        return LISTED_ID.matcher(list).results().map(id -> Integer.valueOf(id.group(1))).sorted().toList();
+        return LISTED_ID.matcher(list).results().map(id -> Integer.valueOf(id.group())).sorted().toList();
     }
 
     private static RaftMessage voters(Matcher line) {
