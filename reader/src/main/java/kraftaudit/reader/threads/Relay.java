@@ -3,8 +3,10 @@ package kraftaudit.reader.threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -13,6 +15,10 @@ import java.util.function.Consumer;
  * Neither the source nor the receiver has to be thread-safe, as long as they share no state.
  */
 public final class Relay<T> {
+    private static final int CORES = Runtime.getRuntime().availableProcessors();
+    /** As long as other relays keep all cores busy, a second thread would only take time from them. */
+    private static final AtomicInteger RUNNING = new AtomicInteger();
+
     private final Source<T> source;
     private final Consumer<T> receiver;
     private final Lock filling = new ReentrantLock();
@@ -35,21 +41,31 @@ public final class Relay<T> {
     /** Returns when the receiver has taken all items, or throws what either side threw. A single load starts no thread. */
     public static <T> void run(Source<T> source, Consumer<T> receiver) {
         Relay<T> relay = new Relay<>(source, receiver);
-        if (relay.takeTurn()) {
-            try (SecondThread second = new SecondThread()) {
-                second.execute(relay::takeTurns);
-                relay.takeTurns();
-                second.finish();
+        RUNNING.incrementAndGet();
+        try {
+            if (relay.takeTurnsWhile(() -> RUNNING.get() >= Math.max(2, CORES))) {
+                try (SecondThread second = new SecondThread()) {
+                    second.execute(() -> relay.takeTurnsWhile(() -> true));
+                    relay.takeTurnsWhile(() -> true);
+                    second.finish();
+                }
             }
+        } finally {
+            RUNNING.decrementAndGet();
         }
     }
 
-    private void takeTurns() {
+    /** Takes at least one turn. False if nothing is left to do. */
+    private boolean takeTurnsWhile(BooleanSupplier goesOn) {
         while (takeTurn()) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new CancellationException();
             }
+            if (!goesOn.getAsBoolean()) {
+                return true;
+            }
         }
+        return false;
     }
 
     /** False if nothing is left to do. */
