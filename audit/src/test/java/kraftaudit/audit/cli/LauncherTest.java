@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import kraftaudit.audit.report.Product;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** How the launcher builds the project and starts Java. */
 class LauncherTest extends LauncherProject {
@@ -125,6 +127,18 @@ class LauncherTest extends LauncherProject {
         String oneCompiler = "[-XX:TieredStopAtLevel=1]";
         assertTrue(run(project, Map.of(), "./kraft-audit", "voters", "x").out().contains(oneCompiler));
         assertFalse(run(project, Map.of(), "./kraft-audit", "logs", "x").out().contains(oneCompiler));
+    }
+
+    @Test
+    void largeTextLogsGetTheSecondCompilerButLargeSegmentsDoNot(@TempDir Path capture) throws Exception {
+        Path logs = Files.createDirectories(capture.resolve("node 1/logs"));
+        Path file = logs.resolve("00000000000000000000.log");
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength(256 << 20);
+        }
+        assertTrue(run(project, Map.of(), "./kraft-audit", "voters", capture.toString()).out().contains("TieredStop"));
+        Files.move(file, logs.resolve("server.log.1"));
+        assertFalse(run(project, Map.of(), "./kraft-audit", "voters", capture.toString()).out().contains("TieredStop"));
     }
 
     @Test
