@@ -41,10 +41,14 @@ final class QuietLoggers {
     static Optional<String> in(Run run, List<Run> ofNode) {
         boolean mustHaveLogged = run.loggers.startsRaft && run.has(Life.READY)
             || !run.loggers.hasRaftInfo && run.loggers.raftWarnings >= MANY_WARNINGS;
-        if (!mustHaveLogged || ofNode.stream().anyMatch(other -> other.raft.hasState()
-            && other.first.written() <= run.last.written() && run.first.written() <= other.last.written())) {
+        if (!mustHaveLogged || run.raft.hasState()
+            || ofNode.stream().anyMatch(other -> overlap(run, other) && other.raft.hasState())) {
             return Optional.empty();
         }
         return Optional.of(run.loggers.hasRaftInfo || run.has(Life.RELEASE) ? "org.apache.kafka.raft" : "org.apache.kafka");
+    }
+
+    private static boolean overlap(Run one, Run other) {
+        return other.first.written() <= one.last.written() && one.first.written() <= other.last.written();
     }
 }
