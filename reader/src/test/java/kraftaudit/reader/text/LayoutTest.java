@@ -19,7 +19,6 @@ import java.util.stream.LongStream;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
-import kraftaudit.written.Sweep;
 import org.apache.logging.log4j.core.LogEvent;
 import org.apache.logging.log4j.core.config.DefaultConfiguration;
 import org.apache.logging.log4j.core.impl.Log4jLogEvent;
@@ -91,7 +90,7 @@ class LayoutTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Sweep.of(Integer.getInteger("histories", 150))).map(Sweep::seed);
+        return LongStream.range(0, Integer.getInteger("histories", 150));
     }
 
     @ParameterizedTest
