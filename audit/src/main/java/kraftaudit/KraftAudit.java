@@ -262,7 +262,8 @@ public final class KraftAudit implements AutoCloseable {
     public ClusterState state(CaptureHistory cluster, Moment at) throws IOException {
         Branch main = cluster.main().orElseThrow(() -> new IllegalArgumentException("no copy of this cluster holds a log"));
         try (StateFold fold = capture.analysis(cluster).replay(main, true)) {
-            long high = at.time(cluster).isPresent() ? KnownMoment.of(cluster, at).highWatermark() : Long.MAX_VALUE;
+            long high = at.time(cluster).isPresent() ? KnownMoment.committed(capture.analysis(cluster), at).highWatermark()
+                : Long.MAX_VALUE;
             fold.advance(Math.min(high, at.highWatermark(cluster)), Change.Listener.NONE);
             return fold.state();
         }
@@ -276,7 +277,8 @@ public final class KraftAudit implements AutoCloseable {
      * @throws IOException if a file can no longer be read
      */
     public void changes(CaptureHistory cluster, Moment since, Moment until, Consumer<LoggedChange> listener) throws IOException {
-        new ClusterChanges(capture, cluster, since.firstOffset(cluster), until.highWatermark(cluster)).each(listener);
+        long end = until.equals(Moment.END) ? Moment.end(cluster) : until.highWatermark(cluster);
+        new ClusterChanges(capture, cluster, since.firstOffset(cluster), end).each(listener);
     }
 
     /**

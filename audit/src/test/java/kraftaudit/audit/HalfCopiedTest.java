@@ -223,7 +223,7 @@ class HalfCopiedTest {
         copy("reconfiguration", "node1");
         String alone = run(0, "audit", folder);
         assertTrue(alone.startsWith("UNCERTAIN Broker 11 is still down"), alone);
-        assertTrue(alone.contains("UNCERTAIN The last voter change may not have been committed"), alone);
+        assertTrue(alone.contains("UNCERTAIN The audit needs files from a majority of the voters"), alone);
         Files.createDirectory(folder.resolve("node2"));
         String report = run(1, "audit", folder);
         assertTrue(report.startsWith("AT RISK Not read: node2 (empty folder"), report);

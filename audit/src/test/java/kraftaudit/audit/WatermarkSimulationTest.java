@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.moment.AnswerWords;
-import kraftaudit.audit.moment.Certainty;
+import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.moment.Committed;
 import kraftaudit.audit.moment.Proviso;
 import kraftaudit.audit.moment.QuorumAnswer;
@@ -68,20 +68,23 @@ class WatermarkSimulationTest {
     @Test
     void todaysStaticVotersForAllTimesAreCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.branch().asConfigured(answer.span()), answer.below(),
-            answer.exposed(), answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
+            answer.exposed(), answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.verdict(),
+            answer.nodesAreKnown()));
     }
 
     @Slow
     @Test
     void theProofOfTheVotersRecordForAllHighWatermarksIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.span().status().orElse(answer.below()),
-            answer.exposed(), answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
+            answer.exposed(), answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.verdict(),
+            answer.nodesAreKnown()));
     }
 
     @Test
     void takingDurableRecordsForAReachedHighWatermarkIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.below(), answer.below() == Status.PROVEN,
-            answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.stalled()));
+            answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.verdict(),
+            answer.nodesAreKnown()));
     }
 
     @Test
@@ -105,12 +108,16 @@ class WatermarkSimulationTest {
             then.highWatermark(), then.clusterIdCheck());
     }
 
+    private static VoterAnswer onMain(CaptureHistory cluster, long highWatermark) {
+        return new Watermarks(cluster, cluster.main().orElseThrow()).at(highWatermark).orElseThrow();
+    }
+
     /** The change at 27 followed before the one at 26 was committed. Two of four voters were stopped without either. */
     @Test
     void stoppedCopiesThatShowAQueuedChangeTakeItsProofAway() {
         SimulatedCapture.eachWithResizing(3307, 1, (capture, cluster) -> {
             check(capture, cluster, UnaryOperator.identity());
-            assertEquals(Status.UNPROVEN, Watermarks.at(cluster, 27).get(0).reached());
+            assertEquals(Status.UNPROVEN, onMain(cluster, 27).reached());
         });
         assertEquals(1, counts.get("captures"));
         assertEquals(List.of(), faults);
@@ -121,7 +128,7 @@ class WatermarkSimulationTest {
     void aQueuedChangeWithoutATraceIsNamedAsAnAssumption() {
         List<Assumption> named = new ArrayList<>();
         SimulatedCapture.eachWithResizing(835, 1,
-            (capture, cluster) -> named.addAll(Watermarks.at(cluster, 26).get(0).assumptions(26)));
+            (capture, cluster) -> named.addAll(onMain(cluster, 26).assumptions(26)));
         assertEquals(List.of(Assumption.NO_QUEUED_CHANGE), named);
     }
 

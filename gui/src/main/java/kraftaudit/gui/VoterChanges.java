@@ -10,6 +10,7 @@ import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.Status;
 
 /** Tells the panes when the voter changes of a timeline took effect, which can be long after their records were written. */
@@ -35,8 +36,8 @@ final class VoterChanges {
 
     /** For a record that was written while a change waited for a majority, until when it waited. */
     OptionalLong delayed(long offset, long written) {
-        return figures.stream().flatMap(figure -> figure.delay().stream())
-            .filter(delay -> delay.offset() <= offset && delay.written() <= written)
-            .flatMapToLong(delay -> delay.until().stream()).filter(until -> written < until).findFirst();
+        return figures.stream().flatMap(figure -> figure.stall().stream()).filter(stall -> !stall.isOngoing())
+            .filter(stall -> stall.record().offset() <= offset && stall.record().timestamp() <= written)
+            .mapToLong(Stall::until).filter(until -> written < until).findFirst();
     }
 }

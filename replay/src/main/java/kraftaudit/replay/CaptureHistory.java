@@ -8,12 +8,14 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Checkpoints;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.traces.LoggedProgress;
 import kraftaudit.replay.traces.StaticList;
 
 /**
@@ -87,6 +89,12 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     /** The logged resignations that show whether a voter change was committed in time, as far as the proofs leave that open. */
     public List<Resignation> resignations() {
         return LoggedByLeaders.in(this).resignations();
+    }
+
+    /** What the text logs say about the commit of a voters record of the main branch. */
+    @SuppressWarnings("exports")
+    public LoggedProgress loggedProgress(Cause record) {
+        return LoggedByLeaders.in(this).progress().getOrDefault(record, LoggedProgress.NONE);
     }
 
     /**

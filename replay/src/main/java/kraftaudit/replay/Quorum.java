@@ -3,7 +3,6 @@ package kraftaudit.replay;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.reader.event.Event;
@@ -16,6 +15,7 @@ import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.VoterDisks;
 
 /**
  * The copies of a cluster as a quorum: which of them belong to a voter, what each holds of one branch, and which voter set
@@ -56,8 +56,7 @@ final class Quorum {
     }
 
     static List<CopyHistory> copiesOf(Voter voter, List<CopyHistory> copies) {
-        return copies.stream().filter(r -> r.id().nodeId().equals(OptionalInt.of(voter.id())))
-            .filter(r -> voter.directoryId().isZero() || r.id().directoryId().equals(Optional.of(voter.directoryId()))).toList();
+        return copies.stream().filter(copy -> VoterDisks.isOf(voter, copy.id())).toList();
     }
 
     /**

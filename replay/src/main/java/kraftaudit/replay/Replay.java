@@ -11,6 +11,7 @@ import java.util.function.Function;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Checkpoints;
 import kraftaudit.replay.copy.CopyHistory;
@@ -20,6 +21,7 @@ import kraftaudit.replay.copy.LogEvents;
 import kraftaudit.replay.copy.LogReading;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.StateBuilder;
+import kraftaudit.replay.traces.LoggedProgress;
 import kraftaudit.replay.traces.StaticList;
 import kraftaudit.replay.traces.StrayElection;
 
@@ -105,14 +107,22 @@ public final class Replay {
     /** The same history with the static voters that its leaders wrote to their text logs, by epoch. */
     @SuppressWarnings("exports")
     public static CaptureHistory withLoggedLists(CaptureHistory history, Map<Integer, StaticList> logged) {
+        LoggedByLeaders known = LoggedByLeaders.in(history);
         return logged.isEmpty() ? history
-            : BranchBuilder.withLogged(history, new LoggedByLeaders(logged, history.resignations()));
+            : BranchBuilder.withLogged(history, new LoggedByLeaders(logged, known.resignations(), known.progress()));
     }
 
     /** The same history with what its leaders wrote to their text logs when they stopped leading. */
     public static CaptureHistory withResignations(CaptureHistory history, List<Resignation> logged) {
-        return logged.isEmpty() ? history
-            : BranchBuilder.withLogged(history, new LoggedByLeaders(LoggedByLeaders.in(history).lists(), logged));
+        return withLoggedProgress(history, LoggedByLeaders.in(history).progress(), logged);
+    }
+
+    /** The same, and with what the nodes logged about each voters record. */
+    @SuppressWarnings("exports")
+    public static CaptureHistory withLoggedProgress(CaptureHistory history, Map<Cause, LoggedProgress> progress,
+        List<Resignation> resignations) {
+        return progress.isEmpty() && resignations.isEmpty() ? history
+            : BranchBuilder.withLogged(history, new LoggedByLeaders(LoggedByLeaders.in(history).lists(), resignations, progress));
     }
 
     /** The election that replaces a {@link StrayElection} at the start of a log. */

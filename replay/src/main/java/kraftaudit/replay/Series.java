@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Voter;
@@ -13,6 +12,7 @@ import kraftaudit.replay.order.CopyOrder;
 import kraftaudit.replay.order.EmptiedDisks;
 import kraftaudit.replay.order.Labels;
 import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.traces.VoterDisks;
 
 /** Copies of one cluster from several times: which were taken together, and which is the newest of each node. */
 public final class Series {
@@ -82,9 +82,7 @@ public final class Series {
 
     /** The current copies of a voter: its node id and, where the voter has one, its directory id. */
     public List<CopyHistory> copiesOf(Voter voter) {
-        return current().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(voter.id())))
-            .filter(copy -> voter.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(voter.directoryId())))
-            .toList();
+        return current().stream().filter(copy -> VoterDisks.isOf(voter, copy.id())).toList();
     }
 
     /** The copies of a node, oldest first. */

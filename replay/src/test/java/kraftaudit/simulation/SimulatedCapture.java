@@ -138,14 +138,6 @@ public final class SimulatedCapture {
             >= voters.majority()).isPresent();
     }
 
-    /** Whether so many of the voters that a record names were copied without it that the others are no majority. */
-    public boolean majorityIsSeenToLack(long offset, int epoch) {
-        Voters voters = history.cluster.truth.votersOf(offset, epoch).orElseThrow();
-        long lacking = voters.members().stream().map(member -> capture.copiesOf(member, voters.fixed()))
-            .filter(own -> !own.isEmpty() && own.stream().noneMatch(copy -> copy.log.lineage().has(offset, epoch))).count();
-        return voters.members().size() - lacking < voters.majority();
-    }
-
     /** Whether the committed records of a copy put a metadata.version in force. */
     public boolean holdsLevel() {
         return capture.nodes.stream().anyMatch(copy -> setsLevel(copy.batches().stream()

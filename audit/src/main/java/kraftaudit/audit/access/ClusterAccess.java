@@ -11,8 +11,10 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.Rows;
+import kraftaudit.audit.quorum.StalledMoments;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.shell.Suggestions;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
@@ -32,8 +34,10 @@ public record ClusterAccess(Analysis analysis, AccessQuery query, Authorizer aut
     public static ClusterAccess at(Analysis analysis, AccessQuery query, Authorizer given, Moment moment) throws IOException {
         CaptureHistory cluster = analysis.orThrow().cluster();
         boolean present = moment.equals(Moment.END);
-        Point point = new Point(present ? analysis.last().offset() + 1 : moment.highWatermark(cluster),
-            moment.time(cluster).orElse(-1));
+        long asked = moment.highWatermark(cluster);
+        long highWatermark = StalledMoments.at(analysis, moment).map(Stall::highWatermark)
+            .orElse(present ? analysis.last().offset() + 1 : asked);
+        Point point = new Point(highWatermark, moment.time(cluster).orElse(-1));
         return of(analysis, query, given.over(Authorizer.of(analysis.settingsFiles(present))), point, Optional.empty());
     }
 

@@ -12,6 +12,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.members.MemberRows;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.CaptureHistory;
@@ -105,7 +106,9 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             return List.of();
         }
         List<String> doubts = new ArrayList<>();
-        history().main().map(main -> main.held().endOffset() - main.provenEnd()).filter(count -> count > 0)
+        // The records behind a stalled change are known not to be committed.
+        boolean isStalled = ChangeVerdicts.ongoingStall(history()).isPresent();
+        history().main().map(main -> main.held().endOffset() - main.provenEnd()).filter(count -> count > 0 && !isStalled)
             .ifPresent(count -> doubts.add(unproven("the last "
                 + (count == 1 ? "metadata record" : Names.count(count, "metadata record")))));
         history().main().filter(main -> !main.undecidedBeforeGaps().isEmpty())

@@ -6,11 +6,8 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.moment.AnswerWords;
-import kraftaudit.audit.moment.DiscardedChange;
 import kraftaudit.audit.moment.QuorumAnswer;
-import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Status;
 
 /**
  * Who votes, as far as it is proven.
@@ -46,10 +43,8 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
     }
 
     private static CommittedVoters worded(ClusterReport report, Function<QuorumAnswer, String> reason) {
-        List<DiscardedChange> lost = Reconfigurations.of(report.analysis()).records().stream()
-            .filter(record -> record.status() == Status.LOST).map(record -> DiscardedChange.of(record.appended())).toList();
-        QuorumAnswer present = new QuorumHistory(report, lost).present();
-        return new CommittedVoters(present.committed().voters().orElse(List.of()), reason.apply(present));
+        QuorumAnswer present = Reconfigurations.historyOf(report).present();
+        return new CommittedVoters(present.committed().lastKnown().orElse(List.of()), reason.apply(present));
     }
 
     @Override

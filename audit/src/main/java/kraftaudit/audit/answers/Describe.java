@@ -12,10 +12,10 @@ import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
-import kraftaudit.audit.moment.QuorumHistory;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.LogEnds;
-import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -70,14 +70,14 @@ public final class Describe {
         if (answers.size() != 1) {
             return answers;
         }
-        QuorumAnswer present = new QuorumHistory(report, List.of()).present();
+        QuorumAnswer present = Reconfigurations.historyOf(report).present();
         Describe describe = new Describe(analysis, present.branch().orElseThrow());
         Optional<Break> replacing = SecondLogs.replacing(analysis);
         if (replacing.isPresent()) {
             return List.of(describe.unknown("this log ended with " + BreakWords.name(replacing.get())));
         } else if (analysis.lineage().doubt().isEmpty()) {
             return answers;
-        } else if (present.committed().voters().isEmpty()) {
+        } else if (present.committed().candidates().isEmpty()) {
             return List.of(describe.unknown(AnswerWords.reason(present)));
         }
         Description plain = answers.get(0);
@@ -103,7 +103,7 @@ public final class Describe {
 
     /** The answers at a time, in milliseconds since 1970. Each side of a split has its own high watermark then. */
     static List<Description> atTime(ClusterReport report, long time) throws IOException {
-        List<QuorumAnswer> all = new QuorumHistory(report, List.of()).atTime(time);
+        List<QuorumAnswer> all = Reconfigurations.historyOf(report).atTime(time);
         List<Description> answers = new ArrayList<>();
         for (QuorumAnswer then : all.stream().filter(answer -> answer.branch().isPresent()).toList()) {
             Describe describe = new Describe(report.analysis(), then.branch().get());
@@ -134,17 +134,20 @@ public final class Describe {
     }
 
     /**
-     * The high watermark is the one that a leader is proven to have exposed, unless the voters have changed since.
-     * Records that can no longer be lost are committed by whoever leads, so it is then the end of those, as far as a majority
-     * of the voters can hold them.
+     * The high watermark is the one that a leader is proven to have exposed. If the voters have changed since, or a leader has
+     * logged where a stall holds it, it is the end of the committed log.
      */
     private Description now() {
         OptionalInt epoch = Leaders.latestEpoch(history, branch);
-        long finalEnd = Math.min(branch.provenEnd(), Stalls.highestPossible(history, branch));
-        boolean isOutdated = !span(branch.exposedEnd()).flatMap(VoterSpan::voters)
-            .equals(span(finalEnd).flatMap(VoterSpan::voters));
-        long highWatermark = isOutdated ? finalEnd : branch.exposedEnd();
-        Description.Committed committed = emptyUntilExposed(epoch, branch.exposedEnd())
+        ChangeVerdicts verdicts = watermarks.verdicts();
+        long committedEnd = Math.min(verdicts.committedEnd(), verdicts.highestPossible());
+        // Nothing ties a checkpoint ahead of the log to the records.
+        boolean isCheckpointAhead = branch.isMain() && branch.provenEnd() < history.provenEnd();
+        long end = isCheckpointAhead ? branch.provenEnd() : committedEnd;
+        boolean isLogged = verdicts.ongoingStall().filter(Stall::isExact).isPresent();
+        boolean isOutdated = !span(branch.exposedEnd()).flatMap(VoterSpan::voters).equals(span(end).flatMap(VoterSpan::voters));
+        long highWatermark = isLogged ? verdicts.reached() : isOutdated ? end : branch.exposedEnd();
+        Description.Committed committed = emptyUntilExposed(epoch, isCheckpointAhead ? branch.exposedEnd() : verdicts.reached())
             .<Description.Committed>map(Description.Empty::new).orElseGet(() -> committed(highWatermark));
         return description(OptionalLong.empty(), highWatermark, epoch, committed, current(branch, end(branch) - 1),
             OptionalLong.of(end(branch)));
@@ -274,7 +277,7 @@ public final class Describe {
         }
         Step<Integer> level = log.state().kraftVersion().at(appendedTo);
         if (step.known() && level.known() && level.value().orElse(0) == 0) {
-            Optional<VoterSpan> fixed = new Watermarks(history, log).evenIfLost(appendedTo + 1).map(VoterAnswer::span)
+            Optional<VoterSpan> fixed = Watermarks.of(analysis, log).evenIfLost(appendedTo + 1).map(VoterAnswer::span)
                 .or(() -> spanAt(appendedTo + 1));
             return new Description.Current(fixed.flatMap(VoterSpan::voters), true, fixed.map(VoterSpan::why).orElse(""));
         }

@@ -69,6 +69,9 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
     }
 
     static ClusterReport withoutFindings(Analysis analysis) {
-        return new ClusterReport(analysis.cluster(), List.of(), List.of(), PartitionLeaders.UNKNOWN, analysis);
+        record Bare(ClusterReport report) {
+        }
+        return analysis.derivedForPeriod(Bare.class,
+            self -> new Bare(new ClusterReport(self.cluster(), List.of(), List.of(), PartitionLeaders.UNKNOWN, self))).report();
     }
 }

@@ -18,6 +18,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.traces.VoterDisks;
 
 /**
  * Voters and observers of an answer. For a leader, observers are the nodes that fetched from it within five minutes and are not
@@ -125,7 +126,7 @@ final class DescribedNodes {
         SortedMap<Integer, List<CopyHistory>> copies = new TreeMap<>();
         for (CopyHistory copy : logEnd.isPresent() ? history.series().current() : history.copies()) {
             OptionalInt id = copy.id().nodeId();
-            boolean voter = voters.stream().anyMatch(v -> Standings.isOf(v, copy));
+            boolean voter = voters.stream().anyMatch(v -> VoterDisks.isOf(v, copy.id()));
             boolean reaches = logEnd.isPresent() ? !Standings.of(history, copy).isOver()
                 : Copies.endOn(copy, branch) >= highWatermark && !isLaterDisk(copy);
             if (id.isPresent() && !voter && reaches && canHaveFetched(copy)) {
@@ -162,7 +163,7 @@ final class DescribedNodes {
         boolean otherDiskVotes = false;
         for (VoterSpan span : branch.spans()) {
             for (Voter voter : span.voters().map(VoterSet::voters).orElse(List.of())) {
-                if (Standings.isOf(voter, copy)) {
+                if (VoterDisks.isOf(voter, copy.id())) {
                     return otherDiskVotes && startsLater(node);
                 }
                 otherDiskVotes |= voter.id() == node && span.to() >= highWatermark;

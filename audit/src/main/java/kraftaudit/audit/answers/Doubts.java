@@ -3,7 +3,6 @@ package kraftaudit.audit.answers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
@@ -21,18 +20,18 @@ import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.SpanRows;
 import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.node.NodeCopy;
-import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.members.Ids;
 import kraftaudit.replay.nodes.CauseKind;
@@ -52,7 +51,8 @@ final class Doubts {
         List<Assessment> doubts = new ArrayList<>();
         Unread.sentence(findings).ifPresent(unread -> doubts.add(
             Assessment.of(Urgency.AT_RISK, RuleId.F01.rootCause(), unread).as(Assessment.Role.CAUSE)));
-        Stalls.ongoing(history).map(Doubts::stalled).or(() -> openChange(report.analysis(), recovery)).ifPresent(doubts::add);
+        ChangeVerdicts.ongoingStall(history).map(Doubts::stalled).or(() -> openChange(report.analysis())).ifPresent(doubts::add);
+        doubts.addAll(PastStalls.of(report.analysis()));
         BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, BeyondCopies.class,
             IncidentWords.sentence(Nodes.of(report.analysis()).name(List.of(leader.id())) + " led epoch " + leader.epoch()
                 + ", but the files contain no record of that epoch"))
@@ -86,14 +86,14 @@ final class Doubts {
 
     private static Assessment stalled(Stall stall) {
         return Assessment.of(Urgency.UNCERTAIN, Reconfiguration.class, StallWords.sentences(stall))
-            .at(stall.record().timestamp());
+            .at(stall.record().timestamp()).shownBy(stall.line().stream().toList());
     }
 
     /** The last recorded change, if it is undecided and leaves open which nodes vote. */
-    private static Optional<Assessment> openChange(Analysis analysis, Recovery recovery) {
+    private static Optional<Assessment> openChange(Analysis analysis) {
         CaptureHistory history = analysis.cluster();
-        Optional<SortedSet<Integer>> proven = recovery.lastProven().flatMap(VoterSpan::voters).map(VoterSet::ids);
-        boolean sameNodes = proven.isPresent() && proven.equals(history.main().flatMap(Branch::lastVoters).map(VoterSet::ids));
+        boolean sameNodes = history.main().flatMap(main -> Watermarks.of(analysis, main).evenIfLost(Describe.end(main)))
+            .filter(VoterAnswer::nodesAreKnown).isPresent();
         Reconfigurations changes = Reconfigurations.of(analysis);
         return changes.lastRecord().flatMap(changes::changeOf)
             .filter(change -> change.outcome() == Reconfiguration.Outcome.UNDECIDED)

@@ -10,7 +10,9 @@ import java.util.Set;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Attempt.Fate;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
+import kraftaudit.audit.stalls.SignWords;
 import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.CommitSign;
 import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.Names;
@@ -57,10 +59,23 @@ final class Grounds {
         return new Fate(Outcome.UNDECIDED, true, "dropped, but it may have been committed first", evidence);
     }
 
+    /** @param proofs those that show it final, if any do */
+    static Fate committed(String record, CommitSign sign, List<Proof> proofs) {
+        return new Fate(Outcome.COMMITTED, "", record + finality(proofs) + "; " + SignWords.evidence(sign));
+    }
+
     static Fate stalled(String record, Stall stall) {
-        return new Fate(Outcome.UNDECIDED, "stalled; " + StallWords.outlook(stall), record + "; "
-            + Names.nodes("controller", stall.waitsFor()) + Names.verb(stall.waitsFor().size(), "was", "were")
-            + " stopped without it");
+        return new Fate(Outcome.UNDECIDED, "stalled; " + StallWords.outlook(stall), record + "; " + StallWords.evidence(stall));
+    }
+
+    /** @param proofs those that show it final */
+    static Fate onlyFinal(String record, List<Proof> proofs) {
+        return new Fate(Outcome.UNDECIDED, "it can no longer be lost, but nothing shows that a leader committed it",
+            record + finality(proofs));
+    }
+
+    private static String finality(List<Proof> proofs) {
+        return best(proofs).map(proof -> "; final, as shown by " + name(proof)).orElse("");
     }
 
     static Fate open(String record) {

@@ -52,12 +52,12 @@ public record LastChange(String answer, Optional<Transition> change, String reas
     private static String reason(Transition change, Reconfiguration listed) {
         String at = (change.appended().kind() == Cause.Kind.CHECKPOINT ? "at or before offset " : "at offset ")
             + change.offset() + When.text(", ", change.appended().timestamp());
-        return switch (change.status()) {
-            case PROVEN -> (listed.outcome() == Reconfiguration.Outcome.UNDECIDED ? listed.reason() : "committed") + "; written "
-                + at;
+        return switch (listed.outcome()) {
+            case COMMITTED -> "committed; written " + at;
             case LOST -> "LOST at offset " + change.offset() + "; still on " + English.and(change.holders())
                 + ", until a restart truncates it";
-            case UNPROVEN -> "UNPROVEN " + at + "; nothing here shows that it was committed";
+            case UNDECIDED, ABORTED -> listed.reason().isEmpty() ? "UNPROVEN " + at + "; nothing here shows that it was committed"
+                : listed.reason() + "; written " + at;
         };
     }
 

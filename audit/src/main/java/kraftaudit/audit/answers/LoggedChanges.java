@@ -28,6 +28,7 @@ import kraftaudit.audit.reconfiguration.CheckedZones;
 import kraftaudit.audit.reconfiguration.NodeReplay;
 import kraftaudit.audit.reconfiguration.Sighting;
 import kraftaudit.audit.reconfiguration.UnchangedOffsets;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -47,8 +48,6 @@ import kraftaudit.replay.traces.RaftMessage;
 
 /** The voters records that nodes logged, and that no copy holds any more: they were truncated, or retention took them. */
 final class LoggedChanges {
-    /** The first batch of a log has an election, the kraft.version and the first voters. */
-    static final long FIRST_BATCH_END = 3;
     /** By how much the clocks of two nodes may differ. */
     private static final long SKEW_MS = 5000;
     /** How exact the time of a change has to be. */
@@ -166,7 +165,7 @@ final class LoggedChanges {
     }
 
     private Optional<Attempt> attempt(List<Sighting> same) {
-        if (same.isEmpty() || same.get(0).record().offset() < FIRST_BATCH_END) {
+        if (same.isEmpty() || same.get(0).record().offset() < ChangeVerdicts.FIRST_BATCH_END) {
             return Optional.empty();
         }
         Sighting best = same.get(0);

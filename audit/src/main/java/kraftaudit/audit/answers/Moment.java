@@ -8,6 +8,8 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.OptionalLong;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 
@@ -46,12 +48,16 @@ public sealed interface Moment {
 
     /**
      * The high watermark at this moment on the main branch. For a time this is the offset of the first record that was written
-     * later. Reports print events to the second, so a time that is given to the second includes that whole second.
+     * later. Reports print events to the second, so a time that is given to the second includes that whole second. For the end,
+     * it is the end of the log, or the point at which a stalled voter change holds the high watermark.
      *
      * @throws IOException when a file cannot be read any more
      */
     default long highWatermark(CaptureHistory history) throws IOException {
         Moment meant = in(history);
+        if (meant instanceof End) {
+            return ChangeVerdicts.ongoingStall(history).map(Stall::highWatermark).orElseGet(() -> end(history));
+        }
         boolean second = !(meant instanceof Before) && meant.unit().equals(Duration.ofSeconds(1));
         return second || meant instanceof AtRecord ? behind(history) : meant.offset(history, 0);
     }

@@ -10,13 +10,14 @@ import java.util.OptionalLong;
  *
  * @param main            whether this is the main branch
  * @param copies          names of the copies on the branch
- * @param certainty       {@code PROVEN}, {@code CHANGING}, {@code UNDECIDED}, {@code STALLED}, {@code SPLIT},
- *                        {@code AS_FORMATTED}, {@code BY_THE_SETTINGS}, {@code AS_STATED}, {@code UNKNOWN} or
- *                        {@code NOT_EXAMINED}. It is about the voters, and not about the time
+ * @param certainty       {@code PROVEN}, {@code COMMITTED} (without a proof), {@code CHANGING}, {@code UNDECIDED}, {@code
+ *                        STALLED}, {@code SPLIT}, {@code AS_FORMATTED}, {@code BY_THE_SETTINGS}, {@code AS_STATED}, {@code
+ *                        UNKNOWN} or {@code NOT_EXAMINED}. It is about the voters, and not about the time
  * @param committedIds    node ids, ascending; empty unless there is exactly one candidate
  * @param candidates      each set that the committed voters can have been, the oldest first
- * @param timeBasis       what a time rests on: {@code LATER_RECORD}, which is a proof, {@code TEXT_LOGS} or {@code
- *                        FETCH_TIMEOUT}. Empty if no copied record changes the voters before that time, and for any other moment
+ * @param timeBasis       what a time rests on: {@code LATER_RECORD}, which is a proof, {@code TEXT_LOGS}, {@code
+ *                        ACKNOWLEDGEMENTS} or {@code FETCH_TIMEOUT}. Empty if no copied record changes the voters before that
+ *                        time, and for any other moment
  * @param currentIds      the latest voters that the leader had written; empty if they are unknown
  * @param change          the state of the change to those: {@code TAKING_EFFECT}, {@code COMMITTED_LATER}, {@code STALLED},
  *                        {@code UNDECIDED} or {@code LOST}; empty if none was in progress

@@ -2,6 +2,7 @@ package kraftaudit.audit.answers;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -16,12 +17,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.lineage.SecondLogs;
+import kraftaudit.audit.moment.DiscardedChange;
+import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.reconfiguration.BlindSpot;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -82,6 +86,22 @@ public final class Reconfigurations {
         attempts.addAll(AbortedAdditions.of(cluster, logged.aborts()));
         List<Reconfiguration> all = listed(inOrder(attempts, main, breaks), main);
         return new Reconfigurations(all, logged.blindSpots(), cluster.branches(), records);
+    }
+
+    /** The history of a report's quorum, with the changes that this list calls lost. It is built once for each report. */
+    @SuppressWarnings("exports")
+    public static QuorumHistory historyOf(ClusterReport report) {
+        record ByReport(Map<ClusterReport, QuorumHistory> all) {
+        }
+        // An analysis can have several reports, with the findings of different rules.
+        return report.analysis()
+            .derivedForPeriod(ByReport.class, analysis -> new ByReport(Collections.synchronizedMap(new IdentityHashMap<>())))
+            .all().computeIfAbsent(report, first -> new QuorumHistory(report, of(report.analysis()).discarded()));
+    }
+
+    private List<DiscardedChange> discarded() {
+        return all.stream().filter(change -> change.outcome() == Outcome.LOST)
+            .map(lost -> new DiscardedChange(lost.offset().orElseThrow(), lost.epoch(), lost.timestamp(), lost.after())).toList();
     }
 
     /** The oldest first. */

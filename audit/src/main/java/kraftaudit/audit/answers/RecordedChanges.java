@@ -13,8 +13,8 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.answers.Attempt.Fate;
 import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Source;
-import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.audit.watermarks.ChangeVerdict;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
@@ -39,14 +39,14 @@ final class RecordedChanges {
     private final CaptureHistory cluster;
     private final Branch branch;
     private final LoggedChanges logged;
-    private final List<Stall> stalls;
+    private final Watermarks watermarks;
 
     /** @param logged can show the voters before a record, if the segments before it are gone */
     RecordedChanges(CaptureHistory cluster, Branch branch, LoggedChanges logged) {
         this.cluster = cluster;
         this.branch = branch;
         this.logged = logged;
-        stalls = Stalls.of(cluster);
+        watermarks = new Watermarks(cluster, branch);
     }
 
     List<Attempt> among(List<Transition> records) {
@@ -76,7 +76,7 @@ final class RecordedChanges {
         if (voters.before().isPresent()) {
             return voters.formatted() ? Optional.empty() : Effect.between(voters.before(), voters.after());
         }
-        if (record.offset() < LoggedChanges.FIRST_BATCH_END) {
+        if (record.offset() < ChangeVerdicts.FIRST_BATCH_END) {
             return Optional.empty();
         }
         if (voters.knownFirst()) {
@@ -116,14 +116,14 @@ final class RecordedChanges {
                 Source.CHECKPOINT, Optional.empty(), Grounds.proven("the checkpoint " + record.place().file()
                     + " lists different voters from the log before it; no copy holds the records between them", List.of()));
         }
-        return ofRecord(new RecordAt(record.place(), record.offset(), record.epoch(), record.timestamp()), effect,
+        ChangeVerdict verdict = watermarks.verdicts().of(record, ((Transition.Voters) transition.change()).after());
+        return ofRecord(new RecordAt(record.place(), record.offset(), record.epoch(), record.timestamp()), effect, verdict,
             "the record at " + Locator.offset(record.copy(), record.offset()).text(), transition.proofs());
     }
 
     /** A static list takes effect for the records of the first leader that has it. */
     private List<Attempt> staticLists() {
         List<Attempt> attempts = new ArrayList<>();
-        Watermarks watermarks = new Watermarks(cluster, branch);
         Map<Integer, StaticList> lists = cluster.staticLists(branch);
         Map<Integer, LogState.Sourced> elections = new HashMap<>();
         branch.state().events().of(Event.LeaderChange.class).forEach(one -> elections.putIfAbsent(one.event().at().epoch(), one));
@@ -146,32 +146,43 @@ final class RecordedChanges {
 
     private Attempt ofElection(LogState.Sourced election, Effect effect) {
         RecordAt at = election.event().at();
-        return ofRecord(at, effect, "the election at " + Locator.offset(election.copy(), at.offset()).text(),
+        return ofRecord(at, effect, verdictOnList(at.offset(), at.epoch()),
+            "the election at " + Locator.offset(election.copy(), at.offset()).text(),
             branch.proofsOf(at.offset()));
     }
 
     /** The first copied record of the epoch stands for its missing election, whose time is unknown. */
     private Attempt inGap(EpochRange epoch, Effect effect, StaticList list) {
         return ofRecord(new RecordAt(new Place("", 0, 0), epoch.baseOffset(), epoch.epoch(), -1), effect,
+            verdictOnList(epoch.baseOffset(), epoch.epoch()),
             "the list of epoch " + epoch.epoch() + " from " + list.source(), branch.proofsOf(epoch.baseOffset()));
     }
 
-    private Attempt ofRecord(RecordAt at, Effect effect, String record, List<Proof> proofs) {
-        Branch main = cluster.main().orElseThrow();
-        String where = record + (branch.isMain() ? "" : ", only on " + English.and(branch.holders()));
-        Fate fate = switch (cluster.status(at.offset(), at.epoch())) {
-            case PROVEN -> Grounds.proven(where, proofs);
-            case LOST -> Grounds.lost(where, Leader.after(cluster, main, at.epoch()).stream().mapToInt(Leader::id).findFirst(),
-                proofs);
-            case UNPROVEN -> main.excludes(at.offset(), at.epoch()) ? excluded(where, main) : Grounds.open(where);
-        };
-        Optional<Stall> stall = stalls.stream().filter(one -> one.isOngoing() && one.isOf(at.offset(), at.epoch())).findFirst();
-        return new Attempt(at.offset(), at.timestamp(), LongStream.of(at.timestamp()).filter(TimeWords::isTime).findFirst(),
-            OptionalInt.of(at.epoch()), effect, Source.METADATA_LOG, Optional.empty(),
-            stall.map(stalled -> Grounds.stalled(where, stalled)).orElse(fate));
+    private ChangeVerdict verdictOnList(long offset, int epoch) {
+        Status status = cluster.status(offset, epoch);
+        ChangeVerdict ofSpan = watermarks.evenIfLost(offset + 1).orElseThrow().verdict();
+        return status == Status.PROVEN || ofSpan.sign().isPresent() ? ofSpan : ChangeVerdict.of(status);
     }
 
-    private Fate excluded(String record, Branch main) {
+    private Attempt ofRecord(RecordAt at, Effect effect, ChangeVerdict verdict, String record, List<Proof> proofs) {
+        Branch main = cluster.main().orElseThrow();
+        String where = record + (branch.isMain() ? "" : ", only on " + English.and(branch.holders()));
+        Fate fate = switch (verdict.state()) {
+            case COMMITTED -> verdict.sign().map(sign -> Grounds.committed(where, sign, proofs))
+                .orElseGet(() -> Grounds.proven(where, proofs));
+            case STALLED -> Grounds.stalled(where, verdict.stall().orElseThrow());
+            case OPEN -> verdict.isFinal() ? Grounds.onlyFinal(where, proofs) : open(where, at, main);
+            case LOST -> Grounds.lost(where, Leader.after(cluster, main, at.epoch()).stream().mapToInt(Leader::id).findFirst(),
+                proofs);
+        };
+        return new Attempt(at.offset(), at.timestamp(), LongStream.of(at.timestamp()).filter(TimeWords::isTime).findFirst(),
+            OptionalInt.of(at.epoch()), effect, Source.METADATA_LOG, Optional.empty(), fate);
+    }
+
+    private Fate open(String record, RecordAt at, Branch main) {
+        if (!main.excludes(at.offset(), at.epoch())) {
+            return Grounds.open(record);
+        }
         List<Integer> emptied = branch.holders().stream().flatMap(name -> cluster.copy(name).stream())
             .flatMap(holder -> EmptiedVoters.behind(holder, main.held(), main.state(), cluster.copies()).stream()).distinct()
             .toList();

@@ -27,6 +27,7 @@ import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.traces.VoterDisks;
 
 /** Ranks copies by what recovering from them would lose. */
 public final class Recovering {
@@ -158,8 +159,7 @@ public final class Recovering {
     }
 
     private static boolean isOneOf(CopyHistory copy, List<Voter> voters) {
-        return voters.stream().anyMatch(v -> copy.id().nodeId().equals(OptionalInt.of(v.id()))
-            && (v.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(v.directoryId()))));
+        return voters.stream().anyMatch(voter -> VoterDisks.isOf(voter, copy.id()));
     }
 
     // ---- what a copy lacks ----

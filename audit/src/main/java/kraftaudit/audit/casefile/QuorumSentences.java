@@ -24,6 +24,7 @@ import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
+import kraftaudit.audit.stalls.SignWords;
 import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
@@ -138,9 +139,8 @@ public final class QuorumSentences {
             : nodes(last) + When.text(", last set at ", last.from()) + ".";
         VoterAnswer latest = last.facts().orElseThrow().voters();
         boolean isStatic = latest.assumed() || latest.isElected() && !latest.isProven();
-        boolean onlyDurable = latest.isOnlyDurable() && latest.span().from() > latest.branch().exposedEnd();
-        String proof = onlyDurable ? " These voters can no longer be lost, but the copies do not show when they took effect."
-            : " This is proven" + assuming(latest, last.first().orElseThrow()) + ".";
+        String proof = latest.verdict().sign().map(sign -> " The change was committed: " + SignWords.evidence(sign) + ".")
+            .orElseGet(() -> " This is proven" + assuming(latest, last.first().orElseThrow()) + ".");
         String assumed = latest.restsOn(StaticList.Basis.OPERATOR) ? " The operator stated them."
             : " They come from the settings of the nodes.";
         text += isStatic ? assumed : proof;

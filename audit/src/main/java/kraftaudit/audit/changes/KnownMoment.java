@@ -4,7 +4,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.quorum.StalledMoments;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
@@ -19,6 +24,28 @@ import kraftaudit.replay.copy.HeldOffsets;
  * @param instead why it is not the state of the moment that was asked for; empty if it is
  */
 public record KnownMoment(long highWatermark, OptionalLong time, Optional<String> instead) {
+    /**
+     * Like {@link #of}, but while a voter change was stalled, it leaves out the records that waited behind that change.
+     *
+     * @throws IOException when a file cannot be read any more
+     */
+    public static KnownMoment committed(Analysis analysis, Moment at) throws IOException {
+        KnownMoment written = of(analysis.cluster(), at);
+        return StalledMoments.at(analysis, at)
+            .map(held -> new KnownMoment(held.highWatermark(), written.time(), Optional.of(StallWords.leftOut(held))))
+            .orElseGet(() -> at.equals(Moment.END) ? written.notingOpenChange(analysis.cluster()) : written);
+    }
+
+    /** The state at the end has all that was written. An open voter change must not pass for a committed one there. */
+    private KnownMoment notingOpenChange(CaptureHistory cluster) {
+        long open = ChangeVerdicts.ofMain(cluster).map(ChangeVerdicts::firstUncommitted).orElse(Long.MAX_VALUE);
+        if (open >= highWatermark) {
+            return this;
+        }
+        return new KnownMoment(highWatermark, time, Optional.of("The voter change at offset " + Names.number(open)
+            + " is undecided, so the records from there on may not be committed. --at " + open + " leaves them out."));
+    }
+
     /**
      * Finds it on the main branch.
      *

@@ -14,12 +14,9 @@ import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.timing.TookEffect;
-import kraftaudit.audit.watermarks.Rivalry;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.traces.StaticList;
 
 /**
  * A row of {@code quorum-history.csv}: a range of high watermarks, a gap, or a change that took effect in no such range. What
@@ -88,11 +85,12 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
     }
 
     private static Outcome outcome(VoterAnswer answer) {
-        if (answer.rivalry() == Rivalry.SPLIT) {
-            return Outcome.SPLIT;
-        }
-        return answer.votersAreKnown() && answer.below() == Status.PROVEN && !answer.restsOn(StaticList.Basis.LAST_START)
-            ? Outcome.COMMITTED : Outcome.UNDECIDED;
+        return switch (answer.certainty()) {
+            case SPLIT -> Outcome.SPLIT;
+            case PROVEN, COMMITTED -> Outcome.COMMITTED;
+            case AS_FORMATTED, AS_STATED -> answer.isProven() ? Outcome.COMMITTED : Outcome.UNDECIDED;
+            default -> Outcome.UNDECIDED;
+        };
     }
 
     private static Result check(QuorumRow row) {
@@ -110,7 +108,7 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
             return QuorumWords.note(row);
         }
         String source = line.cause().map(Reconfiguration::evidence)
-            .orElseGet(() -> QuorumWords.source(row, new Watermarks(history.cluster().cluster(), answer.branch())));
+            .orElseGet(() -> QuorumWords.source(row, Watermarks.of(history.cluster().analysis(), answer.branch())));
         boolean plain = row.result() == QuorumRow.Result.PASS && answer.isProven() && !answer.assumed();
         if (!plain) {
             return QuorumWords.note(row) + "; source of the voters: " + source;

@@ -16,7 +16,6 @@ import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.typed.MomentNotes;
-import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Option;
 
@@ -78,9 +77,6 @@ final class AtOption {
                 + " clusters are here, and each has its own clock; give an offset, or the copies of one cluster");
         }
         long high = at.get().highWatermark(logs.get(0));
-        if (at.get().equals(Moment.END)) {
-            high = Stalls.limit(logs.get(0), high);
-        }
         // The voters at the end of a gap can be known. Those at a time within it are not.
         return OptionalLong.of(isInGap(logs.get(0)) ? high - 1 : high);
     }

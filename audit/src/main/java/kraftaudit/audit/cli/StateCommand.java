@@ -57,11 +57,6 @@ final class StateCommand extends CaptureCommand {
     }
 
     @Override
-    boolean readsTextLogs() {
-        return false;
-    }
-
-    @Override
     int answer(CaptureInput present) throws IOException {
         ChosenGenerations chosen = ChosenGenerations.at(at, present);
         CaptureInput capture = chosen.capture();
@@ -73,7 +68,7 @@ final class StateCommand extends CaptureCommand {
         for (CaptureHistory cluster : capture.clusters()) {
             for (Branch main : cluster.main().stream().toList()) {
                 try (StateFold fold = capture.analysis(cluster).replay(main, wanted.wanted().needsPartitions())) {
-                    KnownMoment moment = KnownMoment.of(cluster, at);
+                    KnownMoment moment = KnownMoment.committed(capture.analysis(cluster), at);
                     capture.analysis(cluster).skip(fold, moment.highWatermark());
                     write(capture.analysis(cluster), fold, moment, out, rows);
                 }

@@ -9,8 +9,8 @@ import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Series;
@@ -33,7 +33,7 @@ final class RecoveryText {
         page.line(best.holdsProven() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 4,
             recommended(recovery, best, comparison.cluster().series()));
         proven(page, recovery, best, comparison.cluster().conflict());
-        voters(page, recovery, Stalls.ongoing(comparison.cluster()).filter(Stall::isFinal));
+        voters(page, recovery, ChangeVerdicts.ongoingStall(comparison.cluster()).filter(Stall::isFinal));
         if (comparison.cluster().conflict()) {
             page.line(Page.Mark.BAD, "CONFLICT", 2, 4, ": Both branches have committed records, so every choice loses some "
                 + "of them. The quorum was split, or files were edited or formatted again.");

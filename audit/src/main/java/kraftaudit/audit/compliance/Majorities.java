@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -20,6 +19,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.VoterDisks;
 
 /**
  * How far a majority of the voters has the main branch. A majority that was not copied could have another history.
@@ -99,7 +99,6 @@ final class Majorities {
     }
 
     private Stream<CopyId> copiesOf(Voter voter) {
-        return reaches.keySet().stream().filter(copy -> copy.nodeId().equals(OptionalInt.of(voter.id()))
-            && (voter.directoryId().isZero() || copy.directoryId().equals(Optional.of(voter.directoryId()))));
+        return reaches.keySet().stream().filter(copy -> VoterDisks.isOf(voter, copy));
     }
 }

@@ -25,9 +25,9 @@ import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.SpanRows;
 import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
@@ -114,7 +114,7 @@ final class OpenChanges {
     }
 
     static Judgement undecided(Reconfiguration change, Analysis analysis) {
-        Optional<Stall> stall = Stalls.ongoing(analysis.cluster())
+        Optional<Stall> stall = ChangeVerdicts.ongoingStall(analysis.cluster())
             .filter(one -> one.isOf(change.offset().orElse(-1), change.epoch().orElse(-1)));
         if (stall.isPresent()) {
             return stalled(stall.get()).shownBy(change.evidence());

@@ -12,13 +12,14 @@ import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quorum.rows.QuorumRow;
-import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.audit.watermarks.ChangeVerdict;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSource;
-import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.traces.StaticList;
 
 /** The control {@code voters-known}: a record, a checkpoint or a static quorum's leader names the voters of every stretch. */
@@ -30,7 +31,7 @@ final class VotersKnown implements PeriodControl {
     VotersKnown(QuorumTable whole) {
         this.whole = whole;
         cluster = whole.cluster().cluster();
-        watermarks = cluster.main().map(main -> new Watermarks(cluster, main));
+        watermarks = cluster.main().map(main -> Watermarks.of(whole.cluster().analysis(), main));
     }
 
     @Override
@@ -81,15 +82,18 @@ final class VotersKnown implements PeriodControl {
             return Judgement.supportedBy("the first batch of the log");
         }
         if (answer.stalled() && !stretch.facts().get().nodesAreKnown()) {
-            return OpenChanges.stalled(Stalls.ongoing(cluster).orElseThrow());
+            return OpenChanges.stalled(answer.verdict().stall().orElseThrow());
         }
         if (!stretch.facts().get().nodesAreKnown()) {
-            Cause record = answer.span().record().orElseThrow();
             return Judgement.incomplete("Nothing proves that the voters " + QuorumWords.voters(answer.span()) + " were committed "
                 + MissingEvidence.during(stretch, period) + ".",
-                MissingEvidence.proof(whole.cluster().analysis(), record.offset(), record.epoch()));
+                MissingEvidence.proof(whole.cluster().analysis(), stopped -> isDecidedIn(stopped, answer.span())));
         }
         return Judgement.supportedBy(QuorumWords.source(stretch, watermarks.orElseThrow()));
+    }
+
+    private static boolean isDecidedIn(CaptureHistory stopped, VoterSpan span) {
+        return ChangeVerdicts.ofMain(stopped).filter(verdicts -> verdicts.of(span).state() == ChangeVerdict.State.OPEN).isEmpty();
     }
 
     @Override

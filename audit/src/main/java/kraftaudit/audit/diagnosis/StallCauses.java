@@ -10,14 +10,16 @@ import kraftaudit.audit.watermarks.Stall;
 record StallCauses(List<Stall> stalls) {
     /** @param ranked all groups of the report */
     static StallCauses of(Group group, List<Group> ranked) {
-        return new StallCauses(group.cluster().stream().flatMap(cluster -> StallOutages.causes(cluster.cluster()).stream())
+        return new StallCauses(group.cluster().stream().flatMap(cluster -> StallOutages.of(cluster.analysis()).stream())
             .filter(stall -> ranked.stream().filter(other -> other.cluster().orElse(null) == group.cluster().orElseThrow())
                 .filter(other -> explains(stall, other)).findFirst().orElse(null) == group).toList());
     }
 
     private static boolean explains(Stall stall, Group group) {
-        boolean isOutageAtEnd = stall.nextElection().isEmpty() && group.stopsQuorum();
-        return isOutageAtEnd || group.incidents().anyMatch(incident -> StallOutages.explains(stall, incident));
+        if (stall.isOngoing()) {
+            return group.stopsQuorum() || group.incidents().anyMatch(incident -> StallOutages.waitedFor(stall, incident));
+        }
+        return group.incidents().anyMatch(incident -> StallOutages.continuesAs(stall, incident));
     }
 
     /** The other sentences about the cause, followed by one for each stall. */

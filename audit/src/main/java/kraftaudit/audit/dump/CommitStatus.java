@@ -3,14 +3,16 @@ package kraftaudit.audit.dump;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeSet;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.Proof;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.EpochRange;
 
 /**
  * Finds the commit status of one record after another. {@link CaptureHistory#status} looks through all branches and proofs.
@@ -20,12 +22,14 @@ import kraftaudit.replay.Status;
 final class CommitStatus {
     private final CaptureHistory cluster;
     private final long[] borders;
+    private final long committedEnd;
     private long from;
     private long to;
     private int epoch;
     private Status status = Status.UNPROVEN;
 
     private CommitStatus(CaptureHistory cluster, long[] borders) {
+        committedEnd = ChangeVerdicts.ofMain(cluster).map(ChangeVerdicts::firstUncommitted).orElse(Long.MAX_VALUE);
         this.cluster = cluster;
         this.borders = borders;
     }
@@ -62,6 +66,11 @@ final class CommitStatus {
             }
         }
         return found.stream().mapToLong(Long::longValue).toArray();
+    }
+
+    /** Whether a record waits behind a voter change of the main branch that is not committed. It can be final all the same. */
+    boolean isHeldUp(long offset, int ofEpoch) {
+        return offset >= committedEnd && cluster.main().orElseThrow().held().epochAt(offset).equals(OptionalInt.of(ofEpoch));
     }
 
     Status of(long offset, int ofEpoch) {

@@ -126,6 +126,7 @@ final class Rendering implements Runnable {
         } else {
             status = Optional.empty();
         }
-        return !options.committed() || status.isPresent() && status.get() == Status.PROVEN;
+        return !options.committed() || status.isPresent() && status.get() == Status.PROVEN
+            && !commits.orElseThrow().isHeldUp(batches.offset(), batches.epoch());
     }
 }

@@ -9,7 +9,9 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.Shortfall;
 import kraftaudit.audit.moment.EffectWords;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -20,10 +22,10 @@ import kraftaudit.replay.cluster.LogLine;
  *
  * @param shortfall empty unless the change was lost
  * @param effect    empty unless it was committed
- * @param delay     empty unless it had to wait for a majority
+ * @param stall     empty unless it had to wait for a majority
  */
 public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall, Optional<TookEffect> effect,
-    Optional<Delay> delay) implements Figure {
+    Optional<Stall> stall) implements Figure {
     @Override
     public RowKind kind() {
         return RowKind.VOTER_CHANGE;
@@ -73,8 +75,9 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
             String missed = "lost, missed by " + English.and(missedBy());
             return List.of(what + ": " + missed, missed, what + ": " + outcome(), outcome());
         }
-        if (delay.isPresent()) {
-            return List.of(what + (done ? ", " : ": ") + delay.get().briefly(), delay.get().briefly());
+        if (stall.isPresent()) {
+            String briefly = done ? "waited " + TimeWords.lasted(stall.get().lasted()) : "stalled";
+            return List.of(what + (done ? ", " : ": ") + briefly, briefly);
         }
         return done ? List.of(what) : List.of(what + ": " + outcome(), outcome());
     }
@@ -98,7 +101,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
         } else if (!change.reason().isEmpty()) {
             fields.add(new Figure.Field("Why", change.reason()));
         } else {
-            delay.ifPresent(its -> fields.add(new Figure.Field("Why so late", its.why())));
+            stall.ifPresent(its -> fields.add(new Figure.Field("Why so late", "it waited for " + StallWords.awaited(its))));
         }
         return fields;
     }
@@ -110,7 +113,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
 
     /** Sentences on what shows the outcome. */
     public String evidence() {
-        return (delay.map(Delay::evidence).orElse("") + " " + IncidentWords.sentence(change.evidence())).strip();
+        return (stall.map(StallWords::sentences).orElse("") + " " + IncidentWords.sentence(change.evidence())).strip();
     }
 
     @Override

@@ -48,13 +48,14 @@ import kraftaudit.replay.state.Change;
  * @param lostMajorities for a period without a leader, sentences on the voters that the leader lacked
  * @param truncatedChanges how many lost voter changes of the period only the text logs still show
  * @param breaks     the restores, wipes and splits that are in no incident, each with what it undid
+ * @param stalls     the stalled voter changes that stopped the quorum
  * @param endedBy    the restore or wipe that replaced this log
  */
 @SuppressWarnings("exports")
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
     List<Unrecorded> unrecorded, List<Change> changes, Replicas replicas, List<Integer> brokers,
                               Map<Incident, List<String>> lostMajorities, long truncatedChanges,
-                              Map<Break, List<String>> breaks, Optional<Break> endedBy) {
+                              Map<Break, List<String>> breaks, List<Stall> stalls, Optional<Break> endedBy) {
 
     /** All of them, or those of the period to which the analysis was narrowed. */
     public static ChosenIncidents of(Analysis period) {
@@ -77,9 +78,10 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
                 lostMajorities.put(incident, Stream.concat(causes, replaced.stream()).toList());
             }
         }
-        for (Stall stall : StallOutages.causes(period.cluster())) {
+        List<Stall> stalls = StallOutages.of(period).stream().filter(filter::wants).toList();
+        for (Stall stall : stalls) {
             for (Incident incident : incidents) {
-                if (StallOutages.explains(stall, incident)) {
+                if (StallOutages.continuesAs(stall, incident)) {
                     Stream<String> others = lostMajorities.getOrDefault(incident, List.of()).stream();
                     lostMajorities.put(incident, Stream.concat(others, Stream.of(StallWords.cause(stall))).toList());
                 }
@@ -89,7 +91,8 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             Unrecorded.withQuorum(period).stream().filter(fault -> filter.wants(fault, period)).toList(),
             period.journal().changes().stream().filter(filter::wants).toList(), period.replicas(),
             Nodes.of(period).brokers(), Collections.unmodifiableMap(lostMajorities), truncatedChanges(period),
-            breaks(period, incidents, filter), Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()));
+            breaks(period, incidents, filter), stalls,
+            Generations.of(period).endedBy().filter(end -> end.kind().isSuccession()));
     }
 
     private static Map<Break, List<String>> breaks(Analysis period, List<Incident> incidents, FaultFilter filter) {
@@ -102,6 +105,12 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             }
         }
         return Collections.unmodifiableMap(breaks);
+    }
+
+    /** The stalls that are no part of an incident of the metadata log. */
+    List<Stall> stallsByThemselves() {
+        return stalls.stream().filter(stall -> incidents.stream().noneMatch(one -> StallOutages.continuesAs(stall, one)))
+            .toList();
     }
 
     /** The restarts for a restore or a wipe are the same event. A fault during a split keeps its own entry. */
@@ -133,12 +142,12 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
         if (breaks.keySet().stream().anyMatch(event -> event.isCertain() && event.kind().isSuccession())) {
             return Optional.of(Severity.VIOLATION);
         }
-        if (unrecorded.isEmpty() && breaks.isEmpty() && incidents.stream().allMatch(Incident::planned)) {
+        if (unrecorded.isEmpty() && breaks.isEmpty() && stalls.isEmpty() && incidents.stream().allMatch(Incident::planned)) {
             return Optional.empty();
         }
         Set<RootCause> shown = incidents.stream().map(RootCause::of).collect(Collectors.toSet());
         Histories histories = Histories.of(audit.analysis());
-        Severity worst = Severity.NOTE;
+        Severity worst = stalls.stream().anyMatch(Stall::isOngoing) ? Severity.IRREGULAR : Severity.NOTE;
         for (Finding finding : audit.findings()) {
             boolean ofIncident = finding.assessments().stream().flatMap(one -> one.incident().stream())
                 .anyMatch(incident -> shown.contains(RootCause.of(histories.completed(incident))));

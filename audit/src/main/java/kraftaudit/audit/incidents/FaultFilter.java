@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.lineage.Break;
@@ -29,6 +30,11 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kin
     boolean wants(Break event) {
         return breaks.isEmpty() || breaks.contains(event.cause()) || types.contains(Incident.Type.SPLIT)
             || event.cause() == Break.Kind.RESTORE_OR_WIPE && breaks.stream().anyMatch(Break.Kind::isSuccession);
+    }
+
+    /** A stall stops the quorum, as the lack of a leader does. */
+    boolean wants(Stall stall) {
+        return wantsKind(Incident.Type.NO_QUORUM_LEADER, Set.of(Kind.CONTROLLER, Kind.CLUSTER));
     }
 
     boolean wants(Change change) {

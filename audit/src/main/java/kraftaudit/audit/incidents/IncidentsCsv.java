@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.report.Cells;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.LogEnds;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
@@ -38,6 +41,7 @@ public final class IncidentsCsv {
             }
             addUnrecorded(cells, cluster);
             addBreaks(cells, cluster);
+            addStalls(cells, cluster);
         }
         return cells.toString();
     }
@@ -66,6 +70,20 @@ public final class IncidentsCsv {
                 .number(isOver ? OptionalLong.of(offset) : OptionalLong.empty())
                 .text((event.isCertain() ? Status.PROVEN : Status.UNPROVEN).name()).empty(1).number(0).number(0).number(0)
                 .text(BreakWords.clause(event)).number(0).empty(2).time(event.time()).text(ids(event.nodes())).end();
+        }
+    }
+
+    private static void addStalls(Cells cells, ChosenIncidents cluster) throws IOException {
+        int rank = cluster.incidents().size() + cluster.unrecorded().size() + cluster.breaks().size();
+        for (Stall stall : cluster.stalls()) {
+            long began = stall.record().timestamp();
+            Branch main = cluster.cluster().main().orElseThrow();
+            OptionalLong untilOffset = stall.isOngoing() ? OptionalLong.empty()
+                : OptionalLong.of(new LogEnds(cluster.cluster(), main).at(stall.until() - 1));
+            cells.text(cluster.clusterId()).number(++rank).text("STALLED_VOTER_CHANGE").text("false").time(began)
+                .time(stall.isOngoing() ? -1 : stall.until()).number(stall.record().offset()).number(untilOffset)
+                .text((stall.isFinal() ? Status.PROVEN : Status.UNPROVEN).name()).empty(1).number(0).number(0).number(0)
+                .text(StallWords.outage(stall)).number(0).empty(2).time(began).text(ids(stall.waitsFor())).end();
         }
     }
 

@@ -8,7 +8,9 @@ import kraftaudit.audit.logs.trouble.StatedCause;
 import kraftaudit.audit.report.AnswersDocument;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.voters.BreakEntry;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.LossWords;
@@ -26,12 +28,29 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
      * @param unrecorded    the faults that are in no incident
      */
     public record ClusterIncidents(String clusterId, AnswersDocument.CoverageAnswer coverage, boolean assumedMinIsr,
-        List<IncidentEntry> incidents, Optional<List<UnrecordedFault>> unrecorded, Optional<List<BreakEntry>> breaks) {
+        List<IncidentEntry> incidents, Optional<List<UnrecordedFault>> unrecorded, Optional<List<BreakEntry>> breaks,
+        Optional<List<StallEntry>> stalls) {
         public static ClusterIncidents of(ChosenIncidents cluster) {
             return new ClusterIncidents(cluster.clusterId(), AnswersDocument.CoverageAnswer.of(cluster.coverage()),
                 cluster.assumedMinIsr(), entries(cluster),
                 Optional.of(cluster.unrecorded().stream().map(UnrecordedFault::of).toList()),
-                Optional.of(cluster.breaks().keySet().stream().map(one -> BreakEntry.of(cluster.clusterId(), one)).toList()));
+                Optional.of(cluster.breaks().keySet().stream().map(one -> BreakEntry.of(cluster.clusterId(), one)).toList()),
+                Optional.of(cluster.stalls().stream().map(StallEntry::of).toList()));
+        }
+    }
+
+    /**
+     * A voter change during which the quorum committed nothing.
+     *
+     * @param until    it lasted at least until then; null if it is ongoing
+     * @param waitsFor ids of the voters that it waited for; empty if the files do not name them
+     */
+    public record StallEntry(long offset, int epoch, Optional<String> from, Optional<String> until, List<Integer> waitsFor,
+        String summary, String evidence) {
+        static StallEntry of(Stall stall) {
+            return new StallEntry(stall.record().offset(), stall.record().epoch(), Times.iso(stall.record().timestamp()),
+                Times.iso(stall.isOngoing() ? -1 : stall.until()), stall.waitsFor(), StallWords.outage(stall),
+                StallWords.evidence(stall));
         }
     }
 

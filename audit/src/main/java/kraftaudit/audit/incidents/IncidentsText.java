@@ -8,6 +8,8 @@ import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.logs.trouble.StatedCause;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.CourseWords;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.IncidentFactSheet;
@@ -41,7 +43,7 @@ public final class IncidentsText {
         if (unrecorded.isEmpty()) {
             none = chosen.coverage().from().isEmpty() ? "No record could be examined" : "No incident was found";
         }
-        int count = chosen.breaks().size() + incidents.size();
+        int count = chosen.breaks().size() + chosen.stallsByThemselves().size() + incidents.size();
         page.line(0, 2, (count == 0 ? none : English.count(count, "incident")) + chosenBy + (count > 1 ? ", worst first." : "."));
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));
         int rank = 0;
@@ -60,7 +62,15 @@ public final class IncidentsText {
             }
             fact(page, "Evidence", BreakWords.evidence(event.getKey()));
         }
-        for (Incident incident : incidents) {
+        // Only a loss of data or offline partitions are worse than a quorum that commits nothing.
+        List<Incident> worse = incidents.stream().takeWhile(one -> one.mayLoseData() || !one.offline().isEmpty()).toList();
+        for (Incident incident : worse) {
+            incident(page, ++rank, incident, chosen, details);
+        }
+        for (Stall stall : chosen.stallsByThemselves()) {
+            stall(page, ++rank, stall);
+        }
+        for (Incident incident : incidents.subList(worse.size(), incidents.size())) {
             incident(page, ++rank, incident, chosen, details);
         }
         if (!unrecorded.isEmpty()) {
@@ -75,6 +85,19 @@ public final class IncidentsText {
         chosen.incidents().stream().filter(routine -> details && routine.planned()).forEach(routine ->
             page.line(2, 4, TimeWords.second(routine.from().timestamp()) + "  " + IncidentWords.duration(routine) + "  "
             + IncidentWords.summary(routine)));
+    }
+
+    private static void stall(Page page, int rank, Stall stall) {
+        page.blank().line(0, 3, rank + "  " + StallWords.outage(stall));
+        long began = stall.record().timestamp();
+        fact(page, "Began", TimeWords.second(began) + ", metadata offset " + Names.number(stall.record().offset()));
+        if (stall.isOngoing()) {
+            fact(page, "Ongoing", StallWords.outlook(stall));
+        } else {
+            fact(page, "Lasted until", "at least " + TimeWords.second(stall.until(), began));
+        }
+        fact(page, "Why", StallWords.why(stall));
+        fact(page, "Evidence", StallWords.evidence(stall));
     }
 
     private static void incident(Page page, int rank, Incident incident, ChosenIncidents chosen, boolean details) {

@@ -83,6 +83,10 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
         }
         Interval afterLog = Interval.since(analysis.last().timestamp());
         List<Integer> asking = Members.of(analysis).askingInVain();
+        if (Members.of(analysis).waitingLeader().isPresent()) {
+            // The stall is an incident by itself.
+            return faults.stream().distinct().toList();
+        }
         if ((QuorumEnd.of(analysis).isLeaderless() || asking.isEmpty() && Members.of(analysis).hasLostQuorum())
             && afterLog.overlaps(analysis.times())) {
             List<Integer> removed = Members.of(analysis).concerned(Concern.Type.REMOVAL_TOOK_MAJORITY);

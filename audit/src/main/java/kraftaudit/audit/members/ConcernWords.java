@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,7 +61,7 @@ final class ConcernWords {
                     : "no controller was formatted with voters"),
                 "None of them has a record, so the steps take this for a new cluster. If it has ever run, do not follow them, "
                     + "and repeat the audit with the brokers' log directories.");
-            case REMOVAL_TOOK_MAJORITY -> new Told(Urgency.DOWN, CauseKind.ADMIN_ACTION, "the quorum has no leader: removing "
+            case REMOVAL_TOOK_MAJORITY -> new Told(Urgency.DOWN, CauseKind.ADMIN_ACTION, outage() + ": removing "
                 + who + " took its majority away", needs(), "Kafka acts on a removal as soon as it is written, even if the tool "
                 + "times out.");
             case NO_MAJORITY -> noMajority(ids);
@@ -143,9 +144,15 @@ final class ConcernWords {
         return needed() + (quorum.missing().isEmpty() ? "" : ", but " + states(quorum.missing())) + ".";
     }
 
+    private String outage() {
+        return members.waitingLeader().isPresent() ? "the quorum cannot commit anything" : "the quorum has no leader";
+    }
+
     private String needed() {
         List<Integer> voters = quorum.voters();
-        return "An election needs " + switch (voters.size()) {
+        OptionalInt leader = members.waitingLeader();
+        String next = leader.isPresent() ? "Controller " + leader.getAsInt() + " still leads. A commit" : "An election";
+        return next + " needs " + switch (voters.size()) {
             case 1 -> "the only voter";
             case 2 -> "both voters, " + English.and(voters);
             default -> Quorum.majorityOf(voters) + " of the voters " + English.and(voters);
@@ -196,7 +203,7 @@ final class ConcernWords {
                 + "the quorum has lost its majority", needs, "Voters with empty logs can elect a leader that has no record of "
                 + "any topic. The brokers would then abandon their partition folders.");
         }
-        return new Told(Urgency.DOWN, cause, "the quorum has no leader: " + states(ids), needs,
+        return new Told(Urgency.DOWN, cause, outage() + ": " + states(ids), needs,
             "Kafka cannot change the voters without a leader. Do not format a controller or give it a list of voters: empty "
                 + "nodes could elect a leader, and erase the metadata that is left.");
     }

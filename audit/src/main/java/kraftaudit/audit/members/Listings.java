@@ -81,7 +81,7 @@ final class Listings {
         if (sets.size() < 2) {
             return voters();
         }
-        return Watermarks.at(analysis.cluster(), analysis.cluster().main().orElseThrow().provenEnd()).stream().findFirst()
+        return analysis.cluster().main().flatMap(main -> Watermarks.of(analysis, main).at(main.provenEnd()))
             .flatMap(VoterAnswer::ids).orElseGet(this::voters);
     }
 

@@ -347,6 +347,7 @@ final class MemberFacts {
         traits.put(Trait.AUTO_JOIN, autoJoin);
         traits.put(Trait.REJOINED, autoJoin && listings.cameStraightBack(id));
         traits.put(Trait.FORMER_VOTER, isController && !isVoter && listings.hasVoted(id, machine.flatMap(Machine::directoryId)));
+        traits.put(Trait.LEADS_WITHOUT_VOTE, isController && !isVoter && new LastLeader(analysis).goesOnWithoutVote(id));
         traits.put(Trait.REGISTERED, listings.registration(id).isPresent());
         traits.put(Trait.NEW_PORT, old.isPresent() && !keepsPort);
         traits.put(Trait.NEW_HOST, old.isPresent() && keepsPort);

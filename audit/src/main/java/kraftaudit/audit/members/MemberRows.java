@@ -2,6 +2,7 @@ package kraftaudit.audit.members;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.audit.words.Names;
@@ -23,6 +24,11 @@ public record MemberRows(Members members) implements NodeTable.Membership {
     @Override
     public boolean isLeaderless() {
         return members.quorum().filter(quorum -> quorum.phase() == Phase.LEADERLESS).isPresent();
+    }
+
+    @Override
+    public OptionalInt waitingLeader() {
+        return members.waitingLeader();
     }
 
     @Override
@@ -72,6 +78,8 @@ public record MemberRows(Members members) implements NodeTable.Membership {
                 : "formatted for another quorum";
         } else if (member.has(Trait.TWIN)) {
             return "on two machines";
+        } else if (member.has(Trait.LEADS_WITHOUT_VOTE)) {
+            return "not a voter";
         } else if (!quorum.isVoter(member)) {
             return member.log() == Log.CAUGHT_UP ? "observer" : "observer, not caught up";
         } else if (member.process() == Process.SILENT) {

@@ -3,6 +3,7 @@ package kraftaudit.audit.members;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
@@ -170,6 +171,11 @@ public final class Members {
     public List<Integer> askingInVain() {
         return quorum.filter(one -> one.phase() == Quorum.Phase.LEADERLESS && !one.voters(Member::isAway).isEmpty())
             .map(one -> one.voters(voter -> voter.isRunning() && lines.seeksLeader(voter.id()))).orElse(List.of());
+    }
+
+    /** The node that still leads, although a stalled voter change keeps it from committing anything. */
+    public OptionalInt waitingLeader() {
+        return new LastLeader(analysis).waiting();
     }
 
     /** Whether the quorum is shown to be without a leader at the end, and was not shut down on purpose. */

@@ -8,13 +8,14 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
+import kraftaudit.audit.stalls.SignWords;
 import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 
@@ -39,7 +40,7 @@ public final class AnswerWords {
     public static Optional<String> provisos(QuorumAnswer answer) {
         List<String> clauses = answer.committed().provisos().stream()
             .map(proviso -> ProvisoWords.clause(proviso, answer.committed())).toList();
-        boolean standAlone = answer.asked() == Asked.TIME && answer.certainty() == Certainty.PROVEN && !clauses.isEmpty();
+        boolean standAlone = answer.asked() == Asked.TIME && answer.certainty().isCommitted() && !clauses.isEmpty();
         return standAlone ? Optional.of(English.sentences(clauses) + ".") : Optional.empty();
     }
 
@@ -49,7 +50,8 @@ public final class AnswerWords {
             .map(ids -> ids.isEmpty() ? "unknown voters" : English.list(ids)).toList();
         if (sets.isEmpty()) {
             return answer.certainty() == Certainty.NOT_EXAMINED ? Standing.NOT_EXAMINED.word() : "unknown";
-        } else if (sets.size() == 1) {
+        } else if (sets.size() == 1 || answer.asked() == Asked.PRESENT) {
+            // The reason names the other candidate of the present.
             return sets.get(0);
         }
         return answer.certainty() == Certainty.UNDECIDED ? "either " + String.join(" or ", sets)
@@ -63,6 +65,9 @@ public final class AnswerWords {
 
     /** The same for the present, with the offset or the file that names the voters. */
     public static String reasonInDetail(QuorumAnswer present) {
+        if (present.committed().candidates().size() > 1) {
+            return reason(present);
+        }
         return reason(present, present.committed().source().map(source -> SourceWords.inDetail(present, source)).orElse(""));
     }
 
@@ -70,8 +75,9 @@ public final class AnswerWords {
     public static String reasonWithRecord(QuorumAnswer answer) {
         Optional<VoterSpan> span = answer.committed().source().map(VoterAnswer::span);
         Optional<Long> offset = span.flatMap(VoterSpan::record).map(Cause::offset);
-        boolean isRecordOpen = span.flatMap(VoterSpan::status).equals(Optional.of(Status.UNPROVEN));
-        if (answer.certainty() == Certainty.PROVEN && isRecordOpen && offset.isPresent()) {
+        boolean isRecordOpen = answer.committed().source().filter(source -> source.nodesAreKnown() && !source.votersAreKnown())
+            .isPresent();
+        if (isRecordOpen && offset.isPresent()) {
             return "the same nodes as before; their record at offset " + Names.number(offset.get()) + " is undecided";
         }
         return reason(answer) + offset.map(AnswerWords::origin).orElse("");
@@ -98,8 +104,8 @@ public final class AnswerWords {
                 + answer.change().flatMap(Change::effect).map(EffectWords::interval).orElse("at about that time");
         }
         return switch (answer.certainty()) {
-            case PROVEN, SPLIT, CHANGING -> proven(answer);
-            case UNDECIDED -> undecided(answer.committed());
+            case PROVEN, COMMITTED, SPLIT, CHANGING -> proven(answer);
+            case UNDECIDED -> undecided(answer);
             case STALLED -> "not reached, because that change has " + Standing.STALLED.word();
             case AS_FORMATTED -> Standing.AS_FORMATTED.word();
             case BY_THE_SETTINGS -> Standing.BY_THE_SETTINGS.word();
@@ -109,28 +115,37 @@ public final class AnswerWords {
     }
 
     /** If it is open which log is in use, a proviso says so. */
-    private static String undecided(Committed committed) {
+    private static String undecided(QuorumAnswer answer) {
+        Committed committed = answer.committed();
+        if (answer.asked() == Asked.PRESENT && committed.candidates().size() > 1) {
+            return "last known";
+        }
+        if (answer.asked() == Asked.HIGH_WATERMARK && committed.source().filter(VoterAnswer::nodesAreKnown).isPresent()) {
+            return "unchanged, if it was reached";
+        }
         boolean isLogged = committed.timeBasis().equals(Optional.of(TimeBasis.TEXT_LOGS));
         String word = Standing.UNDECIDED.word() + (isLogged ? ": only the text logs show the commit" : "");
         return committed.source().isPresent() ? word : "";
     }
 
-    /** A time is only called proven if a record proves it. */
+    /** Voters are only called proven if a proof shows their commit, and a time if a record does. */
     private static String proven(QuorumAnswer answer) {
         VoterAnswer source = answer.committed().source().orElseThrow();
+        String word = SourceWords.howShown(source);
         if (answer.certainty() == Certainty.SPLIT) {
             String origin = answer.asked() == Asked.PRESENT ? SourceWords.briefly(source) : "";
             return origin.isEmpty() ? IN_ONE_LOG : IN_ONE_LOG + ", " + origin;
         } else if (answer.asked() == Asked.HIGH_WATERMARK) {
-            return "proven";
+            return word;
         } else if (answer.asked() == Asked.PRESENT) {
             boolean isFromLogStart = answer.committed().proviso(Proviso.Since.class).isEmpty() && SourceWords.isUnchanged(source);
             String origin = isFromLogStart ? SourceWords.UNCHANGED : SourceWords.briefly(source);
-            return origin.isEmpty() ? "proven" : "proven, " + origin;
+            return origin.isEmpty() ? word : word + ", " + origin;
         }
         return answer.committed().timeBasis().map(basis -> switch (basis) {
             case LATER_RECORD -> "proven by the records until then";
             case TEXT_LOGS -> "committed; the text logs show the time";
+            case ACKNOWLEDGEMENTS -> "committed; a majority had acknowledged them by then";
             case FETCH_TIMEOUT -> "committed; the time is likely, by the leader's fetch timeout";
         }).orElse("committed; no copied record changes them before that time");
     }
@@ -139,7 +154,11 @@ public final class AnswerWords {
         if (change.stall().isPresent()) {
             return StallWords.clause(change.stall().get()) + ": " + StallWords.outlook(change.stall().get());
         }
-        return "a change to " + English.list(change.to()) + (change.state() == Change.State.LOST ? " was lost" : " is undecided");
+        String subject = "a change to " + English.list(change.to());
+        if (change.state() == Change.State.LOST) {
+            return subject + " was lost";
+        }
+        return subject + " is undecided, " + (change.isFinal() ? "but can no longer be lost" : "and may still be lost");
     }
 
     /** Sentences about the change that was in progress; empty if there was none, or if the voters already say so. */
@@ -188,8 +207,13 @@ public final class AnswerWords {
         };
     }
 
-    /** What Kafka can have broken without a trace, if only such a proof shows that the voters were committed by then. */
+    /** What Kafka can have broken without a trace, if only such evidence shows that the voters were committed by then. */
     public static List<String> assumptions(QuorumAnswer answer) {
+        boolean restsOnSign = answer.asked() != Asked.TIME
+            || answer.committed().timeBasis().equals(Optional.of(TimeBasis.ACKNOWLEDGEMENTS));
+        if (restsOnSign) {
+            return answer.committed().source().stream().flatMap(source -> SignWords.sentence(source.verdict()).stream()).toList();
+        }
         if (!answer.committed().timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD))) {
             return List.of();
         }

@@ -10,6 +10,7 @@ import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
 import kraftaudit.audit.timing.Blackouts;
+import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
@@ -57,7 +58,7 @@ final class AtTime {
 
     /** @param latest the voters at the upper bound */
     private Committed committed(VoterAnswer latest) {
-        Committed atUpperBound = history.committed(latest);
+        Committed atUpperBound = history.sinceTheirChange(latest);
         if (latest.ids().isEmpty() || latest.assumed()) {
             // No record has these voters, so there is no change to date.
             return atUpperBound;
@@ -65,7 +66,7 @@ final class AtTime {
         if (heldAtLowerBound(latest)) {
             return atUpperBound.timedBy(range.basisFrom(firstSpanOf(latest).from()));
         }
-        Certainty certainty = atUpperBound.certainty() == Certainty.PROVEN ? Certainty.CHANGING : atUpperBound.certainty();
+        Certainty certainty = atUpperBound.certainty().isCommitted() ? Certainty.CHANGING : atUpperBound.certainty();
         return new Committed(certainty, candidates(latest), atUpperBound.source(), Optional.empty(), atUpperBound.provisos());
     }
 
@@ -111,10 +112,11 @@ final class AtTime {
         }
         List<Integer> to = latest.ids().orElseThrow();
         if (committed.certainty() == Certainty.UNDECIDED) {
-            return Optional.of(Change.of(Change.State.UNDECIDED, to));
+            return Optional.of(Change.pending(latest.verdict(), to));
         }
         long offset = firstSpanOf(latest).from() - 1;
-        return Optional.of(new Change(Change.State.TAKING_EFFECT, to, Optional.empty(), range.intervalOfChangeAt(offset)));
+        return Optional.of(new Change(Change.State.TAKING_EFFECT, to, Optional.empty(), range.intervalOfChangeAt(offset),
+            latest.verdict().isFinal()));
     }
 
     private List<Proviso> provisos() {

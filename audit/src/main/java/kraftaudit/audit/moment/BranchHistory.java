@@ -16,6 +16,7 @@ import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
 import kraftaudit.audit.moment.QuorumAnswer.Leadership;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRows;
+import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.Elected;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.Rivalry;
@@ -27,7 +28,6 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.ClusterIdSpans;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.traces.StaticList;
 
 /**
  * The answer for each high watermark of one branch. The answers for a time and for the present are made of these.
@@ -64,7 +64,27 @@ final class BranchHistory {
     }
 
     /** The committed voters, if the high watermark was one of those that have this answer. */
-    Committed committed(VoterAnswer voters) {
+    private Committed committed(VoterAnswer voters) {
+        return committed(voters, voters.certainty());
+    }
+
+    /**
+     * The same voters, for a time or for the present. The records after their change do not have to be final for that: the voters
+     * stay committed until a record names other nodes.
+     */
+    Committed sinceTheirChange(VoterAnswer voters) {
+        Certainty own = voters.certainty();
+        if (own != Certainty.UNDECIDED && own != Certainty.STALLED && own != Certainty.COMMITTED) {
+            return committed(voters, own);
+        }
+        // At high watermark 0, nothing is committed.
+        Optional<Certainty> earlier = withSameNodes(voters).stream()
+            .flatMap(span -> onBranchOrMain(Math.max(1, span.from())).stream()).map(VoterAnswer::certainty)
+            .filter(Certainty::isCommitted).findFirst();
+        return committed(voters, earlier.orElse(own));
+    }
+
+    private Committed committed(VoterAnswer voters, Certainty certainty) {
         if (voters.ids().isEmpty()) {
             return new Committed(Certainty.UNKNOWN, List.of(), Optional.of(voters), Optional.empty(),
                 List.of(new Proviso.NotNamed(voters.span())));
@@ -72,33 +92,7 @@ final class BranchHistory {
         List<Proviso> provisos = new ArrayList<>();
         aboutOtherLog(voters).ifPresent(provisos::add);
         voters.actedOn().map(Proviso.LeaderActedOn::new).ifPresent(provisos::add);
-        return new Committed(certainty(voters), List.of(voters.ids().get()), Optional.of(voters), Optional.empty(), provisos);
-    }
-
-    /** Voters stay proven until a record names other nodes, even if the high watermark is not proven that far. */
-    private Certainty certainty(VoterAnswer voters) {
-        if (voters.rivalry() == Rivalry.SPLIT) {
-            // Another quorum has committed other records below this high watermark.
-            return Certainty.SPLIT;
-        } else if (voters.bootstrap() || voters.span().isAsFormatted()) {
-            // The first batch of the log is not committed yet, or only the checkpoint of kafka-storage names the voters.
-            return Certainty.AS_FORMATTED;
-        } else if (voters.assumed()) {
-            // No election shows these static voters. They come from the operator, or from a later setting.
-            return voters.restsOn(StaticList.Basis.OPERATOR) ? Certainty.AS_STATED : Certainty.BY_THE_SETTINGS;
-        } else if (withSameNodes(voters).stream().anyMatch(this::isProven)) {
-            return Certainty.PROVEN;
-        }
-        return voters.stalled() ? Certainty.STALLED : Certainty.UNDECIDED;
-    }
-
-    /**
-     * Whether a span had committed voters at its first high watermark: the record below that is final, and the voters are neither
-     * assumed nor stalled. At high watermark 0, nothing is committed.
-     */
-    private boolean isProven(VoterSpan span) {
-        return onBranchOrMain(Math.max(1, span.from())).filter(first -> first.below() == Status.PROVEN && !first.assumed()
-            && first.votersAreKnown()).isPresent();
+        return new Committed(certainty, List.of(voters.ids().get()), Optional.of(voters), Optional.empty(), provisos);
     }
 
     /** The span of an answer and those before it that have the same nodes, the oldest first. */

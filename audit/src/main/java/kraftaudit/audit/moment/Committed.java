@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.VoterAnswer;
 
 /**
@@ -28,6 +29,16 @@ public record Committed(Certainty certainty, List<List<Integer>> candidates, Opt
     /** The voters, unless there are several candidates or none. */
     public Optional<List<Integer>> voters() {
         return candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty();
+    }
+
+    /** For the present: the last voters that are known to have been committed, although a later change may have been too. */
+    public Optional<List<Integer>> lastKnown() {
+        return candidates.stream().findFirst();
+    }
+
+    /** These voters, or those of a change that is open. */
+    Committed or(List<Integer> later) {
+        return new Committed(Certainty.UNDECIDED, List.of(candidates.get(0), later), source, timeBasis, provisos);
     }
 
     public <T extends Proviso> Optional<T> proviso(Class<T> type) {

@@ -3,7 +3,6 @@ package kraftaudit.audit.moment;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.replay.copy.Cause;
 
 /**
  * A voter change that the quorum went on without. The metadata log may have no trace of it, or leave it undecided.
@@ -14,10 +13,5 @@ import kraftaudit.replay.copy.Cause;
 public record DiscardedChange(long offset, OptionalInt epoch, OptionalLong written, List<Integer> voters) {
     public DiscardedChange {
         voters = List.copyOf(voters);
-    }
-
-    /** A record that the copies have, so that its voters need not be repeated here. */
-    public static DiscardedChange of(Cause record) {
-        return new DiscardedChange(record.offset(), OptionalInt.of(record.epoch()), OptionalLong.empty(), List.of());
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import kraftaudit.audit.English;
+import kraftaudit.audit.stalls.SignWords;
 import kraftaudit.audit.timing.Commit;
 import kraftaudit.audit.timing.FetchTimeout;
 import kraftaudit.audit.timing.TookEffect;
@@ -59,6 +60,9 @@ public final class EffectWords {
             return "high watermark " + Names.number(logged.highWatermark()) + " was logged at " + logged.line();
         } else if (commit instanceof Commit.ByMajority majority) {
             return "a majority of the new voters had it, as logged at " + English.and(majority.lines());
+        }
+        if (commit instanceof Commit.ByAcknowledgements acknowledged) {
+            return SignWords.evidence(acknowledged.sign());
         }
         FetchTimeout timeout = ((Commit.ByTimeout) commit).timeout();
         return "likely, because its leader would have resigned by then without a majority, with "

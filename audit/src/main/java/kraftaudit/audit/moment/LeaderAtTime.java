@@ -57,7 +57,7 @@ final class LeaderAtTime {
         return history.pending().discarded().stream()
             .filter(change -> change.offset() >= logEnd && change.epoch().equals(epoch))
             .filter(change -> change.written().orElse(Long.MAX_VALUE) <= time).reduce((earlier, later) -> later)
-            .map(change -> Change.of(Change.State.LOST, change.voters()));
+            .map(change -> Change.lost(change.voters()));
     }
 
     /** Empty if the clocks disagree, so that it is open whether the leader had written a change yet. */

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.SecondLogs;
+import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.lineage.Break;

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
+import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -23,9 +24,7 @@ record PendingChanges(Watermarks watermarks, Analysis analysis, List<DiscardedCh
      * 46 while the log ended at 47 or later. Once the stall is over, the higher high watermarks are ordinary ones.
      */
     Optional<Change> at(long highWatermark, VoterAnswer voters) {
-        long logEndWithNextRecord = highWatermark + 1;
-        Optional<Stall> stall = watermarks.stallAt(logEndWithNextRecord)
-            .filter(stalled -> stalled.isOngoing() || stalled.highWatermark() == highWatermark);
+        Optional<Stall> stall = Stalls.of(analysis).atHighWatermark(highWatermark).filter(any -> voters.branch().isMain());
         if (stall.isPresent()) {
             return stall.map(Change::of);
         }
@@ -34,9 +33,10 @@ record PendingChanges(Watermarks watermarks, Analysis analysis, List<DiscardedCh
 
     /** The change that leads to some written voters, unless it keeps the same nodes. */
     Optional<Change> between(VoterAnswer written, VoterAnswer committed) {
-        Status outcome = isDiscarded(written.span()) ? Status.LOST : written.span().status().orElse(written.below());
+        boolean isLost = isDiscarded(written.span()) || written.span().status().isEmpty() && written.below() == Status.LOST;
         boolean areOtherNodes = committed.ids().isPresent() && !committed.ids().equals(written.ids());
-        return written.ids().filter(ids -> areOtherNodes).map(ids -> Change.pending(outcome, ids));
+        return written.ids().filter(ids -> areOtherNodes)
+            .map(ids -> isLost ? Change.lost(ids) : Change.pending(written.verdict(), ids));
     }
 
     private boolean isDiscarded(VoterSpan span) {

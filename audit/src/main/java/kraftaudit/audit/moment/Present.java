@@ -8,10 +8,11 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
+import kraftaudit.audit.watermarks.Certainty;
+import kraftaudit.audit.watermarks.ChangeVerdict;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.LaterRecords;
 import kraftaudit.audit.watermarks.Leaders;
-import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -21,69 +22,62 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 
 /**
- * The answer for the end of a branch. It has the voters of the last final record, unless their change has stalled. A log has
- * three ends:
- *
- * <pre>
- * 0 ---------- exposed end ---------- final end ---------- log end
- *    a leader's high        these records can no      these may still
- *    watermark got here     longer be lost            be truncated
- * </pre>
+ * The answer for the end of a branch. It has the voters at the end of the committed log, which {@link ChangeVerdicts} finds. If a
+ * later change is open, its voters are a second candidate.
  */
 final class Present {
     private final BranchHistory history;
     private final Analysis analysis;
     private final CaptureHistory cluster;
     private final Branch branch;
-    private final Optional<Stall> stall;
-    /** Exclusive end of the final records. A checkpoint can be ahead of the log. */
-    private final long finalEnd;
+    private final ChangeVerdicts verdicts;
+    /** A checkpoint can be ahead of the log. */
+    private final long committedEnd;
 
     Present(BranchHistory history) {
         this.history = history;
         analysis = history.analysis();
         cluster = analysis.cluster();
         branch = history.branch();
-        stall = history.watermarks().stallAt(Long.MAX_VALUE).filter(Stall::isOngoing);
-        finalEnd = branch.isMain() ? cluster.provenEnd() : branch.provenEnd();
+        verdicts = history.watermarks().verdicts();
+        committedEnd = verdicts.committedEnd();
     }
 
     QuorumAnswer answer() {
         long logEnd = Math.max(0, history.watermarks().end());
         Optional<VoterAnswer> written = history.watermarks().evenIfLost(logEnd);
         Optional<VoterAnswer> committed = lastCommitted();
-        Optional<Change> change = stall.map(Change::of).or(() -> undecidedChange(committed, written));
-        Committed voters = committed.flatMap(VoterAnswer::ids).isPresent() ? known(committed.get()) : unknown(committed, written);
+        Optional<Change> change = change(committed, written);
+        Committed voters = committed.flatMap(VoterAnswer::ids).isPresent() ? known(committed.get(), change)
+            : unknown(committed, written);
         HighWatermark range = range(logEnd);
         return new QuorumAnswer(Asked.PRESENT, Optional.of(branch), voters, change,
             written.flatMap(VoterAnswer::ids), history.leaderOf(Leaders.latestEpoch(cluster, branch)), range,
             history.clusterIdCheck(range.atMost()));
     }
 
-    /** No text log is used here, so the whole lower bound is proven. No leader got beyond what a majority holds. */
     private HighWatermark range(long logEnd) {
-        long exposedEnd = branch.exposedEnd();
-        long possible = Math.min(logEnd, Stalls.highestPossible(cluster, branch));
-        return new HighWatermark(exposedEnd, exposedEnd, Math.max(exposedEnd, possible), logEnd);
+        long atLeast = Math.max(branch.exposedEnd(), Math.min(logEnd, verdicts.reached()));
+        return new HighWatermark(branch.exposedEnd(), atLeast, Math.max(atLeast, Math.min(logEnd, verdicts.highestPossible())),
+            logEnd);
     }
 
-    private Optional<Change> undecidedChange(Optional<VoterAnswer> committed, Optional<VoterAnswer> written) {
-        boolean isUnproven = written.flatMap(last -> last.span().status()).equals(Optional.of(Status.UNPROVEN));
-        return committed.filter(any -> isUnproven).flatMap(voters -> history.pending().between(written.get(), voters));
+    /** The last change that was written, unless it is committed. */
+    private Optional<Change> change(Optional<VoterAnswer> committed, Optional<VoterAnswer> written) {
+        boolean isOpen = written.filter(last -> last.verdict().state() == ChangeVerdict.State.OPEN).isPresent();
+        return verdicts.ongoingStall().map(Change::of)
+            .or(() -> committed.filter(any -> isOpen).flatMap(voters -> history.pending().between(written.get(), voters)));
     }
 
     /**
-     * The voters at the end of the final records, or below a change that has stalled. If that end is a checkpoint ahead of the
-     * log which does not name the voters, those at the end of the proven log are the last known ones.
+     * If the committed log ends with a checkpoint ahead of the log which does not name the voters, those at the end of the proven
+     * log are the last known ones.
      */
     private Optional<VoterAnswer> lastCommitted() {
-        if (finalEnd == 0) {
+        if (committedEnd == 0) {
             return Optional.empty();
         }
-        if (stall.isPresent() && stall.get().highWatermark() < finalEnd) {
-            return history.onBranchOrMain(stall.get().highWatermark());
-        }
-        Optional<VoterAnswer> atEnd = history.onBranchOrMain(finalEnd);
+        Optional<VoterAnswer> atEnd = history.onBranchOrMain(committedEnd);
         boolean isAnswered = atEnd.filter(voters -> voters.ids().isPresent() || isStatic(voters)).isPresent();
         return isAnswered ? atEnd : lastInLogItself().or(() -> atEnd);
     }
@@ -98,14 +92,17 @@ final class Present {
         return voters.span().source() == VoterSource.STATIC;
     }
 
-    private Committed known(VoterAnswer committed) {
+    private Committed known(VoterAnswer committed, Optional<Change> change) {
         List<Proviso> provisos = new ArrayList<>();
         otherList(committed).ifPresent(provisos::add);
         // Other files can show that the log went on after the end of every copy.
         if (LaterRecords.areLikely(cluster, branch.asConfigured(committed.span()).voters())) {
             provisos.add(Proviso.Plain.END_IS_MISSING);
         }
-        Committed voters = history.committed(firstOfSame(committed)).with(provisos);
+        Committed voters = history.sinceTheirChange(firstOfSame(committed)).with(provisos);
+        if (change.filter(last -> last.state() == Change.State.UNDECIDED).isPresent() && voters.certainty().isCommitted()) {
+            voters = voters.or(change.get().to());
+        }
         // After a restore, a wipe or a clone, this need not be the log that the cluster uses.
         return new LogInUse(analysis).qualify(voters);
     }
@@ -114,7 +111,7 @@ final class Present {
     private Committed unknown(Optional<VoterAnswer> committed, Optional<VoterAnswer> written) {
         List<Proviso> provisos = new ArrayList<>();
         Optional<VoterAnswer> last = committed.or(() -> written);
-        if (finalEnd == 0 || last.isEmpty()) {
+        if (committedEnd == 0 || last.isEmpty()) {
             provisos.add(Proviso.Plain.NOTHING_PROVEN);
         } else {
             provisos.add(new Proviso.NotNamed(last.get().span()));

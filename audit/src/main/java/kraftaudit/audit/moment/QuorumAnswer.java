@@ -5,10 +5,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.watermarks.Certainty;
+import kraftaudit.audit.watermarks.ChangeVerdict;
 import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 
 /**
@@ -23,6 +24,16 @@ import kraftaudit.replay.clusterid.ClusterIdCheck;
 public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed committed, Optional<Change> change,
     Optional<List<Integer>> currentVoters, Optional<Leadership> leader, HighWatermark highWatermark,
     ClusterIdCheck.Result clusterIdCheck) {
+
+    public QuorumAnswer {
+        Optional<Stall> stall = change.flatMap(Change::stall);
+        if (asked == Asked.PRESENT && stall.isPresent() && highWatermark.atMost() > stall.get().record().offset()) {
+            throw new IllegalArgumentException("the high watermark " + highWatermark.atMost() + " is beyond a stalled change");
+        }
+        if (committed.certainty().isCommitted() && committed.candidates().size() != 1) {
+            throw new IllegalArgumentException("committed voters with the candidates " + committed.candidates());
+        }
+    }
 
     public enum Asked { PRESENT, HIGH_WATERMARK, TIME }
 
@@ -49,8 +60,9 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
     /**
      * @param to     ids of the voters that it asks for
      * @param effect the interval, if the change was taking effect
+     * @param isFinal whether its record can no longer be lost
      */
-    public record Change(State state, List<Integer> to, Optional<Stall> stall, Optional<TookEffect> effect) {
+    public record Change(State state, List<Integer> to, Optional<Stall> stall, Optional<TookEffect> effect, boolean isFinal) {
         public enum State {
             /** It was committed within an interval that contains this moment. */
             TAKING_EFFECT,
@@ -61,21 +73,23 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
             LOST
         }
 
-        static Change of(State state, List<Integer> to) {
-            return new Change(state, to, Optional.empty(), Optional.empty());
+        static Change lost(List<Integer> to) {
+            return new Change(State.LOST, to, Optional.empty(), Optional.empty(), false);
         }
 
         static Change of(Stall stall) {
-            return new Change(State.STALLED, List.copyOf(stall.after().ids()), Optional.of(stall), Optional.empty());
+            return new Change(State.STALLED, List.copyOf(stall.after().ids()), Optional.of(stall), Optional.empty(),
+                stall.isFinal());
         }
 
-        /** A change that was written but not committed yet, by what became of its record. */
-        static Change pending(Status outcome, List<Integer> to) {
-            return of(switch (outcome) {
-                case PROVEN -> State.COMMITTED_LATER;
-                case UNPROVEN -> State.UNDECIDED;
-                case LOST -> State.LOST;
-            }, to);
+        /** A change that was written but not committed yet, by what became of it. */
+        static Change pending(ChangeVerdict verdict, List<Integer> to) {
+            return switch (verdict.state()) {
+                case COMMITTED -> new Change(State.COMMITTED_LATER, to, Optional.empty(), Optional.empty(), verdict.isFinal());
+                case STALLED -> of(verdict.stall().orElseThrow());
+                case OPEN -> new Change(State.UNDECIDED, to, Optional.empty(), Optional.empty(), verdict.isFinal());
+                case LOST -> lost(to);
+            };
         }
     }
 

@@ -9,6 +9,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.replay.Branch;
 

@@ -4,20 +4,23 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
+import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.timing.Commit;
 import kraftaudit.audit.timing.CommitTimes;
 import kraftaudit.audit.timing.Skew;
 import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.timing.WrittenChange;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.VoterSet;
 
 /**
  * The range in which the high watermark was at a time.
@@ -27,6 +30,7 @@ import kraftaudit.replay.copy.Cause;
  */
 final class RangeAtTime {
     private final Branch branch;
+    private final ChangeVerdicts verdicts;
     private final CommitTimes times;
     private final long time;
     private final Skew skew;
@@ -43,6 +47,7 @@ final class RangeAtTime {
     RangeAtTime(BranchHistory history, long time) throws IOException {
         this.time = time;
         branch = history.branch();
+        verdicts = history.watermarks().verdicts();
         times = CommitTimes.of(history.analysis(), branch);
         skew = times.skewAt(time);
         LogEnds logEnds = history.watermarks().logEnds();
@@ -54,9 +59,9 @@ final class RangeAtTime {
         Optional<Commit> byLine = times.loggedBy(earliestTime, latestLogEnd);
         proven = byRecord.map(Commit::highWatermark).orElse(0L);
 
-        // A stall counts if it lasted from the earliest time to the latest, and no record proves a commit beyond it.
-        stall = history.watermarks().stallAt(logEnds.at(earliestTime))
-            .filter(stalled -> stalled.covers(latestLogEnd) && stalled.highWatermark() >= proven);
+        // A stall counts if it had begun at the earliest time, and no record proves a commit beyond it.
+        stall = Stalls.of(history.analysis()).at(logEnds.at(earliestTime), time)
+            .filter(stalled -> branch.isMain() && stalled.highWatermark() >= proven);
         long end = stall.map(Stall::highWatermark).orElse(latestLogEnd);
 
         // No record proves these changes yet. Their intervals can narrow the range from both sides.
@@ -86,7 +91,8 @@ final class RangeAtTime {
 
     /** Its interval, which already allows for the clocks, is over. */
     private boolean hasTakenEffect(WrittenChange change) {
-        return times.intervalOf(change).hasEndedBy(time) && branch.isProven(change.offset());
+        Step<VoterSet> step = branch.state().voters().at(change.offset());
+        return times.intervalOf(change).hasEndedBy(time) && verdicts.of(step.cause(), step.value().orElseThrow()).isCommitted();
     }
 
     /** Its interval has not begun, because the text logs show that no majority had it yet. */
@@ -97,10 +103,9 @@ final class RangeAtTime {
 
     /** The voters records from one offset up to another, which is left out. */
     private List<WrittenChange> changesNewestFirst(long from, long to) {
-        return branch.state().voters().steps().stream()
-            .filter(step -> from <= step.offset() && step.offset() < to && step.cause().kind() == Cause.Kind.RECORD)
-            .flatMap(step -> step.value().stream().map(set -> new WrittenChange(step.offset(),
-                OptionalInt.of(step.cause().epoch()), OptionalLong.of(step.cause().timestamp()), List.copyOf(set.ids()))))
+        return branch.state().voters().within(from, Math.max(from, to)).stream()
+            .filter(step -> step.cause().kind() == Cause.Kind.RECORD)
+            .flatMap(step -> step.value().stream().map(set -> WrittenChange.of(step.cause(), set)))
             .sorted(Comparator.comparingLong(WrittenChange::offset).reversed()).toList();
     }
 
@@ -117,8 +122,7 @@ final class RangeAtTime {
     Optional<TimeBasis> basisFrom(long highWatermark) {
         Optional<TimeBasis> lower = commits.stream().filter(commit -> commit.highWatermark() >= highWatermark).map(Commit::basis)
             .min(Comparator.naturalOrder());
-        // Stopped copies show a stall that is ongoing. One that ended later only shows in its leader's text log.
-        boolean needsTextLogs = waiting.isPresent() || stall.filter(stalled -> !stalled.isOngoing()).isPresent();
+        boolean needsTextLogs = waiting.isPresent() || stall.flatMap(Stall::line).isPresent();
         Stream<TimeBasis> upper = needsTextLogs ? Stream.of(TimeBasis.TEXT_LOGS) : Stream.empty();
         return Stream.concat(lower.stream(), upper).max(Comparator.naturalOrder());
     }

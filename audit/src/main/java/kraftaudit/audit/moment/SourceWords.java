@@ -1,5 +1,6 @@
 package kraftaudit.audit.moment;
 
+import kraftaudit.audit.stalls.SignWords;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.VoterSource;
@@ -13,6 +14,11 @@ final class SourceWords {
     static final String UNCHANGED = "and unchanged throughout the log";
 
     private SourceWords() {
+    }
+
+    /** The word for committed voters. */
+    static String howShown(VoterAnswer source) {
+        return source.verdict().sign().isPresent() ? "committed" : "proven";
     }
 
     /** Such as {@code last set at 2026-12-01 02:13:07Z}; empty for a checkpoint. */
@@ -39,6 +45,8 @@ final class SourceWords {
             return "as the first node was formatted; no later voters record is proven";
         } else if (isUnchanged(source)) {
             return present.committed().proviso(Proviso.Since.class).isEmpty() ? "proven, " + UNCHANGED : "proven";
+        } else if (source.verdict().sign().isPresent()) {
+            return "committed at offset " + (span.from() - 1) + "; " + SignWords.briefly(source.verdict().sign().get());
         } else if (span.from() > present.highWatermark().proven() && span.source() == VoterSource.VOTERS_RECORD) {
             return "proven; the change at offset " + (span.from() - 1) + " can no longer be lost";
         }

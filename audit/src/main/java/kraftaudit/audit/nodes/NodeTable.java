@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
@@ -61,6 +62,9 @@ public final class NodeTable {
     public interface Membership {
         boolean isLeaderless();
 
+        /** The node that still leads, although a stalled voter change keeps it from committing anything. */
+        OptionalInt waitingLeader();
+
         /** Such as {@code , but controller 2 is missing}. Empty if no voter is, or all are. */
         String missing();
 
@@ -106,7 +110,7 @@ public final class NodeTable {
             return List.of(node.state());
         }
         return List.of(node.state(), withShutdown(node).cause(), node.vote(), node.broker(), node.startup().map(Startup::phase),
-            reservations(node), membership.note(node.id()));
+            reservations(node), membership.note(node.id()), membership.waitingLeader().equals(OptionalInt.of(node.id())));
     }
 
     private Row row(List<NodeEnd> alike) {
@@ -130,6 +134,9 @@ public final class NodeTable {
             since = ", the last" + since;
         }
         String leadsSince = end.term().map(term -> since(term.elected())).orElse("");
+        if (membership.waitingLeader().equals(OptionalInt.of(slowest.id()))) {
+            return "leading, but cannot commit";
+        }
         return NodeWords.of(withShutdown(slowest), since, leadsSince, !isLeaderless, membership.note(slowest.id()))
             + reservations(slowest);
     }
@@ -167,6 +174,9 @@ public final class NodeTable {
         }
         if (voters.stream().anyMatch(voter -> voter.vote() == NodeEnd.Vote.OTHER_SIDE)) {
             return Optional.of(hasEarlierLog ? "divided between the earlier log and the later one" : "split");
+        }
+        if (membership.waitingLeader().isPresent()) {
+            return Optional.of("has a leader that cannot commit; a commit needs " + needed(voters.size()) + membership.missing());
         }
         if (isLeaderless) {
             boolean perhaps = hasIdleLeaders || voters.stream().anyMatch(voter -> voter.state() == NodeEnd.State.PERHAPS_DOWN);

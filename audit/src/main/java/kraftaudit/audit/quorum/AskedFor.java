@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.moment.Certainty;
+import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.rows.QuorumRow;

@@ -52,7 +52,8 @@ public record AskedPeriod(Optional<Bound> since, Optional<Bound> until) {
             end = OptionalLong.of(given.time().plus(given.unit()).toEpochMilli());
         }
         if (end.isEmpty()) {
-            return new Bound(moment.highWatermark(cluster), end);
+            // A period includes what was written behind a stalled change.
+            return new Bound(moment.equals(Moment.END) ? Moment.end(cluster) : moment.highWatermark(cluster), end);
         }
         long time = end.getAsLong() - 1;
         return new Bound(new Extents(cluster).at(time).last(), OptionalLong.of(time));

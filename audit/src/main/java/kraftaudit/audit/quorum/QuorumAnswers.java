@@ -1,8 +1,5 @@
 package kraftaudit.audit.quorum;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -14,7 +11,6 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.Committed;
-import kraftaudit.audit.moment.DiscardedChange;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumAnswer.Leadership;
 import kraftaudit.audit.moment.QuorumHistory;
@@ -29,20 +25,8 @@ public final class QuorumAnswers {
     private QuorumAnswers() {
     }
 
-    /** It is built once for each report. An analysis can have several, with the findings of different rules. */
     public static QuorumHistory of(ClusterReport report) {
-        record ByReport(Map<ClusterReport, QuorumHistory> all) {
-        }
-        return report.analysis()
-            .derivedForPeriod(ByReport.class, analysis -> new ByReport(Collections.synchronizedMap(new IdentityHashMap<>())))
-            .all().computeIfAbsent(report, QuorumAnswers::built);
-    }
-
-    private static QuorumHistory built(ClusterReport report) {
-        return new QuorumHistory(report, Reconfigurations.of(report.analysis()).all().stream()
-            .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
-            .map(lost -> new DiscardedChange(lost.offset().orElseThrow(), lost.epoch(), lost.timestamp(), lost.after()))
-            .toList());
+        return Reconfigurations.historyOf(report);
     }
 
     /** When a change took effect; empty unless it was committed. */

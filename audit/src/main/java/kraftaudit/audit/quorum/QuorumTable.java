@@ -29,8 +29,10 @@ import kraftaudit.audit.quorum.rows.ClusterIdNow;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.quorum.rows.QuorumRows;
+import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.EpochVoters;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
@@ -53,7 +55,6 @@ import kraftaudit.replay.lineage.Break;
 @SuppressWarnings("exports")
 public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<QuorumRow> others, List<Transition> lost,
     List<Reconfiguration> changes, AskedPeriod period, List<QuorumTable> earlier, List<Break> breaks) implements CheckedLog {
-    private static final long NOTICEABLE_MS = 1000;
 
     public QuorumTable {
         rows = CheckedLog.atLeastOne(rows);
@@ -131,8 +132,13 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
 
     /** The same for a change. */
     public Optional<TookEffect> delayOf(Reconfiguration change) {
-        return effectOf(change).filter(effect -> effect.wasHeldUp() && change.timestamp().isPresent()
-            && effect.beginsAfter(change.timestamp().getAsLong() + NOTICEABLE_MS));
+        return stallOf(change).flatMap(stall -> effectOf(change));
+    }
+
+    /** The stall of a change of any generation, if it had one or is still in it. */
+    public Optional<Stall> stallOf(Reconfiguration change) {
+        QuorumTable own = earlier.stream().filter(part -> part.changes.contains(change)).findFirst().orElse(this);
+        return Stalls.of(own.cluster.analysis()).of(change.offset(), change.epoch());
     }
 
     /** The cluster id check of nodes that were only formatted. No row has it, because there is no record yet. */
@@ -143,7 +149,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
 
     /** The voters that such nodes were given. Empty once a node has run, and if the files do not name them. */
     public Optional<VoterAnswer> formattedVoters() {
-        return formatted().flatMap(now -> Watermarks.at(cluster.cluster(), 0).stream().findFirst())
+        return formatted().flatMap(now -> Watermarks.at(cluster.analysis(), 0).stream().findFirst())
             .filter(answer -> answer.ids().isPresent());
     }
 
@@ -219,7 +225,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             return Optional.empty();
         }
         // kraft.version never falls, so a quorum that is static after the gap was static within it.
-        return new Watermarks(cluster.cluster(), main).at(main.held().atOrAbove(missing).baseOffset() + 1)
+        return Watermarks.of(cluster.analysis(), main).at(main.held().atOrAbove(missing).baseOffset() + 1)
             .filter(VoterAnswer::isElected);
     }
 

@@ -19,6 +19,7 @@ import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
+import kraftaudit.audit.stalls.SignWords;
 import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.Rivalry;
 import kraftaudit.audit.watermarks.Standing;
@@ -102,6 +103,9 @@ public final class QuorumWords {
         if (answer.bootstrap() || answer.span().isAsFormatted()) {
             return "the new cluster had not yet written its voters to the log";
         }
+        if (answer.ids().isPresent() && answer.verdict().isFinal()) {
+            return "the change to these voters can no longer be lost, but nothing in the copies shows that it was committed";
+        }
         return answer.ids().isEmpty() ? "the voters are unknown: " + answer.span().why()
             : "nothing in the copies proves that these voters were committed";
     }
@@ -125,6 +129,9 @@ public final class QuorumWords {
         String where = record.kind() == Cause.Kind.RECORD
             ? "the record at " + Locator.offset(record.copy(), record.offset()).text()
             : "the checkpoint " + record.place().file();
+        if (answer.verdict().sign().isPresent()) {
+            return where + "; " + SignWords.evidence(answer.verdict().sign().get());
+        }
         return where
             + (answer.votersAreKnown() && !span.proofs().isEmpty() ? "; proven by " + ProofNames.of(span.proofs().get(0)) : "");
     }

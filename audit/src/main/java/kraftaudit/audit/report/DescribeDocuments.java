@@ -145,7 +145,7 @@ public final class DescribeDocuments {
 
     private static StallDocument stall(Stall stall) {
         return new StallDocument(stall.record().offset(), stall.record().epoch(), stall.highWatermark(), stall.waitsFor(),
-            stall.isFinal(), stall.line());
+            stall.isFinal(), stall.line().filter(line -> !stall.isOngoing()));
     }
 
     private static List<Documents.VoterDocument> committed(Description answer) {

@@ -12,14 +12,17 @@ import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.DescribeText.Part;
-import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.audit.stalls.SignWords;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
 
 /** The part of {@code describe} that says what its answer rests on. */
 final class DescribeEvidence {
@@ -32,9 +35,13 @@ final class DescribeEvidence {
             Stream.concat(AnswerWords.highWatermark(quorum).stream(), AnswerWords.assumptions(quorum).stream())
                 .forEach(sentence -> page.line(2, 6, sentence));
         } else {
-            highWatermark(page, answer);
+            highWatermark(page, answer, quorum);
         }
         committed(page, answer, quorum, part);
+        if (quorum.asked() != QuorumAnswer.Asked.TIME) {
+            quorum.committed().source().flatMap(source -> source.verdict().sign())
+                .ifPresent(sign -> page.line(6, 8, English.sentences(List.of(SignWords.evidence(sign))) + "."));
+        }
         page.line(2, 6, "Current voters: " + answer.current().voters().map(set -> English.list(List.copyOf(set.ids())))
             .orElse("unknown") + " (" + answer.current().source() + ")." + inProgress(answer));
         // The answer for an earlier moment does not rest on how far the log got afterwards.
@@ -44,7 +51,8 @@ final class DescribeEvidence {
         }
         for (Transition change : answer.pending()) {
             page.line(2, 6, "This high watermark excludes the change at offset " + Names.number(change.offset()) + ": "
-                + VoterChangesText.what(change.change()) + " (outcome: " + outcome(change, described.cluster()).word() + ")");
+                + VoterChangesText.what(change.change()) + " (outcome: "
+                + outcome(change, described.cluster(), quorum.branch().orElseThrow()).word() + ")");
         }
         ProofText.assumptions(page, 2, atEnd ? shown(answer) : shownFor(answer), described.strains());
         described.stopped().filter(any -> atEnd || !answer.exposed())
@@ -57,9 +65,10 @@ final class DescribeEvidence {
             .orElse("");
     }
 
-    private static Standing outcome(Transition change, CaptureHistory cluster) {
-        if (Stalls.ongoing(cluster).filter(stall -> stall.record().equals(change.appended())).isPresent()) {
-            return Standing.STALLED;
+    private static Standing outcome(Transition change, CaptureHistory cluster, Branch branch) {
+        boolean isRecord = change.appended().kind() == Cause.Kind.RECORD && change.status() != Status.LOST;
+        if (isRecord && change.change() instanceof Transition.Voters voters) {
+            return Standing.of(new ChangeVerdicts(cluster, branch).of(change.appended(), voters.after()));
         }
         return switch (change.status()) {
             case PROVEN -> Standing.COMMITTED;
@@ -68,13 +77,15 @@ final class DescribeEvidence {
         };
     }
 
-    private static void highWatermark(Page page, Description answer) {
+    private static void highWatermark(Page page, Description answer, QuorumAnswer quorum) {
         String h = Names.number(answer.highWatermark());
         if (answer.highWatermark() == 0) {
             page.line(2, 6, answer.asked().isPresent() ? "Nothing is committed at high watermark 0."
                 : "The files do not prove any high watermark.");
         } else if (answer.exposed()) {
             page.line(2, 6, "The files prove that the high watermark reached " + h + ".");
+        } else if (quorum.asked() == QuorumAnswer.Asked.PRESENT && answer.highWatermark() <= quorum.highWatermark().atLeast()) {
+            page.line(2, 6, "The files show that the high watermark reached " + h + ", but no proof covers that.");
         } else if (answer.status().equals(Optional.of(Status.PROVEN))) {
             page.line(2, 6, "The records below " + h + " can no longer be lost, but no file shows that a leader knew it.");
         } else {

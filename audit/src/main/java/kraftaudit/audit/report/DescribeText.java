@@ -9,15 +9,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
-import kraftaudit.audit.answers.CommittedVoters;
 import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.answers.Description;
 import kraftaudit.audit.answers.NodeState;
 import kraftaudit.audit.moment.AnswerWords;
-import kraftaudit.audit.moment.Certainty;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.watermarks.Certainty;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
@@ -170,8 +170,14 @@ public final class DescribeText {
 
     /** What the files show of the present high watermark, or of one that was asked for. */
     private static String bound(Description answer, QuorumAnswer quorum) {
+        if (quorum.asked() == QuorumAnswer.Asked.PRESENT && quorum.stall().filter(Stall::isExact).isPresent()) {
+            return " (as its leader logged it)";
+        }
         if (answer.exposed() || answer.highWatermark() == 0) {
             return answer.asked().isEmpty() ? " (at least; Kafka does not store the exact value)" : "";
+        }
+        if (quorum.asked() == QuorumAnswer.Asked.PRESENT && answer.highWatermark() <= quorum.highWatermark().atLeast()) {
+            return " (at least; Kafka does not store the exact value)";
         }
         return mayNotBeReached(answer, quorum) ? " (if it was reached)"
             : " (these records are final; a leader is shown to have reached " + answer.bounds().exposedEnd() + ")";

@@ -20,6 +20,7 @@ import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.Troubles;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
@@ -117,9 +118,14 @@ final class LeaderAtEnd {
             .filter(copy -> quorum.campaigning().contains(copy.id().nodeId().orElse(-1))).findFirst()
             .flatMap(copy -> copy.scan().quorumState().map(file -> Where.file(copy.id().name(), file.file())))
             .orElse(Where.nowhere());
-        String found = "the quorum " + (assessment.urgency() == Urgency.DOWN ? "has" : "may have") + " no leader: ";
+        String found = "the quorum " + (assessment.urgency() == Urgency.DOWN ? outage(input.analysis()) : "may have no leader")
+            + ": ";
         verdict.broken(severity, where, "", "", found + (isCampaign(quorum) ? campaign(nodes) + ", and " + epochs(quorum)
             : reason(nodes)), List.of(assessment));
+    }
+
+    private static String outage(Analysis analysis) {
+        return Members.of(analysis).waitingLeader().isPresent() ? "cannot commit anything" : "has no leader";
     }
 
     private static boolean isCampaign(QuorumAtEnd quorum) {
@@ -292,7 +298,7 @@ final class LeaderAtEnd {
             && quorum.worksWithout(quorum.down().stream().filter(id -> nodes.liveness(id).isKnownDown()).toList());
         String unsure = mayRun ? "Kafka may have been running during the copy. If it had crashed, the quorum has no leader."
             : "The quorum may have no leader, because too few voters seem to be running.";
-        String summary = sure ? "The quorum has no leader: " + reason(nodes) + "." : unsure;
+        String summary = sure ? "The quorum " + outage(analysis) + ": " + reason(nodes) + "." : unsure;
         return Assessment.of(mayRun ? Urgency.UNCERTAIN : Urgency.DOWN, Shared.NODES_DOWN, summary).joining(refusal)
             .about(quorum.down())
             .because(mayRun ? List.of("Only the ends of some logs suggest a crash, and a copy of a running node can look the "

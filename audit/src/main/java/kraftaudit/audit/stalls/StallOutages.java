@@ -1,31 +1,44 @@
 package kraftaudit.audit.stalls;
 
-import java.util.Collections;
 import java.util.List;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.audit.watermarks.Stalls;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Interval;
 
-/** Connects outages of the quorum with the voter changes that took its majority away. */
+/** Connects stalls with the incidents of the metadata log. A stall is an outage whether or not its leader resigned. */
 public final class StallOutages {
+    /** A shorter wait is not worth an incident. Kafka's default session of a broker lasts nine seconds. */
+    private static final long SHORTEST_MS = 5000;
+
     private StallOutages() {
     }
 
-    /** The stalls without which the quorum would have kept working. */
-    public static List<Stall> causes(CaptureHistory cluster) {
-        return Stalls.of(cluster).stream().filter(Stall::tookMajority).toList();
+    /** The stalls that count as outages, and overlap the period of the analysis. */
+    public static List<Stall> of(Analysis analysis) {
+        return Stalls.of(analysis).all().stream()
+            .filter(stall -> stall.isOngoing() || stall.sign() == Stall.Sign.STEPPED_DOWN || stall.lasted() >= SHORTEST_MS)
+            .filter(stall -> during(stall).overlaps(analysis.times())).toList();
     }
 
-    /** Whether the incident is the time without a leader after the stall, or the ongoing absence of a voter that it waits for. */
-    public static boolean explains(Stall stall, Incident incident) {
-        if (stall.nextElection().isPresent()) {
-            return incident.of(Episode.Type.NO_QUORUM_LEADER).stream()
-                .anyMatch(silence -> silence.from().epoch() == stall.record().epoch());
-        }
-        List<Integer> away = incident.episodes().stream().filter(episode -> episode.lasts() && episode.partition().isEmpty())
-            .map(Episode::node).toList();
-        return !Collections.disjoint(away, stall.waitsFor());
+    public static Interval during(Stall stall) {
+        return stall.isOngoing() ? Interval.since(stall.record().timestamp())
+            : new Interval(stall.record().timestamp(), stall.until());
+    }
+
+    /** Whether the incident is the time without a leader with which the stall went on. */
+    public static boolean continuesAs(Stall stall, Incident incident) {
+        return !incident.planned() && stall.nextElection().isPresent() && incident.of(Episode.Type.NO_QUORUM_LEADER).stream()
+            .anyMatch(silence -> silence.from().epoch() == stall.record().epoch());
+    }
+
+    /** Whether the incident is about a node that the stall waited for, and that was away meanwhile. */
+    public static boolean waitedFor(Stall stall, Incident incident) {
+        boolean isAboutThem = incident.episodes().stream()
+            .anyMatch(episode -> episode.partition().isEmpty() && stall.waitsFor().contains(episode.node()));
+        Interval away = incident.lasts() ? Interval.since(incident.began())
+            : new Interval(incident.began(), incident.until().timestamp());
+        return !incident.planned() && isAboutThem && away.overlaps(during(stall));
     }
 }

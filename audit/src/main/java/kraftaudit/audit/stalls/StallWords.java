@@ -28,28 +28,81 @@ public final class StallWords {
         if (stall.isOngoing()) {
             return English.sentences(List.of(clause(stall) + ", and is not committed", outlook(stall))) + ".";
         }
-        String without = stall.waitsFor().isEmpty() ? "" : " without " + Names.nodes("controller", stall.waitsFor());
         String until = stall.nextElection().map(election -> " The voters stayed " + English.list(List.copyOf(
             stall.before().ids())) + " until after the election at " + TimeWords.second(election.timestamp()) + ".").orElse("");
-        return English.sentences(List.of(subject(stall) + " stalled" + without + ": its leader stepped down at high watermark "
-            + Names.number(stall.highWatermark()) + " (" + stall.line().orElseThrow() + ")")) + "." + until;
+        return English.sentences(List.of(subject(stall) + " stalled " + waited(stall) + ": " + evidence(stall))) + "." + until;
+    }
+
+    /** Such as {@code for at least 45 s without controller 1}. */
+    public static String waited(Stall stall) {
+        String without = stall.waitsFor().isEmpty() ? "" : " without " + Names.nodes("controller", stall.waitsFor());
+        return "for at least " + TimeWords.lasted(stall.lasted()) + without;
+    }
+
+    /** A clause on what shows the stall. */
+    public static String evidence(Stall stall) {
+        String line = stall.line().map(place -> " (" + place + ")").orElse("");
+        String highWatermark = "high watermark " + Names.number(stall.highWatermark());
+        return switch (stall.sign()) {
+            case STOPPED_VOTERS -> Names.nodes("controller", stall.waitsFor())
+                + Names.verb(stall.waitsFor().size(), "was", "were") + " stopped without it";
+            case STEPPED_DOWN -> "its leader stepped down at " + highWatermark + line;
+            case LEADER_WAITED -> "its leader logged that it was held at " + highWatermark + line;
+            case UNREACHABLE_VOTERS -> Names.nodes("controller", stall.waitsFor()) + Names.verb(stall.waitsFor().size(), "lacks",
+                "lack") + " it, and its leader could not connect" + line;
+            case LATE_VOTERS -> "a majority only had it at " + TimeWords.second(stall.until(), stall.record().timestamp()) + line;
+        };
+    }
+
+    /** A sentence for a view that shows only what was committed. */
+    public static String leftOut(Stall stall) {
+        return "The records from offset " + Names.number(stall.highWatermark()) + " on are left out. They "
+            + (stall.isOngoing() ? "are not committed, because " + clause(stall)
+                : "were not committed yet, because " + subject(stall) + " had stalled") + ".";
     }
 
     /** A sentence for an outage that the change helped to cause. */
     public static String cause(Stall stall) {
+        if (!stall.tookMajority()) {
+            return English.sentences(List.of(subject(stall) + " at " + TimeWords.second(stall.record().timestamp()) + " stalled "
+                + waited(stall))) + ".";
+        }
         return English.sentences(List.of(subject(stall) + " at " + TimeWords.second(stall.record().timestamp())
             + " is part of the cause: without " + Names.nodes("controller", stall.waitsFor()) + ", the new voters "
-            + English.and(List.copyOf(stall.after().ids())) + " had no majority")) + ".";
+            + English.and(List.copyOf(stall.after().ids())) + " had no majority, and nothing was committed for at least "
+            + TimeWords.lasted(stall.lasted()))) + ".";
+    }
+
+    /** A sentence on the stall as an outage. */
+    public static String outage(Stall stall) {
+        String length = "for at least " + TimeWords.lasted(stall.lasted());
+        String start = TimeWords.second(stall.record().timestamp());
+        if (stall.isOngoing()) {
+            return "The quorum has committed nothing " + length + ", since " + start + ": " + clause(stall) + ".";
+        }
+        return "The quorum committed nothing " + length + ", starting at " + start + ": " + subject(stall) + " had stalled.";
+    }
+
+    /** A sentence on whom the change waited for, and on what shows that. */
+    public static String why(Stall stall) {
+        return "Kafka counts the majority among the new voters (" + English.list(List.copyOf(stall.after().ids()))
+            + ") as soon as a change is written, so it " + (stall.isOngoing() ? "waits" : "waited")
+            + " for " + awaited(stall) + ".";
     }
 
     /** Such as {@code controller 1}, or {@code 1 of controllers 1 and 4} if not all of them are needed. */
     public static String awaited(Stall stall) {
+        if (stall.waitsFor().isEmpty()) {
+            return "a majority of the new voters";
+        }
         int others = stall.after().ids().size() - stall.waitsFor().size();
         int needed = stall.after().majority() - others;
-        return (needed < stall.waitsFor().size() ? needed + " of " : "") + Names.nodes("controller", stall.waitsFor());
+        return (needed > 0 && needed < stall.waitsFor().size() ? needed + " of " : "")
+            + Names.nodes("controller", stall.waitsFor());
     }
 
-    private static String subject(Stall stall) {
+    /** Such as {@code the removal of controller 3}. */
+    public static String subject(Stall stall) {
         VoterChange change = stall.before().changeTo(stall.after());
         if (change.isOneStep() && !change.removed().isEmpty()) {
             return "the removal of " + names(change.removed());

@@ -18,7 +18,6 @@ import kraftaudit.audit.controllers.Leadership;
 import kraftaudit.audit.controllers.LostRecords;
 import kraftaudit.audit.figures.BreakFigure;
 import kraftaudit.audit.figures.ChangeFigure;
-import kraftaudit.audit.figures.Delays;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.figures.LeaderFigure;
@@ -46,21 +45,19 @@ final class FigureLanes {
     private final Analysis analysis;
     private final CaptureHistory cluster;
     private final QuorumTable table;
-    private final Delays delays;
     private final List<Reconfiguration> changes;
     private final List<Lane> lanes = new ArrayList<>();
 
-    private FigureLanes(Analysis analysis, QuorumTable table, Delays delays, Clocks clocks) {
+    private FigureLanes(Analysis analysis, QuorumTable table, Clocks clocks) {
         this.clocks = clocks;
         this.table = table;
-        this.delays = delays;
         this.analysis = analysis;
         cluster = analysis.cluster();
         changes = Reconfigurations.of(analysis).all();
     }
 
-    static List<Lane> of(Analysis analysis, QuorumTable table, Delays delays, Clocks clocks) throws IOException {
-        FigureLanes figures = new FigureLanes(analysis, table, delays, clocks);
+    static List<Lane> of(Analysis analysis, QuorumTable table, Clocks clocks) throws IOException {
+        FigureLanes figures = new FigureLanes(analysis, table, clocks);
         figures.quorum(table.controllers().sides());
         figures.incidents();
         figures.breaks();
@@ -140,7 +137,7 @@ final class FigureLanes {
                 // An aborted change has no record, so it stands between those of its time.
                 long offset = change.offset().orElseGet(() -> time < 0 ? -1 : offsets.at(time));
                 Figure figure = new ChangeFigure(change, LostRecords.of(analysis).shortfallOf(change), table.effectOf(change),
-                    delays.of(change));
+                    table.stallOf(change));
                 // Without a time, only their lines tell two attempts apart.
                 String where = time < 0 ? change.line().map(line -> " (" + line + ")").orElse("") : "";
                 marks.put(new Item(Kind.RECORD, offset, change.offset().isPresent() ? offset + 1 : offset, time, time,

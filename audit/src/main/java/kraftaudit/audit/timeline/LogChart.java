@@ -14,12 +14,11 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.controllers.LostRecords;
 import kraftaudit.audit.controllers.LostTail;
 import kraftaudit.audit.controllers.Shortfall;
-import kraftaudit.audit.figures.Delay;
-import kraftaudit.audit.figures.Delays;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.stalls.Stalls;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.audit.watermarks.Stalls;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.Branch;
@@ -89,13 +88,14 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
         Branch main = history.main().orElseThrow();
         Clock clock = clocks.main();
         Stretch log = stretch(main, clock, main.held().startOffset(), clock.last());
-        List<Stall> stalls = Stalls.of(history);
-        return new LogChart(log, LowerBounds.proven(history, clock), Stalls.limit(stalls, main.provenEnd()),
-            stalls.stream().map(stall -> stalled(stall, log)).toList(), sides(history, clocks, List.of()), List.of());
+        ChangeVerdicts verdicts = new ChangeVerdicts(history, main);
+        return new LogChart(log, LowerBounds.proven(history, clock), Math.min(verdicts.committedEnd(), main.held().endOffset()),
+            verdicts.ongoingStall().stream().map(stall -> stalled(stall, log)).toList(), sides(history, clocks, List.of()),
+            List.of());
     }
 
     /** The same, with what only text logs or earlier generations show. */
-    static LogChart of(QuorumTable table, Delays delays, Clocks clocks) {
+    static LogChart of(QuorumTable table, Clocks clocks) {
         Analysis analysis = table.cluster().analysis();
         LogChart copied = of(analysis.cluster(), clocks);
         List<Side> sides = new ArrayList<>(sides(analysis.cluster(), clocks, LostRecords.of(analysis).shortfalls()));
@@ -108,9 +108,7 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
                 drops.add(drop(event, undone));
             }
         }
-        List<Stalled> stalls = new ArrayList<>(copied.stalls);
-        delays.all().stream().filter(delay -> delay.stall().isEmpty())
-            .forEach(delay -> stalls.add(stalled(delay, clocks.main())));
+        List<Stalled> stalls = Stalls.of(analysis).all().stream().map(stall -> stalled(stall, copied.log)).toList();
         return new LogChart(copied.log, LowerBounds.withLogged(copied.reached, table, clocks.main()), copied.committedEnd, stalls,
             sides, drops);
     }
@@ -140,16 +138,10 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
     }
 
     private static Stalled stalled(Stall stall, Stretch log) {
-        Place until = stall.nextElection().map(at -> new Place(log.clock().timeAt(at.offset()) - 1, at.offset()))
-            .orElse(log.until());
+        long last = stall.until() - 1;
+        Place until = stall.isOngoing() ? log.until() : new Place(last, log.clock().offsetAt(last) + 1);
         long offset = stall.record().offset();
         return new Stalled(new Place(log.clock().timeAt(offset), offset), until, stall.highWatermark());
-    }
-
-    private static Stalled stalled(Delay delay, Clock clock) {
-        long until = delay.until().orElseThrow() - 1;
-        return new Stalled(new Place(delay.written(), delay.offset()), new Place(until, clock.offsetAt(until) + 1),
-            delay.offset());
     }
 
     // ---- other logs ----

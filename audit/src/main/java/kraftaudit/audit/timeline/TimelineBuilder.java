@@ -12,7 +12,6 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
-import kraftaudit.audit.figures.Delays;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.replay.CaptureHistory;
 
@@ -50,8 +49,7 @@ final class TimelineBuilder {
     private Timeline audited(ClusterReport report, Analysis analysis) throws IOException {
         QuorumTable table = QuorumTable.of(report);
         List<Item> findings = FindingItems.of(report).stream().map(this::placedByTime).toList();
-        Delays delays = new Delays(table);
-        List<Lane> ofLog = logLanes(() -> LogChart.of(table, delays, clocks));
+        List<Lane> ofLog = logLanes(() -> LogChart.of(table, clocks));
         List<Lane> ofCluster = ClusterLanes.of(analysis, ofLog, clocks.main());
         // The axis covers the metadata log. Figures can reach beyond it, because they also rest on text logs.
         Timeline axis = timeline(joined(findings(findings), ofLog, ofCluster));
@@ -61,7 +59,7 @@ final class TimelineBuilder {
             findings(findings.stream().map(finding -> FindingItems.atLostChange(finding, changes)).toList()),
             ofLog.stream().map(lane -> isOfMainVoters(lane) ? CommittedLane.of(table, lane) : lane).toList(),
             ofCluster,
-            FigureLanes.of(report.analysis(), table, delays, clocks),
+            FigureLanes.of(report.analysis(), table, clocks),
             List.of(CheckLane.of(table, clocks.main()))));
     }
 

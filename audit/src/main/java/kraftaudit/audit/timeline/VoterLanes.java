@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
-import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.audit.watermarks.ChangeVerdict;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Voter;
@@ -34,14 +34,14 @@ final class VoterLanes {
 
     private final CaptureHistory history;
     private final Clocks clocks;
-    private final Optional<Stall> stall;
+    private final Optional<ChangeVerdicts> verdicts;
     private final Map<Key, List<Item>> items = new TreeMap<>(Comparator.comparingInt(Key::id).thenComparing(Key::directoryId));
     private final Map<List<Key>, Integer> numbers = new HashMap<>();
 
     private VoterLanes(CaptureHistory history, Clocks clocks) {
         this.history = history;
         this.clocks = clocks;
-        stall = Stalls.ongoing(history);
+        verdicts = ChangeVerdicts.ofMain(history);
     }
 
     static List<Lane> of(CaptureHistory history, Clocks clocks) {
@@ -152,7 +152,7 @@ final class VoterLanes {
                 continue;
             }
             VoterSet now = span.voters().get();
-            Kind kind = hasStalled(span) ? Kind.PENDING : kind(span);
+            Kind kind = kind(span);
             for (Voter voter : now.voters()) {
                 add(voter, item(main, i, kind, span.isAsFormatted() ? "named by the zero checkpoint" : kind.words())
                     .with(new Fact.Member(span.isAsFormatted())));
@@ -173,16 +173,16 @@ final class VoterLanes {
     }
 
     private boolean hasStalled(VoterSpan span) {
-        return stall.filter(ongoing -> ongoing.covers(span.from())).isPresent();
+        return verdicts.orElseThrow().of(span).state() == ChangeVerdict.State.STALLED;
     }
 
-    private static Kind kind(VoterSpan span) {
+    private Kind kind(VoterSpan span) {
         if (span.source() == VoterSource.STATIC) {
             return Kind.STATIC;
         }
-        return switch (span.status().orElse(Status.UNPROVEN)) {
-            case PROVEN -> Kind.COMMITTED;
-            case UNPROVEN -> Kind.PENDING;
+        return switch (verdicts.orElseThrow().of(span).state()) {
+            case COMMITTED -> Kind.COMMITTED;
+            case OPEN, STALLED -> Kind.PENDING;
             case LOST -> Kind.LOST;
         };
     }

@@ -43,11 +43,27 @@ final class Arrivals {
         return lateFirst.size() > dispensable ? Math.max(written, lateFirst.get(dispensable)) : written;
     }
 
-    /** The first followers that got the record from its own leader, if they make a majority. */
+    /** The followers that lacked the record until a time, as their first lines about it show. */
+    List<Witness.Arrival> notBefore(long time) {
+        return logged.stream().filter(arrival -> arrival.isFirst() && arrival.earliest() >= time)
+            .sorted(Comparator.comparingLong(Witness.Arrival::earliest)).toList();
+    }
+
+    /** The first followers that got the record from its own leader and may have fetched again, if they make a majority. */
     private Optional<List<Witness.Arrival>> majority() {
-        List<Witness.Arrival> first = logged.stream().filter(arrival -> change.epoch().equals(OptionalInt.of(arrival.epoch())))
+        List<Witness.Arrival> first = logged.stream()
+            .filter(arrival -> isFromItsLeader(arrival) && arrival.next() != NextFetch.MISSING)
             .sorted(Comparator.comparingLong(Witness.Arrival::latest)).limit(followersNeeded).toList();
         return first.size() == followersNeeded ? Optional.of(first) : Optional.empty();
+    }
+
+    private boolean isFromItsLeader(Witness.Arrival arrival) {
+        return change.epoch().equals(OptionalInt.of(arrival.epoch()));
+    }
+
+    /** Whether all of that majority are seen to have fetched again. */
+    boolean majorityFetchedAgain() {
+        return majority().stream().flatMap(List::stream).allMatch(arrival -> arrival.next() == NextFetch.SEEN);
     }
 
     /** The earliest time for the last line of that majority; the time of the record if there is none. */

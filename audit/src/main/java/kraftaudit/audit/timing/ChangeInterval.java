@@ -21,6 +21,11 @@ final class ChangeInterval {
     /** A fetch that was already waiting can extend the leader's time once more. */
     private static final long LAST_FETCH_MS = 1000;
 
+    /** A follower that has the last batch has sent the fetch for it, or does so within this time. */
+    private static final long NEXT_FETCH_MS = 500;
+    /** A leader that is the only voter has flushed the record within this time. */
+    private static final long SLOWEST_FLUSH_MS = 2000;
+
     private final CommitTimes evidence;
     private final WrittenChange change;
     private final int epoch;
@@ -44,7 +49,8 @@ final class ChangeInterval {
         long written = change.time().getAsLong();
         Arrivals arrivals = evidence.arrivalsOf(change);
         long begins = beginning(written, arrivals, seen);
-        Stream<Commit> inferred = Stream.concat(byMajority(arrivals).stream(), byTimeout(arrivals, begins).stream())
+        Stream<Commit> inferred = Stream.of(byMajority(arrivals), byAcknowledgements(written), byTimeout(arrivals, begins))
+            .flatMap(Optional::stream)
             .filter(commit -> commit.time() >= begins);
         Optional<Commit> ends = Commit.earliest(Stream.concat(seen.stream(), inferred));
         // The next leader's clock can be behind, so that its proof seems older than the change.
@@ -52,7 +58,7 @@ final class ChangeInterval {
         return withSkew(OptionalLong.of(from), ends, begins > written);
     }
 
-    /** A change waits until a majority of the new voters has it. If it stalled, it also waits for the next leader. */
+    /** A change waits until a majority of the new voters has it. Its leader can have logged a longer wait. */
     private long beginning(long written, Arrivals arrivals, Optional<Commit> seen) {
         long waitedUntil = Math.max(arrivals.noMajorityBefore(), evidence.endOfStall(change).orElse(written));
         // What a node has seen committed overrules what the others seem to have lacked.
@@ -60,19 +66,31 @@ final class ChangeInterval {
         return isRefuted ? written : waitedUntil;
     }
 
-    /** Once a majority has logged the record, their next fetches commit it, provided that its leader still leads. */
+    /** Once a majority has logged the record, their next fetches commit it. If those are not seen, the leader must show them. */
     private Optional<Commit> byMajority(Arrivals arrivals) {
-        return arrivals.majorityLoggedBy().stream().anyMatch(this::stillLedAfter) ? Optional.of(arrivals.nextFetches())
-            : Optional.empty();
+        OptionalLong logged = arrivals.majorityLoggedBy();
+        boolean isAcknowledged = logged.isPresent() && (arrivals.majorityFetchedAgain() || stillLedAfter(logged.getAsLong()));
+        return isAcknowledged ? Optional.of(arrivals.nextFetches()) : Optional.empty();
     }
 
-    /**
-     * A follower can fail between its line and its next fetch, and the leader then goes on for one more timeout. So a leader that
-     * was replaced has to have outlasted that, unless a node saw it commit the record.
-     */
+    /** A follower can fail between its line and its next fetch, and the leader then goes on for one more timeout. */
     private boolean stillLedAfter(long time) {
-        long margin = evidence.hasLaterEpoch(epoch) ? evidence.timeoutOf(change).patience() : 0;
-        return leadersLastRecord > time + margin || evidence.wasSeenCommitted(change.offset(), epoch);
+        boolean outlastedTimeout = canResign() && leadersLastRecord > time + evidence.timeoutOf(change).patience();
+        return outlastedTimeout || evidence.wasSeenCommitted(change.offset(), epoch);
+    }
+
+    /** With one voter, a leader never resigns, even if it is not that voter (LeaderState.timeUntilCheckQuorumExpires). */
+    private boolean canResign() {
+        return change.voters().size() > 1;
+    }
+
+    /** The last batch that a follower holds came with a later fetch. The only voter commits with its own flush. */
+    private Optional<Commit> byAcknowledgements(long written) {
+        return evidence.acknowledgementsOf(change).map(sign -> {
+            long flushed = Math.min(written + SLOWEST_FLUSH_MS, evidence.nextRecordAfter(change).orElse(Long.MAX_VALUE));
+            long time = sign.followers().isEmpty() ? flushed : sign.by() + NEXT_FETCH_MS;
+            return new Commit.ByAcknowledgements(change.offset() + 1, time, sign);
+        });
     }
 
     /**
@@ -82,7 +100,7 @@ final class ChangeInterval {
     private Optional<Commit> byTimeout(Arrivals arrivals, long begins) {
         FetchTimeout timeout = evidence.timeoutOf(change);
         long wouldResign = Math.max(begins, arrivals.majorityLoggedAfter()) + timeout.patience();
-        if (leadersLastRecord <= wouldResign + LAST_FETCH_MS) {
+        if (!canResign() || leadersLastRecord <= wouldResign + LAST_FETCH_MS) {
             return Optional.empty();
         }
         return Optional.of(new Commit.ByTimeout(change.offset() + 1, wouldResign, timeout));

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.audit.watermarks.CommitSign;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.cluster.LogLine;
 
@@ -51,6 +52,14 @@ public sealed interface Commit {
         @Override
         public TimeBasis basis() {
             return TimeBasis.TEXT_LOGS;
+        }
+    }
+
+    /** The segments show that a majority had acknowledged a voters record. */
+    record ByAcknowledgements(long highWatermark, long time, CommitSign.Acknowledged sign) implements Commit {
+        @Override
+        public TimeBasis basis() {
+            return TimeBasis.ACKNOWLEDGEMENTS;
         }
     }
 

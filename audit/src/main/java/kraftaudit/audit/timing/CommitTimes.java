@@ -14,24 +14,27 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.reconfiguration.CheckedZones;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
+import kraftaudit.audit.watermarks.CommitSign;
 import kraftaudit.audit.watermarks.Elected;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Watermarks;
-import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Series;
+import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Break;
-import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.traces.EmptiedVoters;
 import kraftaudit.replay.traces.RaftMessage;
+import kraftaudit.replay.traces.VoterDisks;
 
 /**
  * What the records and the text logs of one branch show about the times of its commits. A {@link Witness} is the text log of one
@@ -40,6 +43,7 @@ import kraftaudit.replay.traces.RaftMessage;
 public final class CommitTimes {
     private final Analysis analysis;
     private final Branch branch;
+    private final ChangeVerdicts verdicts;
     private final RecordTimes records;
     private final List<Witness> witnesses = new ArrayList<>();
     private final Map<Integer, Elected> leaders;
@@ -53,10 +57,16 @@ public final class CommitTimes {
         this.branch = branch;
         CaptureHistory cluster = analysis.cluster();
         LogClock clock = new LogClock(cluster, branch);
+        verdicts = Watermarks.of(analysis, branch).verdicts();
         records = new RecordTimes(branch, clock);
         // Two quorums use the same epochs and offsets, so a line could be about either.
         for (NodeLog log : cluster.conflict() ? List.<NodeLog>of() : analysis.textLogs().nodes()) {
-            log.nodeId().ifPresent(node -> witnesses.add(new Witness(node, linesOfThisLog(log, clock), branch, records)));
+            if (log.nodeId().isPresent()) {
+                int node = log.nodeId().getAsInt();
+                List<NodeLog.RaftLine> lines = linesOfThisLog(log, clock);
+                NextFetches nextFetches = new NextFetches(lines, cluster.series().of(node), branch, records);
+                witnesses.add(new Witness(node, lines, branch, records, nextFetches));
+            }
         }
         leaders = Leaders.all(analysis, branch);
         clocks = new LeaderClocks(cluster, branch, witnesses, epoch -> leaderOf(OptionalInt.of(epoch)));
@@ -117,6 +127,15 @@ public final class CommitTimes {
         return effects.computeIfAbsent(change, first -> new ChangeInterval(this, change).find());
     }
 
+    /** The followers that only got a change at or after a time, the earliest first. */
+    public List<LateVoter> lateVoters(WrittenChange change, long time) {
+        return arrivalsOf(change).notBefore(time).stream().map(late -> new LateVoter(late.node(), late.line())).toList();
+    }
+
+    /** @param line its first one about the record */
+    public record LateVoter(int node, LogLine line) {
+    }
+
     // ---- the evidence about one change ----
 
     /** The earliest proof or logged high watermark that covers an offset. */
@@ -143,13 +162,27 @@ public final class CommitTimes {
         return records.lastOf(epoch).orElse(-1);
     }
 
-    boolean hasLaterEpoch(int epoch) {
-        return branch.held().lastEpoch().orElse(epoch) > epoch;
+    /** The time of the next record, if the same leader wrote it. */
+    OptionalLong nextRecordAfter(WrittenChange change) {
+        return records.at(change.offset() + 1, change.epoch().orElse(-1));
     }
 
+    /** The last time at which its leader's text log shows that the change was not committed yet. */
     OptionalLong endOfStall(WrittenChange change) {
-        return Watermarks.of(analysis, branch).stallAt(change.offset() + 1).flatMap(Stall::nextElection).stream()
-            .mapToLong(RecordAt::timestamp).findFirst();
+        return stepOf(change).flatMap(step -> verdicts.of(step.cause(), step.value().orElseThrow()).stall()).stream()
+            .mapToLong(Stall::until).findFirst();
+    }
+
+    Optional<CommitSign.Acknowledged> acknowledgementsOf(WrittenChange change) {
+        return stepOf(change)
+            .flatMap(step -> verdicts.acknowledged(step.cause(), step.value().orElseThrow(), leaderOf(change.epoch())));
+    }
+
+    /** Empty unless this branch has the record of the change. */
+    private Optional<Step<VoterSet>> stepOf(WrittenChange change) {
+        return Optional.of(branch.state().voters().at(change.offset())).filter(step -> step.offset() == change.offset()
+            && step.cause().kind() == Cause.Kind.RECORD && change.epoch().equals(OptionalInt.of(step.cause().epoch()))
+            && step.value().isPresent());
     }
 
     FetchTimeout timeoutOf(WrittenChange change) {
@@ -176,6 +209,6 @@ public final class CommitTimes {
     private boolean hadNewDisk(Voter voter, long time) {
         Series series = analysis.cluster().series();
         return series.of(voter.id()).stream().filter(copy -> series.isCurrent(copy.id().name()))
-            .anyMatch(copy -> !Standings.isOf(voter, copy) && EmptiedVoters.formatted(copy) < time);
+            .anyMatch(copy -> !VoterDisks.isOf(voter, copy.id()) && EmptiedVoters.formatted(copy) < time);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import kraftaudit.audit.reconfiguration.NodeReplay;
 import kraftaudit.audit.reconfiguration.Sighting;
 import kraftaudit.replay.Branch;
@@ -31,7 +32,9 @@ final class Witness {
     private final int node;
     private final RecordTimes records;
     private final List<RaftLine> lines;
-    private final List<Sighting> sightings;
+    private final NextFetches nextFetches;
+    /** By the offset of the record, each in the order of time. */
+    private final Map<Long, List<Sighting>> sightings;
     private final List<HighWatermarkLine> highWatermarks = new ArrayList<>();
     /** The lines that follow a record of an epoch, and so show how this node's clock compares with that leader's. */
     private final Map<Integer, List<RaftLine>> echoes = new HashMap<>();
@@ -44,17 +47,21 @@ final class Witness {
      *
      * @param epoch   of the leader that sent it; -1 if the node read it at a start
      * @param isFirst whether the text log shows that the node did not have it before
+     * @param next    whether it is seen to fetch again
      */
-    record Arrival(long earliest, long latest, int epoch, boolean isFirst, LogLine line) {
+    record Arrival(int node, long earliest, long latest, int epoch, boolean isFirst, NextFetch next, LogLine line) {
     }
 
     /** @param lines in their order, and only those that are about this log */
-    Witness(int node, List<RaftLine> lines, Branch branch, RecordTimes records) {
+    Witness(int node, List<RaftLine> lines, Branch branch, RecordTimes records, NextFetches nextFetches) {
+        this.nextFetches = nextFetches;
         this.node = node;
         this.lines = lines;
         this.records = records;
-        sightings = new NodeReplay(lines).sightings().stream().filter(one -> one.truncated().isEmpty())
+        List<Sighting> all = new NodeReplay(lines).sightings().stream().filter(one -> one.truncated().isEmpty())
             .sorted(Comparator.comparing(one -> one.line().time())).toList();
+        sightings = all.stream().collect(Collectors.groupingBy(one -> one.record().offset()));
+        long waitedAt = -1;
         for (RaftLine line : lines.stream().filter(Witness::isDated).toList()) {
             if (line.message() instanceof RaftMessage.Committed commit) {
                 highWatermarks.add(new HighWatermarkLine(commit.endOffset(), commit.epoch(), line));
@@ -63,9 +70,13 @@ final class Witness {
                 addEcho(entered.epoch(), line);
             } else if (line.message() instanceof RaftMessage.Left left) {
                 highWatermarks.add(new HighWatermarkLine(left.highWatermark(), left.epoch(), line));
+            } else if (line.message() instanceof RaftMessage.Waits waits && waits.highWatermark() != waitedAt) {
+                waitedAt = waits.highWatermark();
+                // A leader's high watermark lies within its own epoch.
+                highWatermarks.add(new HighWatermarkLine(waitedAt, branch.held().epochAt(waitedAt - 1).orElse(0), line));
             }
         }
-        sightings.stream().filter(one -> isDated(one.line())).forEach(one -> addEcho(one.epoch(), one.line()));
+        all.stream().filter(one -> isDated(one.line())).forEach(one -> addEcho(one.epoch(), one.line()));
         highWatermarks.removeIf(logged -> branch.held().epochAt(logged.highWatermark() - 1).orElse(0) > logged.epoch());
     }
 
@@ -110,8 +121,8 @@ final class Witness {
 
     /** Its first line about a change whose time is known. */
     Optional<Arrival> arrivalOf(WrittenChange change) {
-        Optional<Sighting> first = sightings.stream().filter(one -> one.record().offset() == change.offset()
-            && List.copyOf(one.record().voters().ids()).equals(change.voters())).findFirst();
+        Optional<Sighting> first = sightings.getOrDefault(change.offset(), List.of()).stream()
+            .filter(one -> List.copyOf(one.record().voters().ids()).equals(change.voters())).findFirst();
         return first.filter(one -> isDated(one.line())).flatMap(one -> arrival(one, change.time().orElseThrow()));
     }
 
@@ -119,8 +130,12 @@ final class Witness {
         long time = sighting.line().time().millis();
         long lag = Math.min(time - written, lag(sighting.epoch(), time).orElse(Long.MAX_VALUE));
         boolean isFirst = sighting.epoch() >= 0 && isCompleteBetween(written, time);
-        return lag < -TOLERANCE_MS ? Optional.empty() : Optional.of(
-            new Arrival(time - Math.max(0, lag), time - Math.min(0, lag), sighting.epoch(), isFirst, sighting.line().line()));
+        if (lag < -TOLERANCE_MS) {
+            return Optional.empty();
+        }
+        long earliest = time - Math.max(0, lag);
+        return Optional.of(new Arrival(node, earliest, time - Math.min(0, lag), sighting.epoch(), isFirst,
+            nextFetches.after(sighting, earliest), sighting.line().line()));
     }
 
     private boolean isCompleteBetween(long from, long until) {

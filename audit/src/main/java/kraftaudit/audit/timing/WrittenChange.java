@@ -3,6 +3,8 @@ package kraftaudit.audit.timing;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.VoterSet;
 
 /**
  * The record of a voter change.
@@ -14,6 +16,12 @@ import java.util.OptionalLong;
 public record WrittenChange(long offset, OptionalInt epoch, OptionalLong time, List<Integer> voters) {
     public WrittenChange {
         voters = List.copyOf(voters);
+    }
+
+    /** That of a voters record. */
+    public static WrittenChange of(Cause record, VoterSet voters) {
+        return new WrittenChange(record.offset(), OptionalInt.of(record.epoch()), OptionalLong.of(record.timestamp()),
+            List.copyOf(voters.ids()));
     }
 
     int majority() {

@@ -16,6 +16,7 @@ import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.words.Names;
 
 /** The text of {@code voters --changes}. */
@@ -54,6 +55,8 @@ public final class ChangeListText {
                 "it " + MajorityWords.majority(lost) + MajorityWords.neverReached(lost).map("; "::concat).orElse(""))));
         }
         table.undoing(change).ifPresent(event -> rows.add(List.of("undone", "by " + BreakWords.name(event))));
+        table.stallOf(change).filter(stall -> !stall.isOngoing())
+            .ifPresent(stall -> rows.add(List.of("stalled", StallWords.waited(stall) + ": " + StallWords.evidence(stall))));
         rows.add(List.of("voters", QuorumWords.voters(change)));
         rows.add(List.of("evidence", change.evidence()));
         table.effectOf(change).ifPresent(effect -> rows.add(List.of("took effect",

@@ -15,8 +15,6 @@ import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.timing.TookEffect;
-import kraftaudit.audit.watermarks.Stall;
-import kraftaudit.audit.watermarks.Stalls;
 
 /**
  * The list of voter changes in JSON. Its rows are also those of the CSV.
@@ -33,7 +31,8 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
      * What is not known is null.
      *
      * @param effectiveFrom  a committed change took effect no earlier than this, and no later than {@code effectiveUntil}
-     * @param effectiveBasis what {@code effectiveUntil} rests on: LATER_RECORD, which is a proof, TEXT_LOGS or FETCH_TIMEOUT
+     * @param effectiveBasis what {@code effectiveUntil} rests on: LATER_RECORD, which is a proof, TEXT_LOGS, ACKNOWLEDGEMENTS
+     *                       or FETCH_TIMEOUT
      */
     public record Row(String clusterId, Optional<String> timestamp, OptionalLong offset, OptionalInt epoch,
         Reconfiguration.Kind change, OptionalInt voterId, Optional<String> directoryId, Optional<List<Integer>> votersBefore,
@@ -52,9 +51,7 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
     }
 
     private static Stream<Row> rows(QuorumTable table) {
-        List<Stall> stalls = Stalls.of(table.cluster().cluster());
-        return table.changes().stream().map(change -> row(table, change,
-            stalls.stream().anyMatch(stall -> stall.isOf(change.offset().orElse(-1), change.epoch().orElse(-1)))));
+        return table.changes().stream().map(change -> row(table, change, table.stallOf(change).isPresent()));
     }
 
     private static Row row(QuorumTable table, Reconfiguration change, boolean stalled) {

@@ -18,7 +18,6 @@ import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.moment.AnswerWords;
-import kraftaudit.audit.moment.Certainty;
 import kraftaudit.audit.moment.Committed;
 import kraftaudit.audit.moment.Proviso;
 import kraftaudit.audit.moment.QuorumAnswer;
@@ -37,7 +36,7 @@ import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.stalls.StallWords;
-import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
@@ -140,7 +139,7 @@ public final class QuorumText {
     /** Neither a set that was only written, nor the end of the copies, must be read as the last word. */
     private void latest(QuorumTable table, List<QuorumAnswer> answers) {
         CommittedVoters latest = CommittedVoters.ofPresent(Generations.present(table.cluster().analysis()));
-        boolean isProven = answers.stream().limit(1).anyMatch(answer -> answer.certainty() == Certainty.PROVEN);
+        boolean isProven = answers.stream().limit(1).anyMatch(answer -> answer.certainty().isCommitted());
         Committed present = QuorumAnswers.of(table.cluster()).present().committed();
         if (!isProven || present.provisos().contains(Proviso.Plain.END_IS_MISSING)) {
             page.line(0, 2, "Latest committed voters: " + latest.answer() + " (" + latest.reason() + ")");
@@ -176,7 +175,7 @@ public final class QuorumText {
         cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main) + whose));
         if (at.isEmpty()) {
             // The first line has already named a stall that is ongoing.
-            Stalls.of(cluster).stream().filter(stall -> !stall.isOngoing())
+            Stalls.of(table.cluster().analysis()).all().stream().filter(stall -> !stall.isOngoing())
                 .forEach(stall -> page.line(0, 2, StallWords.sentences(stall)));
         }
         for (Break event : table.breaks()) {
@@ -197,14 +196,16 @@ public final class QuorumText {
             page.line(0, 2, "The static voters of the next election are unknown, because " + fixed.source() + "."));
         // The answer at the top rests on the proof of the last committed voters.
         long asked = at.orElseGet(() -> table.committed().stream().mapToLong(CommittedSpan::first).max().orElse(0));
-        if (details && askedFor.then().isEmpty() && Watermarks.at(cluster, asked).stream()
+        if (details && askedFor.then().isEmpty() && Watermarks.at(table.cluster().analysis(), asked).stream()
             .anyMatch(QuorumWords::isFinalButNotReached)) {
             page.line(0, 2, "These voters can no longer be lost, but no file shows that the high watermark reached "
                 + Names.number(asked) + ".");
         }
-        Stream<String> ofProof = Watermarks.at(cluster, asked).stream().flatMap(one -> QuorumWords.assumes(one, asked).stream())
+        Stream<String> ofProof = Watermarks.at(table.cluster().analysis(), asked).stream()
+            .flatMap(one -> QuorumWords.assumes(one, asked).stream())
             .map(clause -> English.sentences(List.of(clause)) + ".");
-        Stream.concat(askedFor.then().stream().flatMap(then -> AnswerWords.assumptions(then).stream()), ofProof).distinct()
+        Stream.concat(askedFor.answers(table.cluster()).stream().flatMap(one -> AnswerWords.assumptions(one).stream()), ofProof)
+            .distinct()
             .forEach(sentence -> page.line(0, 2, sentence));
         boolean onYourWord = cluster.branches().stream().flatMap(branch -> branch.proofs().stream())
             .anyMatch(proof -> proof.kind() == ProofKind.OPERATOR);

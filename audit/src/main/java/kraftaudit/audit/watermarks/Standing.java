@@ -22,6 +22,29 @@ public enum Standing {
         this.word = word;
     }
 
+    public static Standing of(Certainty certainty) {
+        return switch (certainty) {
+            case PROVEN, COMMITTED -> COMMITTED;
+            case CHANGING -> CHANGING;
+            case UNDECIDED, UNKNOWN -> UNDECIDED;
+            case STALLED -> STALLED;
+            case SPLIT -> SPLIT;
+            case AS_FORMATTED -> AS_FORMATTED;
+            case BY_THE_SETTINGS -> BY_THE_SETTINGS;
+            case AS_STATED -> AS_STATED;
+            case NOT_EXAMINED -> NOT_EXAMINED;
+        };
+    }
+
+    public static Standing of(ChangeVerdict verdict) {
+        return switch (verdict.state()) {
+            case COMMITTED -> COMMITTED;
+            case STALLED -> STALLED;
+            case OPEN -> UNDECIDED;
+            case LOST -> LOST;
+        };
+    }
+
     public String word() {
         return word;
     }

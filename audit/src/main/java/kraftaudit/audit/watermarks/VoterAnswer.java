@@ -25,17 +25,18 @@ import kraftaudit.replay.traces.StaticList;
  * @param bootstrap whether it lies within the first batch of a new cluster, which writes the voters to the log
  * @param list      what shows the voters of a static quorum in this epoch; empty if they are unknown or dynamic
  * @param actedOn   the older voters that elected the leader, if it had missed those of its own log
- * @param stalled   whether the record of these voters has stalled, so that the high watermark cannot have got this far yet
+ * @param verdict   what became of the change that set these voters
+ * @param nodesAreKnown whether that change was committed, or keeps the nodes of a committed one, as a new address does
  */
 public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean exposed, Rivalry rivalry, boolean bootstrap,
-    Optional<StaticList.Basis> list, Optional<List<Integer>> actedOn, boolean stalled) {
+    Optional<StaticList.Basis> list, Optional<List<Integer>> actedOn, ChangeVerdict verdict, boolean nodesAreKnown) {
     public boolean disputed() {
         return rivalry != Rivalry.NONE;
     }
 
     /** The same answer, with an earlier span that has the same voters as their source. */
     public VoterAnswer from(VoterSpan earlier) {
-        return new VoterAnswer(branch, earlier, below, exposed, rivalry, bootstrap, list, actedOn, stalled);
+        return new VoterAnswer(branch, earlier, below, exposed, rivalry, bootstrap, list, actedOn, verdict, nodesAreKnown);
     }
 
     /** Whether these static voters are only a later setting or the operator's statement. */
@@ -88,9 +89,14 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
         return span.voters().map(set -> List.copyOf(set.ids()));
     }
 
-    /** Whether the record of the voters is proven and has not stalled, or they are the known settings of a static quorum. */
+    /** Whether the record of the voters was committed, or they are the known settings of a static quorum. */
     public boolean votersAreKnown() {
-        return span.voters().isPresent() && span.status().orElse(Status.PROVEN) == Status.PROVEN && !stalled;
+        return span.voters().isPresent() && verdict.isCommitted();
+    }
+
+    /** Whether the change to these voters has stalled, so that the high watermark cannot have got this far yet. */
+    public boolean stalled() {
+        return verdict.state() == ChangeVerdict.State.STALLED;
     }
 
     /** Whether the cluster can never have other committed voters at this high watermark. */
@@ -98,23 +104,37 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
         return votersAreKnown() && below == Status.PROVEN && !disputed();
     }
 
-    public Standing standing() {
+    /** The one decision on how well the voters are known. Every other word and value for that derives from it. */
+    public Certainty certainty() {
         if (rivalry == Rivalry.SPLIT) {
-            return Standing.SPLIT;
-        } else if (rivalry == Rivalry.EARLIER_LOG) {
-            return Standing.UNDONE;
-        } else if (below == Status.LOST || span.status().equals(Optional.of(Status.LOST))) {
-            return Standing.LOST;
-        } else if (stalled) {
-            return Standing.STALLED;
+            // Another quorum has committed other records below this high watermark.
+            return Certainty.SPLIT;
         } else if (span.voters().isEmpty()) {
-            return Standing.UNDECIDED;
+            return Certainty.UNKNOWN;
         } else if (bootstrap || span.isAsFormatted()) {
-            return Standing.AS_FORMATTED;
+            // The first batch of the log is not committed yet, or only the checkpoint of kafka-storage names the voters.
+            return Certainty.AS_FORMATTED;
         } else if (assumed()) {
-            return restsOn(StaticList.Basis.OPERATOR) ? Standing.AS_STATED : Standing.BY_THE_SETTINGS;
+            // No election shows these static voters. They come from the operator, or from a later setting.
+            return restsOn(StaticList.Basis.OPERATOR) ? Certainty.AS_STATED : Certainty.BY_THE_SETTINGS;
+        } else if (stalled()) {
+            return Certainty.STALLED;
+        } else if (!verdict.isCommitted()) {
+            return Certainty.UNDECIDED;
+        } else if (!verdict.isFinal()) {
+            return Certainty.COMMITTED;
         }
-        return votersAreKnown() && below == Status.PROVEN ? Standing.COMMITTED : Standing.UNDECIDED;
+        // Another leader can still replace the records after the change, with a change of its own among them.
+        return below == Status.PROVEN ? Certainty.PROVEN : Certainty.UNDECIDED;
+    }
+
+    /** The word for it in a table, which also has rows for records that were lost or undone. */
+    public Standing standing() {
+        if (rivalry == Rivalry.EARLIER_LOG) {
+            return Standing.UNDONE;
+        }
+        boolean isLost = below == Status.LOST || verdict.state() == ChangeVerdict.State.LOST;
+        return isLost && rivalry != Rivalry.SPLIT ? Standing.LOST : Standing.of(certainty());
     }
 
     /** Whether these are static voters, and their election or their leader shows them. */

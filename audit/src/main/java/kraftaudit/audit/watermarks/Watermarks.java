@@ -18,15 +18,15 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.StaticList;
 
 /**
  * The {@link VoterAnswer} for every high watermark of one branch. It is the span of voters that contains the high watermark,
  * together with what the proofs say about the last record below it.
  *
- * <p>A record is <i>proven</i>, or final, if it can no longer be lost. It is <i>exposed</i> once a leader's high watermark has
- * passed it. A voter change <i>stalls</i> while a majority of its new voters lacks it, which {@link Stalls} decides. It can be
- * final then, but it is not committed.
+ * <p>{@link ChangeVerdict} has the states of a record. Released classes call a final record <i>proven</i>, and a committed one
+ * <i>exposed</i>.
  */
 public final class Watermarks {
     private final CaptureHistory cluster;
@@ -41,7 +41,7 @@ public final class Watermarks {
     private final Rivalry rivalry;
     /** The offset of the voters record in the first batch of the log; -1 if there is none. */
     private final long firstVoters;
-    private final List<Stall> stalls;
+    private final ChangeVerdicts verdicts;
 
     /** Without the lineage, any two logs that contradict each other count as a split. */
     public Watermarks(CaptureHistory cluster, Branch branch) {
@@ -60,7 +60,7 @@ public final class Watermarks {
         disputedFrom = cluster.conflict() ? firstFork(cluster) : Long.MAX_VALUE;
         firstVoters = branch.state().events().only(Event.Voters.class).map(Event::at).findFirst()
             .filter(at -> at.baseOffset() == 0).map(RecordAt::offset).orElse(-1L);
-        stalls = branch.isMain() ? Stalls.of(cluster) : List.of();
+        verdicts = new ChangeVerdicts(cluster, branch);
     }
 
     /** With what the lineage knows about two logs that contradict each other. It is worked out once for each branch. */
@@ -80,8 +80,8 @@ public final class Watermarks {
     }
 
     /** The answers of all branches that reach a high watermark with records of their own, the main branch first. */
-    public static List<VoterAnswer> at(CaptureHistory cluster, long highWatermark) {
-        return cluster.branches().stream().flatMap(branch -> new Watermarks(cluster, branch).at(highWatermark).stream()).toList();
+    public static List<VoterAnswer> at(Analysis analysis, long highWatermark) {
+        return analysis.cluster().branches().stream().flatMap(branch -> of(analysis, branch).at(highWatermark).stream()).toList();
     }
 
     // ---- the committed voters ----
@@ -106,12 +106,20 @@ public final class Watermarks {
         boolean isExposed = statuses.isExposed(highWatermark);
         Rivalry rival = highWatermark > disputedFrom ? rivalry : Rivalry.NONE;
         boolean isBootstrap = highWatermark <= firstVoters;
-        // The log ends at or above the high watermark, so this asks whether a stalled record lies below it.
-        boolean isStalled = stallAt(highWatermark).filter(Stall::isOngoing).isPresent();
+        ChangeVerdict verdict = verdicts.of(span);
         Optional<StaticList.Basis> sourceOfStaticList = epochs.basis(span, highWatermark);
         Optional<List<Integer>> olderVotersOfLeader = epochs.actedOn(span, highWatermark);
         return new VoterAnswer(branch, span, below, isExposed, rival, isBootstrap, sourceOfStaticList, olderVotersOfLeader,
-            isStalled);
+            verdict, nodesAreKnown(span));
+    }
+
+    private boolean nodesAreKnown(VoterSpan span) {
+        Optional<Set<Integer>> nodes = span.voters().map(VoterSet::ids);
+        Optional<VoterSpan> same = Optional.of(span).filter(any -> nodes.isPresent());
+        while (same.isPresent() && !verdicts.of(same.get()).isCommitted()) {
+            same = spanAt(same.get().from() - 1).filter(earlier -> earlier.voters().map(VoterSet::ids).equals(nodes));
+        }
+        return same.isPresent();
     }
 
     Optional<VoterSpan> spanAt(long highWatermark) {
@@ -139,9 +147,8 @@ public final class Watermarks {
             && tail.held().epochAt(end).equals(epoch) && !branch.held().epochAt(end).equals(epoch)).findFirst();
     }
 
-    /** The change that was stalled while the log had this end. */
-    public Optional<Stall> stallAt(long logEnd) {
-        return stalls.stream().filter(stall -> stall.covers(logEnd)).findFirst();
+    public ChangeVerdicts verdicts() {
+        return verdicts;
     }
 
     // ---- the whole branch ----

@@ -156,8 +156,8 @@ class OneAnswerTest {
 
     /** The status of the records, which is PROVEN too if they can only no longer be lost. */
     private static Status below(CaptureHistory cluster, QuorumSpan span) {
-        return Watermarks.at(cluster, span.last()).stream().filter(any -> BranchName.of(any.branch()).equals(span.branch()))
-            .findFirst().orElseThrow().below();
+        return cluster.branches().stream().filter(branch -> BranchName.of(branch).equals(span.branch())).findFirst()
+            .flatMap(branch -> new Watermarks(cluster, branch).at(span.last())).orElseThrow().below();
     }
 
     private static void assertDescribeAgrees(CaptureHistory cluster, QuorumSpan span, long h) {

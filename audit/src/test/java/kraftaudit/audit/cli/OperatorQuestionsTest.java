@@ -19,9 +19,9 @@ class OperatorQuestionsTest {
 
     /** The set with 4 was only written; the other copies show that it was lost. */
     @Test
-    void votersThatWereOnlyWrittenComeWithTheProvenOnes() {
+    void votersThatWereOnlyWrittenComeWithTheLastKnownOnes() {
         String answer = Ran.run("voters", "--at", "end", LOST + "/node1").flat();
-        assertTrue(answer.contains("Latest committed voters: 1, 2, 3 (proven"), answer);
+        assertTrue(answer.contains("Latest committed voters: 1, 2, 3 (last known; a change to 1, 2, 3, 4"), answer);
         assertTrue(answer.startsWith("Committed voters at high watermark 58: 1, 2, 3, 4 (undecided)"), answer);
     }
 

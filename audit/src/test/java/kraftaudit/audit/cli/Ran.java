@@ -10,15 +10,15 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
 
 /** A command that was run in this process: its exit code and what it wrote. */
-record Ran(int code, String out, String err) {
+public record Ran(int code, String out, String err) {
     private static final Loader RECENT = new RecentLoads();
 
-    static Ran run(String... args) {
+    public static Ran run(String... args) {
         return runWith(Loader.FROM_FILES, args);
     }
 
     /** For a test that runs many commands on the same files. They are read and replayed only for the first of them. */
-    static Ran onLoaded(String... args) {
+    public static Ran onLoaded(String... args) {
         return runWith(RECENT, args);
     }
 
@@ -34,20 +34,20 @@ record Ran(int code, String out, String err) {
         return code == ExitCode.FAULT || err.contains("a file cannot be read any more");
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         return out.lines().toList();
     }
 
-    JsonNode json() throws Exception {
+    public JsonNode json() throws Exception {
         return new ObjectMapper().readTree(out);
     }
 
-    List<CSVRecord> csv() throws Exception {
+    public List<CSVRecord> csv() throws Exception {
         return CSVFormat.RFC4180.builder().setHeader().setSkipHeaderRecord(true).get().parse(new StringReader(out)).getRecords();
     }
 
     /** All text in one line, wherever it was wrapped. */
-    String flat() {
+    public String flat() {
         return out.replaceAll("\\s+", " ");
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.QuorumAt;
-import kraftaudit.audit.watermarks.Stalls;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.replay.WrittenCopies;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
@@ -125,13 +125,18 @@ class StalledChangeTest {
         assertTrue(page.contains("That change took effect between 21:17:14."), page);
     }
 
-    /** A running node can have fetched the record since it was copied. */
+    /** A running node can have fetched the record since it was copied. Only the leader's text log shows that none had. */
     @Test
-    void copiesOfRunningNodesShowNoStall() throws Exception {
-        try (KraftAudit audit = KraftAudit.read(CAPTURES.resolve("waiting"))) {
-            assertEquals(List.of(), Stalls.of(audit.clusters().get(0)));
-            assertEquals(List.of(OLD_VOTERS), audit.committedVoters(audit.clusters().get(0)).stream().map(CommittedSpan::voters)
-                .toList());
+    void copiesOfRunningNodesShowTheStallOnlyWithTextLogs() throws Exception {
+        for (String node : List.of("node1", "node2", "node3")) {
+            Samples.copy(CAPTURES.resolve("waiting").resolve(node).resolve("data"), folder.resolve(node));
+        }
+        for (Path capture : List.of(folder, CAPTURES.resolve("waiting"))) {
+            try (KraftAudit audit = KraftAudit.read(capture)) {
+                assertEquals(capture != folder, ChangeVerdicts.ongoingStall(audit.clusters().get(0)).isPresent());
+                assertEquals(List.of(OLD_VOTERS), audit.committedVoters(audit.clusters().get(0)).stream()
+                    .map(CommittedSpan::voters).toList());
+            }
         }
     }
 
@@ -179,10 +184,11 @@ class StalledChangeTest {
     @CsvSource({"stopped, --stopped", "stopped, --color=never", "afterwards, --color=never"})
     void theRemovalIsPartOfTheCause(String capture, String option) {
         String cause = "The removal of controller 3 at 2027-01-02 21:15:50Z is part of the cause";
-        for (String command : List.of("audit", "incidents")) {
-            String text = run(capture, command, option).flat();
-            assertTrue(text.contains(cause), text);
-        }
+        String summary = run(capture, "audit", option).flat();
+        assertTrue(summary.contains(cause), summary);
+        String incidents = run(capture, "incidents", option).flat();
+        String expected = capture.equals("afterwards") ? cause : "the removal of controller 3 has stalled";
+        assertTrue(incidents.contains(expected), incidents);
     }
 
     /** The removal is at offset 10. */

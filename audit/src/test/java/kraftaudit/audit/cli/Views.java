@@ -43,7 +43,9 @@ final class Views {
         String text = run("voters").flat();
         List<String> named = Pattern.compile("Committed voters: (unknown|[0-9, ]+) \\(").matcher(text).results()
             .map(line -> line.group(1)).distinct().toList();
-        return named.size() != 1 || named.contains("unknown") || text.contains("side of the split") ? Optional.empty()
+        boolean isOpen = named.contains("unknown") || text.contains("side of the split")
+            || text.contains("(last known; a change");
+        return named.size() != 1 || isOpen ? Optional.empty()
             : Optional.of(Stream.of(named.get(0).split(", ")).map(Integer::valueOf).toList());
     }
 

@@ -19,6 +19,7 @@ import kraftaudit.audit.answers.NodeState;
 import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.report.DescribeText;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.Rivalry;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -49,11 +50,11 @@ class QuorumHistoryTest {
     @EnumSource(names = {"PROVEN", "UNPROVEN"})
     void assumedVotersKeepTheirCaveatBeyondTheProof(Status below) throws Exception {
         ClusterReport report = report(Samples.folder("static-resized"));
-        VoterAnswer known = Watermarks.at(report.cluster(), 40).get(0);
+        VoterAnswer known = Watermarks.at(report.analysis(), 40).get(0);
         VoterAnswer assumed = new VoterAnswer(known.branch(), known.span(), below, false, Rivalry.NONE, false,
-            Optional.of(StaticList.Basis.LAST_START), Optional.empty(), false);
-        assertEquals(Certainty.BY_THE_SETTINGS, new BranchHistory(report, known.branch(), List.of()).committed(assumed)
-            .certainty());
+            Optional.of(StaticList.Basis.LAST_START), Optional.empty(), known.verdict(), true);
+        assertEquals(Certainty.BY_THE_SETTINGS, new BranchHistory(report, known.branch(), List.of())
+            .sinceTheirChange(assumed).certainty());
     }
 
     /** A record of the lost tail proves the addition of controller 3, also after the next election. */
@@ -144,10 +145,11 @@ class QuorumHistoryTest {
         }
     }
 
+    /** Another leader can replace the tail, and have a voter change among its own records. */
     @Test
-    void aTailThatChangesNoVoterLeavesOnlyTheHighWatermarkOpen() throws Exception {
+    void aTailThatChangesNoVoterHasTheSameVotersIfItWasReached() throws Exception {
         QuorumAnswer end = QuorumAnswers.of(report(Samples.folder("night-of-trouble"))).atHighWatermark(480).get(0);
-        assertEquals(Certainty.PROVEN, end.certainty());
+        assertEquals(Certainty.UNDECIDED, end.certainty());
         assertEquals(Optional.of(List.of(1, 2, 3)), end.committed().voters());
         assertTrue(end.highWatermark().proven() < 480, end.highWatermark()::toString);
     }

@@ -17,14 +17,13 @@ import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.figures.Delay;
-import kraftaudit.audit.figures.Delays;
 import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumAnswers;
-import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
@@ -114,9 +113,9 @@ class LogChartTest {
         assertEquals(List.of(41L), chart(timeline).stalls().stream()
             .filter(stall -> stall.covers(Axis.TIME, 1_798_939_382_159L) && stall.covers(Axis.TIME, 1_798_939_385_183L))
             .map(LogChart.Stalled::highWatermark).toList());
-        List<Delay> delays = new Delays(QuorumTable.of(report)).all();
-        assertEquals(List.of(41L, 53L), delays.stream().map(Delay::offset).toList());
-        assertEquals(List.of(1), delays.get(0).late().stream().map(Delay.Late::node).toList());
+        List<Stall> stalls = Stalls.of(report.analysis()).all();
+        assertEquals(List.of(41L, 53L), stalls.stream().map(stall -> stall.record().offset()).toList());
+        assertEquals(List.of(1), stalls.get(0).waitsFor());
     }
 
     /** The next leader was elected at 21:17:14. */

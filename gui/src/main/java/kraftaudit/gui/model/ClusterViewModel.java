@@ -245,7 +245,7 @@ public final class ClusterViewModel {
         boolean hasOnlyTime = item.locator().isEmpty() && item.timestampFrom() >= 0 && item.kind() != Kind.DAMAGE;
         // The high watermark behind the record of a delayed change belongs to a later time.
         boolean isDelayed = lane(item).flatMap(lane -> lane.figure(item))
-            .filter(figure -> figure instanceof ChangeFigure mark && mark.delay().isPresent()).isPresent();
+            .filter(figure -> figure instanceof ChangeFigure mark && mark.stall().isPresent()).isPresent();
         if (hasOnlyTime || isDelayed) {
             jump(at(view, item.timestampFrom(), Optional.of(item)));
         } else {

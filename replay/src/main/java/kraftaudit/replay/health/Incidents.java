@@ -17,6 +17,8 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.lineage.Standings;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
@@ -25,6 +27,7 @@ import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.TimeIndex;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.traces.LoggedProgress;
 
 /** Joins episodes into incidents and routine, and ranks them. */
 public final class Incidents {
@@ -45,6 +48,8 @@ public final class Incidents {
     private final IncidentFacts facts;
     private final Intent intent;
     private final Notices notices;
+    /** The times without a leader that began because a voter change had stalled. */
+    private final List<Episode> afterStalls;
     private final List<Incident> found = new ArrayList<>();
     /** Trouble of brokers and partitions. */
     private final List<EpisodeGroup> troubles = new ArrayList<>();
@@ -56,7 +61,8 @@ public final class Incidents {
     private final TimeIndex<EpisodeGroup> restartsByTime = new TimeIndex<>();
     private final TimeIndex<EpisodeGroup> silencesByTime = new TimeIndex<>();
 
-    private Incidents(Origin end, IncidentFacts facts, Intent intent, Notices notices) {
+    private Incidents(Origin end, IncidentFacts facts, Intent intent, Notices notices, List<Episode> afterStalls) {
+        this.afterStalls = afterStalls;
         this.notices = notices;
         this.intent = intent;
         this.end = end;
@@ -88,10 +94,24 @@ public final class Incidents {
                                     Absences absences) {
         Notices notices = new Notices(absences, new Pauses(history), health, quorum);
         Incidents incidents = new Incidents(end, new IncidentFacts(history, changes, end, notices),
-            new Intent(history, quorum, absences.terms(), notices), notices);
+            new Intent(history, quorum, absences.terms(), notices), notices, afterStalls(history, quorum));
         incidents.brokersAndPartitions(health);
         quorum.stream().map(notices::decided).forEach(incidents::ofQuorum);
         return incidents.ranked();
+    }
+
+    private static List<Episode> afterStalls(CaptureHistory history, List<Episode> quorum) {
+        return Episode.only(Episode.Type.NO_QUORUM_LEADER, quorum).stream().filter(silence -> {
+            Step<VoterSet> last = history.main().orElseThrow().state().voters().at(silence.from().offset());
+            return last.cause().epoch() == silence.from().epoch() && history.loggedProgress(last.cause()).heldUp()
+                .filter(LoggedProgress.HeldUp::steppedDown).isPresent();
+        }).toList();
+    }
+
+    /** Whether the quorum lost its leader to a stall while some brokers were down. That is no shutdown of the whole cluster. */
+    private boolean hasStall(List<EpisodeGroup> downs) {
+        return afterStalls.stream().anyMatch(silence -> downs.stream().map(EpisodeGroup::down).allMatch(down ->
+            down.from().offset() <= silence.from().offset() && silence.from().offset() <= down.until(end).offset()));
     }
 
     private void brokersAndPartitions(Health health) {
@@ -115,8 +135,10 @@ public final class Incidents {
         }
         Set<EpisodeGroup> inShutdown = new HashSet<>();
         for (List<EpisodeGroup> members : Routine.fullShutdowns(health.brokers(), downs, end)) {
-            fullShutdown(members);
-            inShutdown.addAll(members);
+            if (!hasStall(members)) {
+                fullShutdown(members);
+                inShutdown.addAll(members);
+            }
         }
         downs.removeIf(inShutdown::contains);
         restarts(downs);

@@ -31,6 +31,7 @@ import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.VoterDisks;
 
 /**
  * A copy with records, and how much of it was committed in its own time.
@@ -120,7 +121,7 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
 
     /** Exclusive end of the records of an epoch that a majority of some voters has; 0 if too few have any. */
     private static long majorityEnd(VoterSet voters, List<CopyHistory> holders, int epoch) {
-        return voters.voters().stream().flatMap(voter -> holders.stream().filter(copy -> Standings.isOf(voter, copy))
+        return voters.voters().stream().flatMap(voter -> holders.stream().filter(copy -> VoterDisks.isOf(voter, copy.id()))
                 .map(copy -> copy.held().endOfEpoch(epoch, Long.MAX_VALUE - 1)).max(Long::compare).stream())
             .sorted(Comparator.reverseOrder()).skip(voters.majority() - 1).findFirst().orElse(0L);
     }

@@ -8,8 +8,8 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.lives.LoggedCommits;
 import kraftaudit.replay.lives.LoggedLists;
-import kraftaudit.replay.lives.LoggedResignations;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.traces.RaftMessage;
 
@@ -77,7 +77,7 @@ final class LineageBuilder {
 
     private Generation generation(CaptureHistory replayed, TextLogs logs, Optional<Break> endedBy, List<Break> open) {
         CaptureHistory listed = LoggedLists.areWanted(replayed) ? LoggedLists.addedTo(replayed, logs) : replayed;
-        CaptureHistory history = LoggedResignations.addedTo(listed, logs);
+        CaptureHistory history = LoggedCommits.addedTo(listed, logs);
         Stream<Break> logged = LoggedBreaks.of(history, logs).stream()
             .filter(one -> copied.stream().noneMatch(known -> one.time() < 0 || areAtOneTime(known, one)));
         return new Generation(history, logs, endedBy, Stream.concat(open.stream(), logged).toList());

@@ -17,6 +17,7 @@ import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.order.CopyDates;
 import kraftaudit.replay.order.CopyOrder;
+import kraftaudit.replay.traces.VoterDisks;
 
 /**
  * Finds a restore before the first start. No record contradicts another yet, but a majority of the voters were last seen without
@@ -63,7 +64,8 @@ final class RestoredDisks {
     private List<CopyHistory> lastSeen(VoterSet voters, BiPredicate<CopyHistory, List<CopyHistory>> isShort) {
         List<CopyHistory> found = new ArrayList<>();
         for (Voter voter : voters.voters()) {
-            List<CopyHistory> own = history.series().of(voter.id()).stream().filter(copy -> Standings.isOf(voter, copy)).toList();
+            List<CopyHistory> own = history.series().of(voter.id()).stream().filter(copy -> VoterDisks.isOf(voter, copy.id()))
+                .toList();
             Optional<CopyHistory> lastNoted = own.stream().filter(copy -> noted(copy) > lastWritten)
                 .max(Comparator.comparingLong(RestoredDisks::noted).thenComparing(BY_END));
             Stream.concat(lastNoted.stream(), stoppedDisk(own).stream())

@@ -24,6 +24,7 @@ import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.order.CopyDates;
+import kraftaudit.replay.traces.VoterDisks;
 
 /** Copies whose committed records fit into one log. */
 final class Side {
@@ -95,7 +96,8 @@ final class Side {
         long last = CopyDates.lastWritten(log.copy()).orElseThrow();
         Map<Voter, Long> added = Standings.additions(furthest.copy().state());
         return added.keySet().stream()
-            .filter(voter -> log.copy().id().nodeId().equals(OptionalInt.of(voter.id())) && !Standings.isOf(voter, log.copy()))
+            .filter(voter -> log.copy().id().nodeId().equals(OptionalInt.of(voter.id()))
+                && !VoterDisks.isOf(voter, log.copy().id()))
             .mapToLong(added::get).filter(time -> time > last).min();
     }
 

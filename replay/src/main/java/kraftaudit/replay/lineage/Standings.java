@@ -184,12 +184,6 @@ public final class Standings {
             .anyMatch(event -> event instanceof Event.RegisterBroker broker && broker.brokerId() == node);
     }
 
-    /** Whether a copy, of any time, is of a voter's disk. */
-    public static boolean isOf(Voter voter, CopyHistory copy) {
-        return copy.id().nodeId().equals(OptionalInt.of(voter.id()))
-            && (voter.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(voter.directoryId())));
-    }
-
     /** Either the voters list another disk now, or the node was formatted after this copy's last record and has gone further. */
     private static boolean isOfFormerDisk(CaptureHistory history, CopyHistory copy) {
         if (history.main().isEmpty() || copy.held().isEmpty()) {

@@ -192,6 +192,7 @@ public final class LogScanner {
     /** Every start logs the same sets of voters again, and they are kept once. */
     private void acceptRaft(Run run, RaftMessage message) {
         if (raftLines < MOST_RAFT_LINES) {
+            raftLines -= run.raft.dropsRepetitionBefore(message) ? 1 : 0;
             RaftMessage kept = ++raftLines == MOST_RAFT_LINES ? RaftMessage.Break.GAP : message;
             finder.clientText.watch(run.raft.add(stamp, entry.line(), raftMessages.computeIfAbsent(kept, first -> first)));
         } else {

@@ -31,6 +31,21 @@ final class RaftLines {
         return () -> doubted.set(index);
     }
 
+    /**
+     * A waiting leader repeats its line with every record, for as long as it waits. Only the first and the last one are kept.
+     * Returns whether this made room for the next one.
+     */
+    boolean dropsRepetitionBefore(RaftMessage next) {
+        int last = seen.size() - 1;
+        boolean repeats = next instanceof RaftMessage.Waits && last > 0 && seen.get(last).message().equals(next)
+            && seen.get(last - 1).message().equals(next);
+        if (repeats) {
+            seen.remove(last);
+            doubted.clear(last);
+        }
+        return repeats;
+    }
+
     /** Whether it has a line that the Raft client logs at INFO whenever it starts or finds a leader. */
     boolean hasState() {
         return seen.stream().map(Seen::message).anyMatch(message -> message instanceof RaftMessage.Initialized

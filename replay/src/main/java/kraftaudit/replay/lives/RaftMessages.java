@@ -55,6 +55,13 @@ final class RaftMessages {
     private static final Pattern LACKS_MAJORITY = Pattern.compile("Did not receive fetch request from the majority of the voters "
         + "within " + INT + "ms\\. Current fetched voters are \\[([0-9, ]*)\\]");
 
+    private static final Pattern WAITS = Pattern.compile("The latest computed high watermark [0-9]+ is smaller than the current "
+        + "value " + NUMBER + ",(.*)");
+    private static final Pattern REPLICA_END = Pattern.compile("ReplicaState\\((?:replicaKey=ReplicaKey\\(id|nodeId)=" + INT
+        + ",.{0,80}? endOffset=Optional(?:\\[LogOffsetMetadata\\(offset=" + NUMBER + ")?");
+    private static final String METADATA_LOADER = "[LogLoader partition=__cluster_metadata-0,";
+    private static final Pattern LOADS = Pattern.compile("Loading producer state till offset " + NUMBER);
+
     /** Each of the patterns begins with this many characters of plain text. */
     private static final int PLAIN_BEGINNING = 8;
     private static final Map<Pattern, Function<Matcher, RaftMessage>> PARSERS = Map.ofEntries(
@@ -67,6 +74,8 @@ final class RaftMessages {
         Map.entry(NEW_CHECKPOINT, RaftMessages::committed),
         Map.entry(ENTERED, line -> new RaftMessage.Entered(Integer.parseInt(line.group(2)), line.group(1).equals("Leader"))),
         Map.entry(ABORTED, RaftMessages::aborted),
+        Map.entry(WAITS, RaftMessages::waits),
+        Map.entry(LOADS, line -> new RaftMessage.Loads(Long.parseLong(line.group(1)))),
         Map.entry(LACKS_MAJORITY, line -> new RaftMessage.LacksMajority(Long.parseLong(line.group(1)), ids(line.group(2)))),
         Map.entry(WENT_BACK, line -> new RaftMessage.WentBack(Integer.parseInt(line.group(1)))));
 
@@ -97,7 +106,9 @@ final class RaftMessages {
 
     /** @param from where the text of the entry begins, after its context */
     static Optional<RaftMessage> parse(String entry, int from) {
-        if (from == entry.length() || !entry.startsWith("[RaftManager ") && !entry.startsWith("[SnapshotGenerator ")) {
+        boolean isAboutMetadataLog = entry.startsWith("[RaftManager ") || entry.startsWith("[SnapshotGenerator ")
+            || entry.startsWith(METADATA_LOADER);
+        if (from == entry.length() || !isAboutMetadataLog) {
             return Optional.empty();
         }
         for (Map.Entry<Pattern, Function<Matcher, RaftMessage>> parser : PARSERS.entrySet()) {
@@ -199,6 +210,14 @@ final class RaftMessages {
 
     private static RaftMessage committed(Matcher line) {
         return new RaftMessage.Committed(Long.parseLong(line.group(1)), Integer.parseInt(line.group(2)));
+    }
+
+    private static RaftMessage waits(Matcher line) {
+        long highWatermark = Long.parseLong(line.group(1));
+        List<Integer> behind = REPLICA_END.matcher(line.group(2)).results()
+            .filter(voter -> voter.group(2) == null || Long.parseLong(voter.group(2)) < highWatermark)
+            .map(voter -> Integer.valueOf(voter.group(1))).sorted().toList();
+        return new RaftMessage.Waits(highWatermark, behind);
     }
 
     private static RaftMessage aborted(Matcher line) {

@@ -127,6 +127,10 @@ final class DynamicChanges {
             draft.take(Kind.AWAIT, id);
             return;
         }
+        if (member.has(Trait.LEADS_WITHOUT_VOTE)) {
+            draft.takeAnnounced(Kind.RESTART, List.of(id));
+            draft.take(Kind.AWAIT, Ids.union(draft.now().voters(DynamicChanges::follows), List.of(id)));
+        }
         boolean replacesItself = member.has(Trait.AUTO_JOIN) && member.disk() != Disk.OWN;
         if (draft.now().isVoter(member) && !replacesItself) {
             remove(id);

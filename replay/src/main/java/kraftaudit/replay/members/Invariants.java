@@ -212,7 +212,8 @@ public final class Invariants {
         boolean takesChanges = quorum.isDynamic() && quorum.phase() == Phase.LED && quorum.voters().equals(quorum.committed());
         boolean isDown = member.process() == Process.DOWN;
         return switch (move.kind()) {
-            case ADD -> takesChanges && !quorum.isVoter(member) && member.counts() && member.log() == Log.CAUGHT_UP;
+            case ADD -> takesChanges && !quorum.isVoter(member) && member.counts() && member.log() == Log.CAUGHT_UP
+                && !member.has(Trait.LEADS_WITHOUT_VOTE);
             case REMOVE -> takesChanges && quorum.isVoter(member) && quorum.voters().size() > 1
                 && (isDown || !member.has(Trait.AUTO_JOIN));
             case UNREGISTER -> quorum.can(Ability.UNREGISTERS) && member.hasNoControllerProcess() && !quorum.isVoter(member);

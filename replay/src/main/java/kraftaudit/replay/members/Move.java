@@ -155,7 +155,8 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
             case REWRITE_STATE -> member.withLists(member.configured(), member.configured());
             case FORMAT -> member.with(before.isDynamic() && before.isVoter(member) ? Disk.REPLACED : Disk.OWN);
             case FORMAT_FIRST -> member.with(Disk.OWN).with(Log.CAUGHT_UP);
-            case START, BRING_BACK, RESTART, ROLL -> started(member);
+            case START, RESTART, ROLL -> started(member).without(Trait.LEADS_WITHOUT_VOTE);
+            case BRING_BACK -> started(member);
             case REMOVE, AWAIT_JOIN -> member.with(member.disk() == Disk.REPLACED ? Disk.OWN : member.disk())
                 .without(Trait.NEW_PORT, Trait.NEW_HOST);
             case UNREGISTER -> member.without(Trait.REGISTERED);

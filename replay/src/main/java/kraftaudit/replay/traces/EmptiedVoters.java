@@ -74,8 +74,7 @@ public final class EmptiedVoters {
                 .orElse(List.of());
             return id >= 0 && (listed.isEmpty() || listed.contains(id));
         }
-        return voters.get().voters().stream().anyMatch(voter -> voter.id() == id
-            && (voter.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(voter.directoryId()))));
+        return voters.get().voters().stream().anyMatch(voter -> VoterDisks.isOf(voter, copy.id()));
     }
 
     /** Formatting writes the bootstrap files, with the time in their batches. -1 if they are gone. */

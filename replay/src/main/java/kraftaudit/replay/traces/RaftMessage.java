@@ -55,6 +55,18 @@ public sealed interface RaftMessage {
     record LacksMajority(long millis, List<Integer> fetched) implements RaftMessage {
     }
 
+    /**
+     * As the leader, it cannot move its high watermark, because no majority of the voters has even got that far.
+     *
+     * @param behind ids of the voters that have not
+     */
+    record Waits(long highWatermark, List<Integer> behind) implements RaftMessage {
+    }
+
+    /** At a start, it loads its log up to an offset. The last of these lines has the end of the log. */
+    record Loads(long endOffset) implements RaftMessage {
+    }
+
     /** As the leader, it has given up adding a voter before it wrote anything. */
     record Aborted(int voter, DirectoryId directoryId, Reason reason) implements RaftMessage {
         public enum Reason { NO_ANSWER, BEHIND, UNSUPPORTED }

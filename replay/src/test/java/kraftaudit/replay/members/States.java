@@ -119,6 +119,7 @@ final class States {
             case DYNAMIC_FORMAT -> isCopied && !quorum.isDynamic() && quorum.leader().filter(id -> id != member.id()).isPresent();
             case OTHER_KIND -> isCopied && quorum.isDynamic();
             case FORMER_VOTER -> isCopied && !isVoter;
+            case LEADS_WITHOUT_VOTE -> isCopied && !isVoter && member.isRunning() && quorum.isDynamic();
             case REJOINED -> isVoter && member.has(Trait.AUTO_JOIN);
             case NEW_MACHINE -> member.disk() == Disk.BLANK;
             case UNAUTHORIZED -> !isVoter && member.process() == Process.DOWN;

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble.Kind;
+import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -32,6 +33,9 @@ import kraftaudit.replay.nodes.WrongAddress;
 
 /** The trouble of all nodes, the most urgent first. A missing node stands before the errors that it causes. */
 public record Troubles(List<LogTrouble> all) {
+    /** Kafka reports its slowest event once a minute. */
+    private static final long SLOW_EVENT_REPORTED_WITHIN_MS = 65_000;
+
     /** Worked out once for each analysis. */
     public static List<LogTrouble> of(Analysis cluster) {
         return cluster.derived(Troubles.class, one -> new Troubles(of(one.textLogs(), List.of(one)))).all();
@@ -45,7 +49,8 @@ public record Troubles(List<LogTrouble> all) {
             Optional<Analysis> cluster = clusterOf(node, clusters);
             List<Absence> faults = cluster.map(one -> faultsIn(node, one)).orElse(List.of());
             List<LogTrouble> logged = OwnTrouble.of(node, cluster.map(one -> Histories.of(one).remedies()).orElse(alone), faults)
-                .stream().filter(trouble -> cluster.filter(one -> isDisproved(trouble, one)).isEmpty())
+                .stream().filter(trouble -> cluster.filter(one -> isDisproved(trouble, one) || isWaitForStall(trouble, one))
+                    .isEmpty())
                 .flatMap(trouble -> cluster.map(one -> withoutShutdowns(trouble, one)).orElse(Optional.of(trouble)).stream())
                 .map(trouble -> cluster.map(one -> explained(trouble, one)).orElse(trouble)).toList();
             all.addAll(logged);
@@ -103,6 +108,13 @@ public record Troubles(List<LogTrouble> all) {
         LogEvent last = trouble.events().get(trouble.events().size() - 1);
         return last.is("HEARTBEAT_FAILED") && cluster.absences().wouldHaveFenced(last.last().millis())
             && !Histories.of(cluster).node(trouble.node().nodeId().getAsInt()).isAway();
+    }
+
+    /** An event of the controller ends with the commit of its records, so it seems slow if a voter change stalls meanwhile. */
+    private static boolean isWaitForStall(LogTrouble trouble, Analysis cluster) {
+        return !trouble.events().isEmpty() && trouble.events().stream().allMatch(event -> event.is("CONTROLLER_SLOW")
+            && Stalls.of(cluster).all().stream().anyMatch(stall -> stall.record().timestamp() <= event.first().millis()
+                && event.first().millis() <= stall.until() + SLOW_EVENT_REPORTED_WITHIN_MS));
     }
 
     /** Leaves out the processes that only seem to have vanished, because the metadata log shows their shutdown. */

@@ -9,8 +9,6 @@ import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.reader.record.Profile;
-import kraftaudit.replay.Status;
-import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.ClusterIdProblem;
 import kraftaudit.replay.clusterid.Exemption;
@@ -66,19 +64,8 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
                 .orElse(required().isPresent() && exemption.isEmpty() ? "not set" : "unknown");
         }
 
-        /** Whether the voters are known, or their unproven record keeps the known nodes, as a new address does. */
         public boolean nodesAreKnown() {
-            if (voters.votersAreKnown()) {
-                return true;
-            }
-            Optional<List<Integer>> nodes = Optional.empty();
-            for (VoterSpan earlier : voters.branch().spans()) {
-                Optional<List<Integer>> ids = earlier.voters().map(set -> List.copyOf(set.ids()));
-                if (earlier.to() < voters.span().from() && !ids.equals(nodes)) {
-                    nodes = earlier.status().orElse(Status.PROVEN) == Status.PROVEN ? ids : Optional.empty();
-                }
-            }
-            return nodes.isPresent() && nodes.equals(voters.ids());
+            return voters.nodesAreKnown();
         }
     }
 

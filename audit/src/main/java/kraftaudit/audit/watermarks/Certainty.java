@@ -1,12 +1,14 @@
-package kraftaudit.audit.moment;
+package kraftaudit.audit.watermarks;
 
 /** How well the committed voters of a moment are known. What its time rests on is another question. */
 public enum Certainty {
-    /** These voters can no longer be lost. */
+    /** These voters were committed, and a proof shows that they can no longer be lost. */
     PROVEN,
+    /** A {@link CommitSign} shows that these voters were committed, but no proof shows that their record is final. */
+    COMMITTED,
     /** This time is within the interval in which a committed change took effect. */
     CHANGING,
-    /** The outcome of a change is open, or it is open which log is in use. */
+    /** It is open what became of a change, whether the records below a high watermark will stay, or which log is in use. */
     UNDECIDED,
     /** The change to these voters has stalled, so the high watermark has not got this far. */
     STALLED,
@@ -21,5 +23,10 @@ public enum Certainty {
     /** The files do not name the voters. */
     UNKNOWN,
     /** No copy has the records of that time. */
-    NOT_EXAMINED
+    NOT_EXAMINED;
+
+    /** Whether the files show that these voters were committed. */
+    public boolean isCommitted() {
+        return this == PROVEN || this == COMMITTED;
+    }
 }

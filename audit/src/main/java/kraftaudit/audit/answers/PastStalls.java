@@ -1,0 +1,41 @@
+package kraftaudit.audit.answers;
+
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.answers.Reconfiguration.Outcome;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.stalls.StallOutages;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.Stall;
+
+/** Makes a diagnosis of each stall that has ended. One that went on as a time without a leader has a diagnosis already. */
+final class PastStalls {
+    private PastStalls() {
+    }
+
+    static List<Assessment> of(Analysis analysis) {
+        return StallOutages.of(analysis).stream().filter(stall -> !stall.isOngoing())
+            .filter(stall -> analysis.unplanned().stream().noneMatch(incident -> StallOutages.continuesAs(stall, incident)))
+            .map(stall -> assessment(stall, analysis)).toList();
+    }
+
+    /** It takes in the faults of the awaited voters that are over too, so that one event is one diagnosis. */
+    private static Assessment assessment(Stall stall, Analysis analysis) {
+        Histories histories = Histories.of(analysis);
+        Stream<RootCause> incidents = analysis.unplanned().stream()
+            .filter(incident -> !incident.lasts() && StallOutages.waitedFor(stall, incident)).map(RootCause::of);
+        Stream<RootCause> faults = histories.chronicle().unrecorded().stream()
+            .filter(fault -> !fault.lasts() && stall.waitsFor().contains(fault.node()))
+            .filter(fault -> histories.interval(fault).overlaps(StallOutages.during(stall))).map(RootCause.OfFault::new);
+        boolean isOver = Reconfigurations.of(analysis).all().stream().noneMatch(change -> change.outcome() == Outcome.UNDECIDED
+            && stall.isOf(change.offset().orElse(-1), change.epoch().orElse(-1)));
+        RootCause own = isOver ? RootCause.own(PastStalls.class, stall.record().offset()) : RootCause.own(Reconfiguration.class);
+        return Assessment.of(isOver ? Urgency.OVER : Urgency.UNCERTAIN, own, StallWords.outage(stall))
+            .joining(Stream.concat(incidents, faults).toList()).as(Assessment.Role.CAUSE).at(stall.record().timestamp())
+            .about(stall.waitsFor()).because(StallWords.why(stall)).shownBy(stall.line().stream().toList());
+    }
+}

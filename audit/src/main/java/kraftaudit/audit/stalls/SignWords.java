@@ -1,0 +1,49 @@
+package kraftaudit.audit.stalls;
+
+import java.util.Optional;
+import kraftaudit.audit.watermarks.ChangeVerdict;
+import kraftaudit.audit.watermarks.CommitSign;
+import kraftaudit.audit.words.Names;
+
+/** Turns a {@link CommitSign} into words. */
+public final class SignWords {
+    private SignWords() {
+    }
+
+    /** A clause without the files and the assumption. */
+    public static String briefly(CommitSign sign) {
+        if (sign instanceof CommitSign.Acknowledged acknowledged) {
+            return acknowledged.followers().isEmpty() ? "its leader is the only voter" : "a majority acknowledged it";
+        }
+        return "a text log shows a higher high watermark";
+    }
+
+    /** Clauses on what shows the commit, and on what that assumes. */
+    public static String evidence(CommitSign sign) {
+        if (sign instanceof CommitSign.Logged logged) {
+            return "high watermark " + Names.number(logged.highWatermark()) + " was logged at " + logged.line();
+        }
+        CommitSign.Acknowledged acknowledged = (CommitSign.Acknowledged) sign;
+        if (acknowledged.followers().isEmpty()) {
+            return "its leader is the only voter, and commits a record by flushing it";
+        }
+        return "a majority acknowledged it, because " + Names.nodes("controller", acknowledged.followers())
+            + " also fetched later records from its leader"
+            + assumption(acknowledged).map("; this assumes that "::concat).orElse("");
+    }
+
+    /** A sentence if the commit of a change rests on an assumption about its followers. */
+    public static Optional<String> sentence(ChangeVerdict verdict) {
+        return verdict.sign().filter(CommitSign.Acknowledged.class::isInstance).map(CommitSign.Acknowledged.class::cast)
+            .flatMap(SignWords::assumption)
+            .map(clause -> "The commit of that voter change assumes that " + clause + ". A server.log would show that.");
+    }
+
+    private static Optional<String> assumption(CommitSign.Acknowledged sign) {
+        if (sign.assumed().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Names.nodes("controller", sign.assumed())
+            + " did not get the change and all later records in one last fetch");
+    }
+}

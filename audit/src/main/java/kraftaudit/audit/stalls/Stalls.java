@@ -1,0 +1,112 @@
+package kraftaudit.audit.stalls;
+
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.timing.WrittenChange;
+import kraftaudit.audit.watermarks.ChangeVerdict;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.VoterSet;
+
+/**
+ * The voter changes of the main branch that have stalled, now or earlier. {@link ChangeVerdicts} knows the stalls that stopped
+ * voters or a leader's text log show. The interval of a change adds how long it waited, and the stalls that only show in the late
+ * lines of its followers.
+ */
+public final class Stalls {
+    /** A healthy change waits for one round of fetches, which is no stall. */
+    private static final long NOTICEABLE_MS = 1000;
+
+    /** By the offset of the record. */
+    private final NavigableMap<Long, Stall> stalls = new TreeMap<>();
+
+    private Stalls(Analysis analysis) {
+        for (Branch main : analysis.cluster().main().stream().toList()) {
+            ChangeVerdicts verdicts = Watermarks.of(analysis, main).verdicts();
+            List<Step<VoterSet>> steps = main.state().voters().steps();
+            // Only text logs show a stall that has ended.
+            for (int i = 1; i < steps.size() && !analysis.textLogs().nodes().isEmpty(); i++) {
+                Step<VoterSet> step = steps.get(i);
+                Optional<VoterSet> before = steps.get(i - 1).value();
+                if (step.cause().kind() == Cause.Kind.RECORD && step.value().isPresent() && before.isPresent()) {
+                    earlier(step, before.get(), verdicts, CommitTimes.of(analysis, main)).ifPresent(this::add);
+                }
+            }
+            verdicts.ongoingStall().ifPresent(this::add);
+        }
+    }
+
+    /** Worked out once for each analysis. */
+    public static Stalls of(Analysis analysis) {
+        return analysis.derived(Stalls.class, Stalls::new);
+    }
+
+    private void add(Stall stall) {
+        stalls.put(stall.record().offset(), stall);
+    }
+
+    private static Optional<Stall> earlier(Step<VoterSet> step, VoterSet before, ChangeVerdicts verdicts, CommitTimes times) {
+        Cause record = step.cause();
+        VoterSet after = step.value().orElseThrow();
+        ChangeVerdict verdict = verdicts.of(record, after);
+        boolean isFirstVoters = record.offset() < ChangeVerdicts.FIRST_BATCH_END;
+        if (isFirstVoters || verdict.state() == ChangeVerdict.State.LOST || verdict.state() == ChangeVerdict.State.STALLED) {
+            return Optional.empty();
+        }
+        WrittenChange change = WrittenChange.of(record, after);
+        TookEffect effect = times.intervalOf(change);
+        Optional<Stall> logged = verdict.stall();
+        if (!effect.wasHeldUp() || !effect.beginsAfter(record.timestamp() + NOTICEABLE_MS)) {
+            return logged.filter(stall -> stall.sign() == Stall.Sign.STEPPED_DOWN && stall.lasted() > NOTICEABLE_MS);
+        }
+        long until = effect.from().orElseThrow();
+        if (logged.isPresent()) {
+            Stall stall = logged.get();
+            List<Integer> waitsFor = stall.waitsFor().isEmpty() ? ids(times.lateVoters(change, stall.until() - NOTICEABLE_MS))
+                : stall.waitsFor();
+            return Optional.of(new Stall(record, before, after, stall.highWatermark(), waitsFor, stall.isFinal(), stall.sign(),
+                stall.line(), until, false, stall.nextElection()));
+        }
+        List<CommitTimes.LateVoter> late = times.lateVoters(change, until);
+        return Optional.of(new Stall(record, before, after, record.offset(), ids(late), verdict.isFinal(), Stall.Sign.LATE_VOTERS,
+            late.stream().map(voter -> voter.line().toString()).findFirst(), until, false, Optional.empty()));
+    }
+
+    private static List<Integer> ids(List<CommitTimes.LateVoter> late) {
+        return late.stream().map(CommitTimes.LateVoter::node).sorted().toList();
+    }
+
+    /** In the order of the log. */
+    public List<Stall> all() {
+        return List.copyOf(stalls.values());
+    }
+
+    /** That of the voters record with an offset and an epoch. */
+    public Optional<Stall> of(OptionalLong offset, OptionalInt epoch) {
+        return Optional.ofNullable(stalls.get(offset.orElse(-1))).filter(stall -> stall.record().epoch() == epoch.orElse(-1));
+    }
+
+    /** The stall that held the high watermark at this value, or that keeps it from getting there. */
+    public Optional<Stall> atHighWatermark(long highWatermark) {
+        return stalls.values().stream().filter(stall -> stall.highWatermark() == highWatermark
+            || stall.isOngoing() && stall.record().offset() <= highWatermark).findFirst();
+    }
+
+    /** The stall that had begun when the log had this end, and still lasted at a time. */
+    public Optional<Stall> at(long logEnd, long time) {
+        return Optional.ofNullable(stalls.lowerEntry(logEnd)).map(Map.Entry::getValue)
+            .filter(stall -> stall.isOngoing() || time < stall.until());
+    }
+}

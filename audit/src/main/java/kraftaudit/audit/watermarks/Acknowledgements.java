@@ -1,0 +1,131 @@
+package kraftaudit.audit.watermarks;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import kraftaudit.reader.batch.Sorted;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.EpochSpan;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.LoggedProgress;
+import kraftaudit.replay.traces.VoterDisks;
+
+/**
+ * Finds out from the segments whether a majority of the new voters acknowledged a record to the leader that wrote it. The leader
+ * counts its own flush. A follower acknowledges a record with its next fetch, and a later batch of the same leader in its log
+ * shows that it fetched again.
+ *
+ * <p>That is not a proof, because a follower that was behind can get both batches at once and then fail. Its text log rules that
+ * out, if the batch was written after the line about the record.
+ */
+public final class Acknowledgements {
+    /** A follower that falls out of a running epoch may have been slow. Kafka's default request timeout is this long. */
+    private static final long SLOW_FETCH_MS = 2000;
+    /** Without a majority, a leader resigns within this time, unless its fetch timeout is above 30 seconds. */
+    private static final long LONGEST_PATIENCE_MS = 45_000;
+
+    private final CaptureHistory cluster;
+    private final Branch branch;
+    private final Cause record;
+    private final VoterSet voters;
+    private final OptionalInt leader;
+    private final LoggedProgress logged;
+
+    /** A follower, and the time of the last batch that it got from the leader. */
+    private record Follower(int id, long lastBatch) {
+    }
+
+    private Acknowledgements(CaptureHistory cluster, Branch branch, Cause record, VoterSet voters, OptionalInt leader) {
+        this.cluster = cluster;
+        this.branch = branch;
+        this.record = record;
+        this.voters = voters;
+        this.leader = leader;
+        logged = cluster.loggedProgress(record);
+    }
+
+    /** @param leader of the record's epoch; empty if no file names it */
+    public static Optional<CommitSign.Acknowledged> of(CaptureHistory cluster, Branch branch, Cause record, VoterSet voters,
+        OptionalInt leader) {
+        return new Acknowledgements(cluster, branch, record, voters, leader).byMajority();
+    }
+
+    private Optional<CommitSign.Acknowledged> byMajority() {
+        // A leader that writes the next voters at once counts among those. One that stepped down has named its high watermark.
+        boolean isOvertaken = branch.state().voters().at(record.offset() + 1).offset() > record.offset()
+            && branch.held().epochAt(record.offset() + 1).isPresent();
+        if (isOvertaken || logged.heldUp().filter(LoggedProgress.HeldUp::steppedDown).isPresent()) {
+            return Optional.empty();
+        }
+        List<Voter> others = voters.voters().stream().filter(voter -> !leader.equals(OptionalInt.of(voter.id()))).toList();
+        int needed = voters.majority() - (voters.voters().size() - others.size());
+        List<Follower> first = others.stream().flatMap(voter -> acknowledging(voter).stream())
+            .sorted(Comparator.comparingLong(Follower::lastBatch)).limit(needed).toList();
+        if (first.size() < needed) {
+            return Optional.empty();
+        }
+        List<Integer> ids = first.stream().map(Follower::id).sorted().toList();
+        long by = first.stream().mapToLong(Follower::lastBatch).max().orElse(record.timestamp());
+        List<Integer> assumed = ids.stream().filter(id -> !logged.fetched().containsKey(id)).toList();
+        return Optional.of(new CommitSign.Acknowledged(ids, by, assumed));
+    }
+
+    /** The earliest copy that shows it, because that dates the commit best. */
+    private Optional<Follower> acknowledging(Voter voter) {
+        for (CopyHistory copy : cluster.series().of(voter.id())) {
+            if (VoterDisks.isOf(voter, copy.id()) && copy.held().sharedEnd(branch.held()) > record.offset() + 1) {
+                Optional<EpochSpan> own = lastOfEpoch(copy);
+                if (own.isPresent() && isFromItsLeader(voter, copy, own.get()) && fetchedAgain(voter, own.get())) {
+                    return Optional.of(new Follower(voter.id(), own.get().lastTimestamp()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<EpochSpan> lastOfEpoch(CopyHistory copy) {
+        int after = Sorted.first(copy.epochs().size(), i -> copy.epochs().get(i).epoch() > record.epoch());
+        return Optional.of(after - 1).filter(index -> index >= 0).map(copy.epochs()::get)
+            .filter(span -> span.epoch() == record.epoch() && span.endOffset() > record.offset() + 1);
+    }
+
+    /** A follower with records of a later epoch can have got all of them from the later leader, unless it is that leader. */
+    private boolean isFromItsLeader(Voter voter, CopyHistory copy, EpochSpan own) {
+        int next = Sorted.first(copy.epochs().size(), i -> copy.epochs().get(i).epoch() > record.epoch());
+        if (next == copy.epochs().size()) {
+            return true;
+        }
+        boolean ledNext = copy.epochs().get(next).leaderChange().filter(election -> election.leaderId() == voter.id())
+            .isPresent();
+        return ledNext || own.lastTimestamp() - record.timestamp() > LONGEST_PATIENCE_MS && hasSeveralVoters();
+    }
+
+    /** With one voter, a leader never resigns. */
+    private boolean hasSeveralVoters() {
+        return branch.state().voters().at(record.offset()).value().stream().allMatch(set -> set.voters().size() > 1);
+    }
+
+    private boolean fetchedAgain(Voter voter, EpochSpan own) {
+        long lastBatch = own.lastTimestamp();
+        if (logged.heldUp().filter(leader -> leader.time() >= lastBatch).isPresent()) {
+            return false;
+        }
+        if (logged.fetched().containsKey(voter.id())) {
+            return lastBatch > logged.fetched().get(voter.id());
+        }
+        boolean keptUp = leadersLastBatch() - lastBatch <= SLOW_FETCH_MS;
+        // A leader that removes itself resigns as soon as that is committed, so it was still waiting at its last batch.
+        boolean removesLeader = leader.stream().anyMatch(id -> !voters.ids().contains(id));
+        return keptUp || !removesLeader && lastBatch - record.timestamp() > SLOW_FETCH_MS;
+    }
+
+    private long leadersLastBatch() {
+        return cluster.copies().stream().flatMap(copy -> lastOfEpoch(copy).stream()).mapToLong(EpochSpan::lastTimestamp).max()
+            .orElseThrow();
+    }
+}

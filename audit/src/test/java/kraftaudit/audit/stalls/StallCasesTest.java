@@ -1,0 +1,139 @@
+package kraftaudit.audit.stalls;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.cli.Ran;
+import kraftaudit.written.Captures;
+import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Voter changes that stalled on real Kafka. The expected values are from each capture's truth.md and truth.csv. */
+class StallCasesTest {
+    private static final String ADDITION = "stalled-addition-called-committed/copies";
+    private static final String STALLING = "stalling-addition-passes/copies";
+
+    /** The new voter got its addition, and died before its next fetch. The leader stepped down at high watermark 56. */
+    @Test
+    void anAdditionThatAMajorityHoldsCanStillBeUncommitted() throws Exception {
+        JsonNode answer = described(ADDITION, "--stopped");
+        assertEquals("[[1,2,3]]", answer.at("/quorum/candidates").toString());
+        assertEquals(56, answer.get("highWatermark").asLong());
+        assertTrue(answer.at("/stalledChange/durable").asBoolean());
+
+        CSVRecord change = run(ADDITION, "voters", "--changes", "--format=csv", "--stopped").csv().get(0);
+        assertEquals(List.of("UNDECIDED", "true", ""), cells(change, "outcome", "stalled", "effective_from"));
+        assertTrue(run(ADDITION, "check", "--expect-voters=1,2,3,4", "--stopped").out().startsWith("INCOMPLETE"));
+    }
+
+    /** The same addition, copied while its leader still led. Nothing shows whether the new voter fetched again. */
+    @Test
+    void anAdditionIsOpenUntilAMajorityIsSeenToFetchAgain() throws Exception {
+        assertEquals("[[1,2,3],[1,2,3,4]]", described(STALLING).at("/quorum/candidates").toString());
+        assertEquals("[[1,2,3],[1,2,3,4]]", described(STALLING, "--at=17:34:19").at("/quorum/candidates").toString());
+        assertTrue(run(STALLING, "check", "--expect-voters=1,2,3,4").out().startsWith("INCOMPLETE"));
+        assertTrue(run(STALLING, "voters").flat().contains("is undecided, but can no longer be lost"));
+    }
+
+    /** Nothing was committed from 17:21:06 to 17:22:09.7, and the removed leader wrote on. */
+    @Test
+    void aLeaderThatWritesOnShowsNothingIfThereIsOneVoter() throws Exception {
+        assertEquals("[[1,2],[2]]", described("last-voter-stalls/without-text-logs", "--at=17:21:40").at("/quorum/candidates")
+            .toString());
+    }
+
+    /** The request had succeeded by 17:29:14.9. */
+    @Test
+    void theOnlyVoterCommitsWithItsOwnFlush() throws Exception {
+        CSVRecord change = run("last-voter-stalls/leader-stays", "voters", "--changes", "--format=csv").csv().get(0);
+        assertEquals(List.of("COMMITTED", "2027-01-03T17:29:14.758Z"), cells(change, "outcome", "effective_until"));
+    }
+
+    /** Kafka aborts the addition of a node for as long as it leads. */
+    @Test
+    void aRemovedLeaderThatCannotCommitIsRestartedBeforeItIsAdded() throws Exception {
+        JsonNode audit = run("last-voter-stalls/during", "audit", "--running", "--format=json").json();
+        assertTrue(audit.at("/diagnoses/0/summary").asText().startsWith("The quorum cannot commit anything"));
+        List<String> steps = audit.get("plan").valueStream().map(step -> step.get("text").asText()).toList();
+        int restart = steps.indexOf("Restart controller 2.");
+        assertTrue(restart > 0 && steps.subList(restart, steps.size()).toString().contains("Add it to the voters"),
+            steps::toString);
+    }
+
+    @Test
+    void aWaitingLeaderLogsItsHighWatermark() throws Exception {
+        assertEquals(46, described("removal-stalls/waiting").get("highWatermark").asLong());
+        assertTrue(run("removal-stalls/waiting", "audit").flat().contains("Controller 2 leading, but cannot commit"));
+    }
+
+    @Test
+    void stateAndDumpEndWhereAStallHoldsTheHighWatermark() throws Exception {
+        List<CSVRecord> dumped = run("removal-stalls/stopped", "dump", "--committed", "--format=csv", "--stopped").csv();
+        assertEquals(45, highestOffset(dumped));
+        assertTrue(highestOffset(run("removal-stalls/stopped", "state", "--format=csv", "--stopped").csv()) < 46);
+        assertTrue(highestOffset(run("removal-stalls/afterwards", "state", "--format=csv", "--at=21:16:00").csv()) < 46);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"voters", "voters --changes", "check"})
+    void everyViewSaysForWhomAStallWaits(String command) {
+        String text = run("changes-omit-logged-stall/copies", command.split(" ")).flat();
+        assertTrue(text.contains("stalled") && text.contains("waits for controller 1"), text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stall-is-no-incident/copies, 45, 1", "last-voter-stalls/afterwards, 64, 2",
+        "stall-taken-for-shutdown/copies, 39, 1"})
+    void aStallIsAnIncidentWithItsLength(String capture, long seconds, int awaited) throws Exception {
+        JsonNode stall = run(capture, "incidents", "--format=json").json().at("/clusters/0/stalls/0");
+        Duration length = Duration.between(Instant.parse(stall.get("from").asText()), Instant.parse(stall.get("until").asText()));
+        assertTrue(length.toSeconds() <= seconds && length.toSeconds() >= seconds - 2, length::toString);
+        assertEquals("[" + awaited + "]", stall.get("waitsFor").toString());
+        assertTrue(run(capture, "audit", "--format=json").json().get("diagnoses").toString().contains("removal of controller"));
+    }
+
+    /** The controller logs that one event took 45 s, which was the wait for its commit. */
+    @Test
+    void aStallIsNoSlowController() throws Exception {
+        JsonNode first = run("stall-is-no-incident/copies", "audit", "--format=json").json().at("/diagnoses/0");
+        assertEquals("OVER", first.get("urgency").asText());
+    }
+
+    @Test
+    void theOutageAfterAStallIsNoFullShutdown() throws Exception {
+        List<String> kinds = run("stall-taken-for-shutdown/copies", "incidents", "--format=csv").csv().stream()
+            .map(row -> row.get("kind")).toList();
+        assertEquals("NO_QUORUM_LEADER", kinds.get(0));
+        assertFalse(kinds.contains("FULL_SHUTDOWN"), kinds::toString);
+    }
+
+    private static long highestOffset(List<CSVRecord> rows) {
+        return rows.stream().map(row -> row.get("offset")).filter(cell -> !cell.isEmpty()).mapToLong(Long::parseLong).max()
+            .orElseThrow();
+    }
+
+    private static JsonNode described(String capture, String... options) throws Exception {
+        String[] arguments = Stream.concat(Stream.of("describe", "--format=json"), Stream.of(options)).toArray(String[]::new);
+        return run(capture, arguments).json().at("/clusters/0/answers/0");
+    }
+
+    private static List<String> cells(CSVRecord row, String... columns) {
+        return Stream.of(columns).map(row::get).toList();
+    }
+
+    private static Ran run(String capture, String... arguments) {
+        String name = capture.substring(0, capture.indexOf('/'));
+        Path folder = Captures.unpacked(Path.of("src/test/voters", name + ".tar.xz")).resolve(capture);
+        return Ran.onLoaded(Stream.concat(Stream.of(arguments), Stream.of(folder.toString())).toArray(String[]::new));
+    }
+}

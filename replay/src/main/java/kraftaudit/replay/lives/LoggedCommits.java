@@ -1,0 +1,175 @@
+package kraftaudit.replay.lives;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Replay;
+import kraftaudit.replay.Resignation;
+import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.LoggedProgress;
+import kraftaudit.replay.traces.RaftMessage;
+
+/**
+ * Finds what the text logs say about the commit of each voters record. Epochs and offsets are used again after a restore, so a
+ * node's lines only count while the last voters record that it logged is in this log.
+ */
+public final class LoggedCommits {
+    /** A leader calls a voter that does not fetch at least this often. */
+    private static final long FIRST_CALL_MS = 5000;
+
+    private final Branch main;
+    private final NodeLog log;
+    private final Map<Cause, LoggedProgress> progress;
+    private final List<Resignation> resignations;
+
+    private Optional<Latest> latest = Optional.empty();
+    private Optional<RaftMessage.LacksMajority> complaint = Optional.empty();
+    private List<Integer> behind = List.of();
+    /** Whether the node is reading its own log at a start, instead of fetching. */
+    private boolean isStarting;
+    private boolean leads;
+    /** -1 until a line names it. */
+    private int epoch = -1;
+
+    /** The node's latest voters record, and its line about it. */
+    private record Latest(Cause record, VoterSet voters, NodeLog.RaftLine line) {
+    }
+
+    private LoggedCommits(Branch main, NodeLog log, Map<Cause, LoggedProgress> progress, List<Resignation> resignations) {
+        this.main = main;
+        this.log = log;
+        this.progress = progress;
+        this.resignations = resignations;
+    }
+
+    /** @param logs those of this cluster */
+    public static CaptureHistory addedTo(CaptureHistory cluster, TextLogs logs) {
+        Map<Cause, LoggedProgress> progress = new HashMap<>();
+        List<Resignation> resignations = new ArrayList<>();
+        for (Branch main : cluster.main().stream().toList()) {
+            for (NodeLog log : logs.nodes()) {
+                LoggedCommits node = new LoggedCommits(main, log, progress, resignations);
+                log.raftLines().stream().filter(line -> !line.mayBeForged()).forEach(node::accept);
+                node.addFailedCalls();
+            }
+        }
+        return Replay.withLoggedProgress(cluster, progress, resignations);
+    }
+
+    private void accept(NodeLog.RaftLine line) {
+        RaftMessage message = line.message();
+        if (message instanceof RaftMessage.Voters voters) {
+            read(line, voters);
+        } else if (message instanceof RaftMessage.Break || message instanceof RaftMessage.Truncated) {
+            latest = Optional.empty();
+            isStarting = message == RaftMessage.Break.START;
+            leads = false;
+            epoch = -1;
+        } else if (message instanceof RaftMessage.Entered entered) {
+            isStarting = false;
+            leads = entered.leads();
+            epoch = entered.epoch();
+        } else if (message instanceof RaftMessage.LacksMajority lacks) {
+            complaint = Optional.of(lacks);
+        } else if (message instanceof RaftMessage.Committed commit) {
+            passed(line, commit.endOffset());
+        } else if (message instanceof RaftMessage.Waits waits) {
+            behind = waits.behind();
+            passed(line, waits.highWatermark());
+            if (isOfItsEpoch()) {
+                heldUp(line, waits.highWatermark(), false);
+            }
+        } else if (message instanceof RaftMessage.Left left) {
+            passed(line, left.highWatermark());
+            if (left.led()) {
+                steppedDown(line, left);
+                leads = false;
+            }
+        }
+    }
+
+    private void read(NodeLog.RaftLine line, RaftMessage.Voters voters) {
+        Step<VoterSet> step = main.state().voters().at(voters.offset());
+        boolean isInThisLog = step.offset() == voters.offset()
+            && step.value().map(VoterSet::ids).equals(Optional.of(voters.voters().ids()));
+        latest = isInThisLog ? Optional.of(new Latest(step.cause(), voters.voters(), line)) : Optional.empty();
+        behind = List.of();
+        if (isInThisLog && !isStarting && !leads && log.nodeId().isPresent() && line.time().utc().isPresent()) {
+            add(known -> known.withFetch(log.nodeId().getAsInt(), line.time().millis()));
+        }
+    }
+
+    private void passed(NodeLog.RaftLine line, long highWatermark) {
+        if (latest.isPresent() && highWatermark > latest.get().record().offset()) {
+            add(known -> known.with(new LoggedProgress.Passed(highWatermark, line.line().toString())));
+        }
+    }
+
+    /** A lost change can be repeated at the same offset, in a later epoch. */
+    private boolean isOfItsEpoch() {
+        return latest.isPresent() && (epoch < 0 || epoch == latest.get().record().epoch());
+    }
+
+    private void heldUp(NodeLog.RaftLine line, long highWatermark, boolean steppedDown) {
+        if (latest.isEmpty() || highWatermark > latest.get().record().offset()) {
+            return;
+        }
+        List<Integer> waitsFor = behind.isEmpty() ? silentVoters() : behind;
+        add(known -> known.with(new LoggedProgress.HeldUp(highWatermark, onClockOfRecords(line.time()), steppedDown, waitsFor,
+            line.line().toString())));
+    }
+
+    /** The leader logs the record as it writes it, so the time of a later line needs no time zone. */
+    private long onClockOfRecords(LogTime time) {
+        return latest.orElseThrow().record().timestamp() + Math.max(0, time.millis() - latest.get().line().time().millis());
+    }
+
+    /** For a node that still leads at the end of its log. */
+    private void addFailedCalls() {
+        if (!isOfItsEpoch() || !leads && epoch >= 0 || isStarting) {
+            return;
+        }
+        for (FailedCalls calls : log.failedCalls()) {
+            boolean beganInTime = calls.first().millis() <= latest.get().line().time().millis() + FIRST_CALL_MS;
+            if (calls.purpose() == FailedCalls.Purpose.QUORUM && beganInTime && latest.get().voters().hasId(calls.peer())) {
+                add(known -> known.with(calls.peer(),
+                    new LoggedProgress.Unreached(onClockOfRecords(calls.last()), calls.line().toString())));
+            }
+        }
+    }
+
+    private void steppedDown(NodeLog.RaftLine line, RaftMessage.Left left) {
+        if (latest.isPresent() && main.held().endOfEpoch(left.epoch(), Long.MAX_VALUE - 1) > latest.get().record().offset()) {
+            long offset = latest.get().record().offset();
+            heldUp(line, left.highWatermark(), true);
+            if (left.highWatermark() <= offset || offset >= main.exposedEnd()) {
+                resignations.add(new Resignation(left.epoch(), left.highWatermark(), silentVoters(), line.line().toString()));
+            }
+        }
+        complaint = Optional.empty();
+    }
+
+    private List<Integer> silentVoters() {
+        if (complaint.isEmpty() || log.nodeId().isEmpty()) {
+            return List.of();
+        }
+        return latest.orElseThrow().voters().ids().stream()
+            .filter(id -> id != log.nodeId().getAsInt() && !complaint.get().fetched().contains(id)).toList();
+    }
+
+    private void add(UnaryOperator<LoggedProgress> more) {
+        Cause record = latest.orElseThrow().record();
+        progress.put(record, more.apply(progress.getOrDefault(record, LoggedProgress.NONE)));
+    }
+}
