@@ -71,6 +71,16 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The simulated controllers write what Kafka logs to their server.log. -->
+          <systemPropertyVariables>
+            <slf4j.provider>kraftaudit.audit.raft.KafkaLogging</slf4j.provider>
+            <slf4j.internal.verbosity>WARN</slf4j.internal.verbosity>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <!-- The commit, which the version option prints; a source archive without a repository has none. Plugins for this name
            the commit of another checkout when they run in a linked worktree, or complain about a detached one. -->
       <plugin>

@@ -1,0 +1,143 @@
+package kraftaudit.audit.raft;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Predicate;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.AddRaftVoterResponseData;
+import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.raft.RaftUtil;
+import org.apache.kafka.raft.ReplicaKey;
+import org.apache.kafka.raft.errors.RaftException;
+
+/** Changes the voters at random, and causes and repairs faults. Faults are far more common here than in practice. */
+final class Operator {
+    private static final int FIRST_ACTION_MS = 12_000;
+    private static final int ADD_TIMEOUT_MS = 30_000;
+
+    private final RaftHistory history;
+    private final Random random;
+    private boolean isAtWork;
+
+    Operator(RaftHistory history) {
+        this.history = history;
+        random = history.random();
+    }
+
+    void begin() {
+        history.events().after(FIRST_ACTION_MS, () -> {
+            isAtWork = true;
+            act();
+        });
+    }
+
+    void leave() {
+        isAtWork = false;
+    }
+
+    private void act() {
+        if (!isAtWork) {
+            return;
+        }
+        double dice = random.nextDouble();
+        if (dice < 0.45) {
+            any(Controller::leads).ifPresent(this::changeVoters);
+        } else if (dice < 0.7) {
+            any(Controller::isUp).ifPresent(this::strike);
+        } else {
+            any(node -> node.hasRun() && (!node.isUp() || node.isFrozen() || !node.link().isHealthy())).ifPresent(this::repair);
+        }
+        history.events().after(200 + random.nextInt(3 * history.scenario().fetchTimeout()), this::act);
+    }
+
+    /** Faults matter most when a node has just written a voters record. */
+    void sawVotersRecord(Controller node) {
+        if (!isAtWork || random.nextDouble() > history.scenario().danger() / 3) {
+            return;
+        }
+        if (random.nextBoolean()) {
+            node.losePowerAfterPoll();
+        } else {
+            history.events().after(random.nextInt(6),
+                () -> any(Controller::isUp).filter(any -> isAtWork).ifPresent(this::strike));
+        }
+    }
+
+    private void strike(Controller node) {
+        switch (random.nextInt(6)) {
+            case 0 -> node.kill(false);
+            case 1 -> node.kill(true);
+            case 2 -> node.stop();
+            case 3 -> {
+                history.say(node + " freezes");
+                node.freeze();
+            }
+            case 4 -> {
+                history.say(node + " is cut off");
+                node.link().cut();
+            }
+            default -> {
+                history.say(node + " gets a slow link");
+                node.link().slowDown(50 + random.nextInt(400));
+            }
+        }
+    }
+
+    private void repair(Controller node) {
+        node.link().repair();
+        if (node.isUp()) {
+            history.say(node + " is well again");
+            node.thaw();
+            return;
+        }
+        if (history.scenario().has(Scenario.Feature.NEW_DISKS) && node.hasRun() && random.nextInt(3) == 0) {
+            history.say(node + " gets a new disk");
+            node.disk().format(node.id(), history.newId(), history.clusterId(), true, Optional.empty());
+        }
+        node.start();
+    }
+
+    private void changeVoters(Controller leader) {
+        List<ReplicaKey> voters = history.truth().lastRecordedVoters();
+        if (voters.isEmpty()) {
+            upgrade(leader);
+            return;
+        }
+        Controller node = any(all -> true).orElseThrow();
+        Optional<ReplicaKey> voter = voters.stream().filter(key -> key.id() == node.id()).findFirst();
+        if (voter.isPresent()) {
+            ask(leader, "the removal of " + node, RaftUtil.removeVoterRequest(history.clusterId(), voter.get()));
+        } else if (node.isUp()) {
+            ask(leader, "the addition of " + node,
+                RaftUtil.addVoterRequest(history.clusterId(), ADD_TIMEOUT_MS, node.key(), node.endpoints(), true));
+        } else {
+            repair(node);
+        }
+    }
+
+    private void upgrade(Controller leader) {
+        try {
+            leader.upgradeToDynamic();
+            history.say(leader + " raises kraft.version");
+        } catch (ApiException | RaftException refused) {
+            history.say(leader + " refuses to raise kraft.version: " + refused.getMessage());
+        }
+    }
+
+    private void ask(Controller leader, String what, ApiMessage request) {
+        history.say(leader + " is asked for " + what);
+        leader.handle(request, answer -> {
+            short code = answer instanceof AddRaftVoterResponseData added ? added.errorCode()
+                : ((RemoveRaftVoterResponseData) answer).errorCode();
+            history.say(what + " is answered: " + Errors.forCode(code));
+        });
+    }
+
+    private Optional<Controller> any(Predicate<Controller> test) {
+        List<Controller> nodes = history.controllers().stream().filter(test).toList();
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(nodes.get(random.nextInt(nodes.size())));
+    }
+}

@@ -1,0 +1,220 @@
+package kraftaudit.audit.raft;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+
+/** Plays the history of one seed, and copies its nodes. */
+public final class RaftHistory {
+    private static final int SPARE_CONTROLLERS = 2;
+
+    private final Random random;
+    private final Scenario scenario;
+    private final String clusterId;
+    private final Events events = new Events();
+    private final List<Controller> controllers = new ArrayList<>();
+    private final Operator operator;
+    private final Truth truth;
+    private final List<String> story = new ArrayList<>();
+
+    /**
+     * A history that has ended. Times are in milliseconds since 1970.
+     *
+     * @param copies a folder for each node, with its log directory, its settings and its server.log
+     * @param story  what happened, for whoever has to understand a failure
+     */
+    public record Played(long seed, Scenario scenario, Path copies, long firstCopied, long lastCopied, Truth truth,
+        List<String> story) {
+
+        public long began() {
+            return Events.BEGINNING;
+        }
+
+        public boolean wasStopped() {
+            return scenario.ending() != Scenario.Ending.RUNNING;
+        }
+    }
+
+    private RaftHistory(long seed, Path disks) {
+        // Neighbouring seeds would give a Random similar first values.
+        random = new Random(new SplittableRandom(seed).nextLong());
+        scenario = Scenario.of(random);
+        clusterId = newId().toString();
+        operator = new Operator(this);
+        truth = new Truth(IntStream.rangeClosed(1, scenario.voters()).boxed().toList());
+        for (int id = 1; id <= scenario.voters() + SPARE_CONTROLLERS; id++) {
+            long ahead = random.nextInt(2 * scenario.skew() + 1) - scenario.skew();
+            controllers.add(new Controller(id, this, disks.resolve("node" + id), events.clock(ahead)));
+        }
+    }
+
+    /** @param folder gets the copies. Kafka syncs every append, so the nodes run in memory where the system offers that */
+    public static Played play(long seed, Path folder) throws IOException {
+        KafkaLogging.install();
+        Path memory = Path.of("/dev/shm");
+        Path disks = Files.createTempDirectory(Files.isWritable(memory) ? memory : Files.createDirectories(folder), "raft");
+        try {
+            return new RaftHistory(seed, disks).playAndCopy(seed, folder.resolve("copies"));
+        } finally {
+            delete(disks);
+        }
+    }
+
+    private Played playAndCopy(long seed, Path copies) throws IOException {
+        format();
+        controllers.stream().limit(scenario.voters() + 1).forEach(node -> events.after(random.nextInt(500), node::start));
+        operator.begin();
+        // Kafka applies its retention once a minute.
+        int least = scenario.has(Scenario.Feature.RETENTION) ? 75_000 : 15_000;
+        events.runFor(least + random.nextInt(30 * scenario.fetchTimeout()));
+        end();
+
+        long firstCopied = events.now();
+        List<Controller> copied = new ArrayList<>(controllers.stream().filter(Controller::hasRun).toList());
+        Collections.shuffle(copied, random);
+        for (Controller node : copied.subList(scenario.has(Scenario.Feature.MISSING_COPY) ? 1 : 0, copied.size())) {
+            events.runFor(scenario.copyingGap());
+            copy(node, copies.resolve("node" + node.id()));
+        }
+        List<String> told = List.copyOf(story);
+        controllers.forEach(node -> node.kill(false));
+        return new Played(seed, scenario, copies, firstCopied, events.now(), truth, told);
+    }
+
+    private void format() {
+        List<Uuid> directoryIds = controllers.stream().map(node -> newId()).toList();
+        String initial = IntStream.rangeClosed(1, scenario.voters())
+            .mapToObj(id -> id + "@" + Link.hostAndPortOf(id) + ":" + directoryIds.get(id - 1)).collect(Collectors.joining(","));
+        boolean isDynamic = !scenario.has(Scenario.Feature.STATIC);
+        for (Controller node : controllers) {
+            node.disk().format(node.id(), directoryIds.get(node.id() - 1), clusterId, isDynamic,
+                Optional.of(initial).filter(list -> isDynamic && node.id() <= scenario.voters()));
+        }
+    }
+
+    /** The operator goes on while running nodes are copied one after another. */
+    private void end() {
+        if (!scenario.has(Scenario.Feature.COPIED_IN_TURN)) {
+            operator.leave();
+        }
+        if (scenario.ending() == Scenario.Ending.STOPPED_IN_ORDER) {
+            controllers.forEach(Controller::stop);
+            events.runFor(6000);
+        }
+        if (scenario.ending() != Scenario.Ending.RUNNING) {
+            controllers.forEach(node -> node.kill(true));
+        }
+    }
+
+    private void copy(Controller node, Path target) throws IOException {
+        say(node + " is copied");
+        node.disk().copyTo(target.resolve("data"));
+        if (!scenario.has(Scenario.Feature.MISSING_TEXT_LOGS) || random.nextBoolean()) {
+            node.log().copyTo(target.resolve("logs/server.log"));
+        }
+        Path settings = Files.write(target.resolve("server.properties"), settingsOf(node.id()).entrySet().stream()
+            .map(setting -> setting.getKey() + "=" + setting.getValue()).toList());
+        Files.setLastModifiedTime(settings, FileTime.fromMillis(Events.BEGINNING - scenario.skew()));
+    }
+
+    static void delete(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            all.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+        }
+    }
+
+    // ---- the settings of the nodes ----
+
+    Map<String, String> settingsOf(int node) {
+        Map<String, String> settings = new TreeMap<>(Map.of("node.id", Integer.toString(node), "process.roles", "controller",
+            "log.dirs", Disk.MOUNT_POINT, "listeners", "CONTROLLER://" + Link.hostAndPortOf(node),
+            "controller.listener.names", "CONTROLLER",
+            "controller.quorum.fetch.timeout.ms", Integer.toString(scenario.fetchTimeout())));
+        if (scenario.has(Scenario.Feature.STATIC)) {
+            settings.put("controller.quorum.voters", staticVoters().keySet().stream().map(id -> id + "@" + Link.hostAndPortOf(id))
+                .collect(Collectors.joining(",")));
+        } else {
+            settings.put("controller.quorum.bootstrap.servers", controllers.stream().map(one -> Link.hostAndPortOf(one.id()))
+                .collect(Collectors.joining(",")));
+        }
+        if (scenario.has(Scenario.Feature.AUTO_JOIN)) {
+            settings.put("controller.quorum.auto.join.enable", "true");
+        }
+        if (scenario.has(Scenario.Feature.RETENTION)) {
+            settings.putAll(Map.of("metadata.log.segment.ms", "10000", "metadata.max.retention.ms", "10000"));
+        }
+        return settings;
+    }
+
+    Map<Integer, InetSocketAddress> staticVoters() {
+        Map<Integer, InetSocketAddress> voters = new TreeMap<>();
+        for (int id = 1; scenario.has(Scenario.Feature.STATIC) && id <= scenario.voters(); id++) {
+            voters.put(id, Link.addressOf(id));
+        }
+        return voters;
+    }
+
+    List<InetSocketAddress> bootstrapServers() {
+        return scenario.has(Scenario.Feature.STATIC) ? List.of()
+            : controllers.stream().map(node -> Link.addressOf(node.id())).toList();
+    }
+
+    // ---- what its parts share ----
+
+    /** Kafka avoids ids that begin with a dash. */
+    Uuid newId() {
+        return new Uuid(random.nextLong() >>> 2, random.nextLong());
+    }
+
+    void say(String what) {
+        story.add(ServerLog.STAMP.format(Instant.ofEpochMilli(events.now())) + " " + what);
+    }
+
+    Controller controller(int id) {
+        return controllers.get(id - 1);
+    }
+
+    List<Controller> controllers() {
+        return controllers;
+    }
+
+    Random random() {
+        return random;
+    }
+
+    Scenario scenario() {
+        return scenario;
+    }
+
+    String clusterId() {
+        return clusterId;
+    }
+
+    Events events() {
+        return events;
+    }
+
+    Operator operator() {
+        return operator;
+    }
+
+    Truth truth() {
+        return truth;
+    }
+}

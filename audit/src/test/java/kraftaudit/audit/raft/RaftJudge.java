@@ -1,0 +1,216 @@
+package kraftaudit.audit.raft;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import kraftaudit.KraftAudit;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.Reconfigurations;
+import kraftaudit.audit.files.ArchiveRefused;
+import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.EffectWords;
+import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.moment.QuorumHistory;
+import kraftaudit.audit.quorum.QuorumAnswers;
+import kraftaudit.audit.raft.Score.Logs;
+import kraftaudit.audit.raft.Score.Question;
+import kraftaudit.audit.raft.Score.Result;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.stalls.Stalls;
+import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.watermarks.Certainty;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.reader.NothingFound;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.LogClock;
+
+/**
+ * Compares our answers for a history with what Kafka's leaders had committed: with its whole text logs, with logs that lack the
+ * first start, and without any.
+ */
+final class RaftJudge {
+    /** A record is dated when the leader accepts it, and written a little later. */
+    private static final long TOLERANCE_MS = 100;
+    private static final long FIRST_QUESTION_MS = 5000;
+    private static final long LONG_AFTER_COMMIT_MS = 10_000;
+
+    private final RaftHistory.Played history;
+    private final Truth truth;
+    private final Logs logs;
+    private final Score score;
+    private final ClusterReport report;
+    private final QuorumHistory answers;
+    /** An answer is right if it was true within this time. Nothing shows which of the nodes' clocks was right. */
+    private final long tolerance;
+
+    private RaftJudge(RaftHistory.Played history, Logs logs, Score score, ClusterReport report) {
+        this.history = history;
+        this.logs = logs;
+        this.score = score;
+        this.report = report;
+        truth = history.truth();
+        answers = QuorumAnswers.of(report);
+        tolerance = TOLERANCE_MS + history.scenario().skew();
+    }
+
+    /** Cuts the text logs of the copies. */
+    static void judge(RaftHistory.Played history, Score score) throws Exception {
+        for (Logs logs : Logs.values()) {
+            cutTextLogs(history, logs);
+            Pipe.Settings settings = history.wasStopped() ? Pipe.Settings.defaults().withStoppedNodes()
+                : Pipe.Settings.defaults();
+            List<ClusterReport> reports = Rules.checkQuorum(Pipe.load(List.of(history.copies()), settings));
+            if (reports.get(0).cluster().main().isPresent()) {
+                new RaftJudge(history, logs, score, reports.get(0)).judge();
+            }
+        }
+    }
+
+    private static void cutTextLogs(RaftHistory.Played history, Logs logs) throws IOException {
+        String firstKept = "[" + ServerLog.STAMP.format(Instant.ofEpochMilli(history.began() + 1000 + history.scenario().skew()));
+        try (Stream<Path> nodes = Files.list(history.copies())) {
+            for (Path file : nodes.map(node -> node.resolve("logs/server.log")).filter(Files::exists).toList()) {
+                if (logs == Logs.NONE) {
+                    Files.delete(file);
+                } else if (logs == Logs.ROTATED) {
+                    FileTime modified = Files.getLastModifiedTime(file);
+                    Files.write(file, Files.readAllLines(file).stream()
+                        .dropWhile(line -> !line.startsWith("[") || line.compareTo(firstKept) < 0).toList());
+                    Files.setLastModifiedTime(file, modified);
+                }
+            }
+        }
+    }
+
+    private void judge() throws IOException {
+        for (long time = history.began() + FIRST_QUESTION_MS; time < history.firstCopied(); time += 1000) {
+            judgeTime(time, answers.atTime(time).get(0));
+        }
+        List<Reconfiguration> written = Reconfigurations.of(report.analysis()).all().stream()
+            .filter(change -> change.offset().isPresent() && change.source() != Reconfiguration.Source.CHECKPOINT).toList();
+        written.forEach(this::judgeChange);
+        Stalls.of(report.analysis()).all().forEach(this::judgeStall);
+        judgePresent(written);
+    }
+
+    private void judgeTime(long time, QuorumAnswer answer) {
+        if (answer.certainty() == Certainty.NOT_EXAMINED) {
+            return;
+        }
+        Supplier<String> detail = () -> Instant.ofEpochMilli(time) + " " + AnswerWords.withReason(answer) + "; true: "
+            + truth.votersBetween(time, time) + " at high watermark " + truth.highWatermarkAt(time);
+        List<List<Integer>> candidates = answer.committed().candidates();
+        Result wrong = answer.isProvenByRecords() ? Result.WRONG : Result.WRONG_AS_ASSUMED;
+        Result result = truth.isSettledAt(time) ? Result.OPEN_IN_A_WORKING_QUORUM
+                : Result.OPEN;
+        if (!candidates.isEmpty() && !candidates.contains(List.<Integer>of())
+            && Collections.disjoint(candidates, truth.votersBetween(time - tolerance, time + tolerance))) {
+            result = wrong;
+        } else if (candidates.size() == 1) {
+            result = Result.RIGHT;
+        }
+        add(Question.VOTERS_AT_A_TIME, result, detail);
+
+        QuorumAnswer.HighWatermark range = answer.highWatermark();
+        boolean isInRange = range.atLeast() <= truth.highWatermarkAt(time + tolerance)
+            && truth.highWatermarkAt(time - tolerance) <= range.atMost();
+        boolean isProofWrong = range.proven() > truth.highWatermarkAt(time + tolerance);
+        add(Question.RANGE_OF_THE_HIGH_WATERMARK,
+            isInRange ? Result.RIGHT : isProofWrong ? Result.WRONG : Result.WRONG_AS_ASSUMED,
+            () -> range + " " + detail.get());
+    }
+
+    private void judgeChange(Reconfiguration change) {
+        OptionalLong commit = truth.commitOf(change.offset().orElseThrow(), change.after());
+        Supplier<String> detail = () -> change.outcome() + " " + change.summary() + ": " + change.evidence() + "; true commit: "
+            + (commit.isPresent() ? Instant.ofEpochMilli(commit.getAsLong()) : "none");
+        add(Question.OUTCOME_OF_A_CHANGE, resultOf(change, commit), detail);
+
+        Optional<TookEffect> effect = QuorumAnswers.effectOf(change, report.analysis());
+        if (effect.isPresent() && commit.isPresent()) {
+            boolean isInside = !effect.get().beginsAfter(commit.getAsLong() + tolerance)
+                && !effect.get().hasEndedBy(commit.getAsLong() - tolerance - 1);
+            boolean isProven = effect.get().by().filter(by -> by.basis() == TimeBasis.LATER_RECORD).isPresent()
+                && !effect.get().wasHeldUp();
+            add(Question.INTERVAL_OF_A_CHANGE, isInside ? Result.RIGHT : isProven ? Result.WRONG : Result.WRONG_AS_ASSUMED,
+                () -> EffectWords.withEvidence(effect.get(), -1) + "; " + detail.get());
+        }
+    }
+
+    private Result resultOf(Reconfiguration change, OptionalLong commit) {
+        if (change.outcome() == Reconfiguration.Outcome.UNDECIDED) {
+            if (commit.isEmpty()) {
+                return Result.RIGHT;
+            }
+            return commit.getAsLong() < history.firstCopied() - LONG_AFTER_COMMIT_MS ? Result.OPEN_IN_A_WORKING_QUORUM
+                : Result.OPEN;
+        }
+        boolean isCalledCommitted = change.outcome() == Reconfiguration.Outcome.COMMITTED;
+        // The repetition of a lost change can get its offset.
+        boolean isRepeated = Reconfigurations.of(report.analysis()).retryOf(change)
+            .filter(retry -> !isCalledCommitted && retry.offset().equals(change.offset())).isPresent();
+        if (isCalledCommitted == commit.isPresent() || isRepeated) {
+            return Result.RIGHT;
+        }
+        return isCalledCommitted && change.evidence().contains("this assumes that") ? Result.WRONG_AS_ASSUMED : Result.WRONG;
+    }
+
+    /** A stall says that the change was not committed before its end. */
+    private void judgeStall(Stall stall) {
+        long until = stall.isOngoing() ? Math.min(stall.until(), history.firstCopied()) : stall.until();
+        long committed = truth.commitOf(stall.record().offset(), List.copyOf(stall.after().ids())).orElse(Long.MAX_VALUE);
+        add(Question.STALL, committed >= until - tolerance ? Result.RIGHT : Result.WRONG, () -> StallWords.sentences(stall));
+    }
+
+    /** If a node was not copied, the present is that of the last record which the others have. */
+    private void judgePresent(List<Reconfiguration> written) throws IOException {
+        Branch main = report.cluster().main().orElseThrow();
+        long lastRecord = new LogClock(report.cluster(), main).end().orElse(history.began()) - tolerance;
+        long from = history.scenario().has(Scenario.Feature.MISSING_COPY) ? Math.min(lastRecord, history.firstCopied())
+            : history.firstCopied();
+        Set<List<Integer>> truths = truth.votersBetween(from, history.lastCopied());
+        QuorumAnswer present = answers.present();
+        Result wrong = AnswerWords.assumptions(present).isEmpty() ? Result.WRONG : Result.WRONG_AS_ASSUMED;
+        Result result = present.committed().voters().isPresent() ? Result.RIGHT : Result.OPEN;
+        if (!present.committed().candidates().isEmpty() && Collections.disjoint(present.committed().candidates(), truths)) {
+            result = wrong;
+        }
+        add(Question.PRESENT_VOTERS, result, () -> AnswerWords.withReason(present) + "; true: " + truths);
+
+        Optional<List<Integer>> requested = written.stream().filter(change -> change.outcome() != Reconfiguration.Outcome.LOST)
+            .map(Reconfiguration::after).reduce((earlier, later) -> later).filter(voters -> !truths.contains(voters));
+        if (requested.isPresent()) {
+            ComplianceRequest request = ComplianceRequest.DEFAULT.withExpectedVoters(requested.get());
+            Pipe.Settings settings = history.wasStopped() ? Pipe.Settings.defaults().withStoppedNodes()
+                : Pipe.Settings.defaults();
+            add(Question.CHECK, passes(request, settings) ? wrong : Result.RIGHT, () -> "PASS for " + requested.get());
+        }
+    }
+
+    private boolean passes(ComplianceRequest request, Pipe.Settings settings) throws IOException {
+        try (KraftAudit audit = KraftAudit.read(List.of(history.copies()), settings)) {
+            return audit.check(request).stream().allMatch(verdict -> verdict.verdict() == Compliance.Result.PASS);
+        } catch (NothingFound | ArchiveRefused unreadable) {
+            throw new IOException(unreadable);
+        }
+    }
+
+    private void add(Question question, Result result, Supplier<String> detail) {
+        score.add(history.seed(), question, logs, result, () -> history.scenario().features() + " " + detail.get());
+    }
+}

@@ -1,0 +1,56 @@
+package kraftaudit.audit.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import kraftaudit.audit.raft.Score.Logs;
+import kraftaudit.audit.raft.Score.Question;
+import kraftaudit.audit.raft.Score.Result;
+import kraftaudit.written.Sampled;
+import kraftaudit.written.Sweep;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A seeded sample of the campaign {@code raft}. */
+class RaftJudgeTest {
+    private static final int HISTORIES = 80;
+
+    @Sampled
+    @Test
+    void noClaimIsFalse() throws Exception {
+        Score score = RaftCampaign.judge(Sweep.seed(0), Sweep.of(HISTORIES));
+        assertEquals(List.of(), score.cases(Result.WRONG));
+        for (Logs logs : Logs.values()) {
+            assertEquals(Set.of(), score.seedsWithFalseOutcome(logs), score::toString);
+            int seconds = score.count(Question.VOTERS_AT_A_TIME, logs, Result.values());
+            assertTrue(score.count(Question.VOTERS_AT_A_TIME, logs, Result.WRONG_AS_ASSUMED) * 2000 <= seconds, score::toString);
+            assertTrue(score.count(Question.VOTERS_AT_A_TIME, logs, Result.RIGHT) * 2 > seconds, score::toString);
+            assertTrue(score.count(Question.OUTCOME_OF_A_CHANGE, logs, Result.RIGHT) > 0, score::toString);
+        }
+    }
+
+    @Test
+    void aSeedAlwaysGivesTheSameHistory(@TempDir Path folder) throws Exception {
+        RaftHistory.Played first = RaftHistory.play(3, folder.resolve("first"));
+        RaftHistory.Played second = RaftHistory.play(3, folder.resolve("second"));
+        assertEquals(first.story(), second.story());
+        Path segment = Path.of("node1/data/__cluster_metadata-0/00000000000000000000.log");
+        assertEquals(-1, Files.mismatch(first.copies().resolve(segment), second.copies().resolve(segment)));
+    }
+
+    /** The answers for one history are judged by the truth of another, in which other voters were committed. */
+    @Test
+    void falseAnswersAreCaught(@TempDir Path folder) throws Exception {
+        RaftHistory.Played played = RaftHistory.play(0, folder.resolve("played"));
+        Truth other = RaftHistory.play(3, folder.resolve("other")).truth();
+        Score score = new Score();
+        RaftJudge.judge(new RaftHistory.Played(0, played.scenario(), played.copies(), played.firstCopied(), played.lastCopied(),
+            other, played.story()), score);
+        assertEquals(Set.of(0L), score.seedsWithFalseOutcome(Logs.WHOLE));
+        assertTrue(score.count(Question.VOTERS_AT_A_TIME, Logs.WHOLE, Result.WRONG, Result.WRONG_AS_ASSUMED) > 0);
+    }
+}

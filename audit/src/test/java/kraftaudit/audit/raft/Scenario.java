@@ -1,0 +1,61 @@
+package kraftaudit.audit.raft;
+
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * What kind of cluster a seed has, and how it is copied. Half of the seeds have none of the special features.
+ *
+ * @param voters       how many it begins with. Two more controllers can join
+ * @param danger       how often a fault strikes just as a node writes a voters record, from 0 to 1
+ * @param skew         the most by which a node's clock is wrong, in milliseconds
+ * @param copyingGap   the time between the copies of two running nodes, in milliseconds
+ */
+public record Scenario(int voters, int fetchTimeout, double danger, Set<Feature> features, int skew, int copyingGap,
+    Ending ending) {
+
+    public enum Feature {
+        /** The nodes write checkpoints, and retention deletes the segments below them. */
+        RETENTION,
+        /** The quorum begins with kraft.version 0, and the operator may upgrade it. */
+        STATIC,
+        AUTO_JOIN,
+        /** A stopped node can get an empty disk, with a new directory id. */
+        NEW_DISKS,
+        /** The leader only writes when a client asks for something. */
+        NO_NO_OPS,
+        SKEWED_CLOCKS,
+        COPIED_IN_TURN,
+        MISSING_COPY,
+        /** Each node's server.log is only copied half of the time. */
+        MISSING_TEXT_LOGS
+    }
+
+    /** The state of the nodes when they are copied. */
+    public enum Ending { RUNNING, STOPPED_IN_ORDER, POWER_LOSS }
+
+    static Scenario of(Random random) {
+        Set<Feature> features = EnumSet.noneOf(Feature.class);
+        if (random.nextBoolean()) {
+            Arrays.stream(Feature.values()).filter(feature -> random.nextInt(4) == 0).forEach(features::add);
+        }
+        if (features.contains(Feature.STATIC)) {
+            // A static voter must never lose its disk, and Kafka refuses auto-join together with a static list.
+            features.removeAll(Set.of(Feature.NEW_DISKS, Feature.AUTO_JOIN));
+        }
+        int voters = List.of(1, 3, 3, 3, 3, 5).get(random.nextInt(6));
+        int fetchTimeout = List.of(2000, 2000, 5000, 10_000).get(random.nextInt(4));
+        double danger = List.of(0.0, 0.2, 0.5).get(random.nextInt(3));
+        Ending ending = features.contains(Feature.COPIED_IN_TURN) ? Ending.RUNNING : Ending.values()[random.nextInt(3)];
+        return new Scenario(voters, fetchTimeout, danger, features,
+            features.contains(Feature.SKEWED_CLOCKS) ? random.nextInt(5000) : 0,
+            features.contains(Feature.COPIED_IN_TURN) ? random.nextInt(3000) : 0, ending);
+    }
+
+    public boolean has(Feature feature) {
+        return features.contains(feature);
+    }
+}

@@ -1,0 +1,84 @@
+package kraftaudit.audit.raft;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/** Counts how our answers compare with the truth. */
+final class Score {
+    private static final int EXAMPLES = 4;
+
+    private final Map<Key, Integer> counts = new TreeMap<>(Comparator.comparing(Key::question).thenComparing(Key::logs)
+        .thenComparing(Key::result));
+    /** The first case of each seed. */
+    private final Map<Key, Map<Long, String>> cases = new HashMap<>();
+
+    enum Question {
+        VOTERS_AT_A_TIME, RANGE_OF_THE_HIGH_WATERMARK, INTERVAL_OF_A_CHANGE, OUTCOME_OF_A_CHANGE, STALL, PRESENT_VOTERS, CHECK
+    }
+
+    /** Which text logs the copies have. */
+    enum Logs { WHOLE, ROTATED, NONE }
+
+    enum Result {
+        RIGHT,
+        OPEN,
+        /** Open, although the quorum worked, and the last change was some seconds old. */
+        OPEN_IN_A_WORKING_QUORUM,
+        /** Wrong, under an assumption that the answer names. */
+        WRONG_AS_ASSUMED,
+        WRONG
+    }
+
+    private record Key(Question question, Logs logs, Result result) {
+    }
+
+    void add(long seed, Question question, Logs logs, Result result, Supplier<String> detail) {
+        Key key = new Key(question, logs, result);
+        counts.merge(key, 1, Integer::sum);
+        if (result != Result.RIGHT) {
+            cases.computeIfAbsent(key, first -> new TreeMap<>()).computeIfAbsent(seed, first -> detail.get());
+        }
+    }
+
+    int count(Question question, Logs logs, Result... results) {
+        return Arrays.stream(results).mapToInt(result -> counts.getOrDefault(new Key(question, logs, result), 0)).sum();
+    }
+
+    /** A line for each seed and question with a result. */
+    List<String> cases(Result result) {
+        return counts.keySet().stream().filter(key -> key.result() == result).flatMap(key -> cases.get(key).entrySet().stream()
+            .map(one -> "seed " + one.getKey() + ", " + key.question() + ", logs " + key.logs() + ": " + one.getValue()))
+            .toList();
+    }
+
+    /** The seeds in which an outcome, the present or a verdict is false. */
+    Set<Long> seedsWithFalseOutcome(Logs logs) {
+        Set<Long> seeds = new TreeSet<>();
+        for (Question question : List.of(Question.OUTCOME_OF_A_CHANGE, Question.PRESENT_VOTERS, Question.CHECK)) {
+            for (Result result : List.of(Result.WRONG, Result.WRONG_AS_ASSUMED)) {
+                seeds.addAll(cases.getOrDefault(new Key(question, logs, result), Map.of()).keySet());
+            }
+        }
+        return seeds;
+    }
+
+    @Override
+    public String toString() {
+        StringBuilder text = new StringBuilder();
+        counts.forEach((key, count) -> {
+            Map<Long, String> seeds = cases.getOrDefault(key, Map.of());
+            text.append(key.question() + ", logs " + key.logs() + ", " + key.result() + ": " + count)
+                .append(seeds.isEmpty() ? "\n" : " in " + seeds.size() + " histories\n");
+            seeds.entrySet().stream().limit(key.result() == Result.OPEN ? 0 : EXAMPLES)
+                .forEach(one -> text.append("    " + one.getKey() + " " + one.getValue() + "\n"));
+        });
+        return text.toString();
+    }
+}

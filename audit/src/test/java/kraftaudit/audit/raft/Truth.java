@@ -1,0 +1,92 @@
+package kraftaudit.audit.raft;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.message.VotersRecord;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.ControlRecordUtils;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.raft.Isolation;
+import org.apache.kafka.raft.RaftLog;
+import org.apache.kafka.raft.ReplicaKey;
+
+/** Every move of the leaders' high watermark, and the voters records below it. Times are in milliseconds since 1970. */
+public final class Truth {
+    private final NavigableMap<Long, Long> highWatermarks = new TreeMap<>(Map.of(0L, 0L));
+    /** By offset. The voters of a new cluster have the offset -1 too. */
+    private final NavigableMap<Long, List<Integer>> voters = new TreeMap<>();
+    private List<ReplicaKey> lastRecorded = List.of();
+
+    Truth(List<Integer> firstVoters) {
+        voters.put(-1L, firstVoters);
+    }
+
+    /** Notes the high watermark of a leader, and reads the records that it has newly committed. */
+    void advance(long time, long highWatermark, RaftLog log) {
+        long next = highWatermarks.lastEntry().getValue();
+        if (highWatermark <= next) {
+            return;
+        }
+        highWatermarks.put(time, highWatermark);
+        while (next < highWatermark) {
+            for (RecordBatch batch : log.read(next, Isolation.UNCOMMITTED, Integer.MAX_VALUE).records.batches()) {
+                if (batch.isControlBatch() && batch.lastOffset() < highWatermark) {
+                    batch.forEach(this::note);
+                }
+                next = batch.nextOffset();
+            }
+        }
+    }
+
+    private void note(Record control) {
+        if (ControlRecordType.parse(control.key()) == ControlRecordType.KRAFT_VOTERS) {
+            VotersRecord record = ControlRecordUtils.deserializeVotersRecord(control);
+            lastRecorded = record.voters().stream().map(voter -> ReplicaKey.of(voter.voterId(), voter.voterDirectoryId()))
+                .toList();
+            voters.put(control.offset(), lastRecorded.stream().map(ReplicaKey::id).sorted().toList());
+        }
+    }
+
+    /** Empty while the quorum is static. */
+    List<ReplicaKey> lastRecordedVoters() {
+        return lastRecorded;
+    }
+
+    public long highWatermarkAt(long time) {
+        return highWatermarks.floorEntry(time).getValue();
+    }
+
+    /** The node ids of the committed voters at a high watermark. */
+    public List<Integer> votersBelow(long highWatermark) {
+        return voters.lowerEntry(highWatermark).getValue();
+    }
+
+    /** Each set that was committed at some moment between two times. */
+    public Set<List<Integer>> votersBetween(long from, long until) {
+        Set<List<Integer>> sets = new HashSet<>(voters.subMap(highWatermarkAt(from), highWatermarkAt(until)).values());
+        sets.add(votersBelow(highWatermarkAt(from)));
+        return sets;
+    }
+
+    /** When a voters record was committed; empty if it never was. */
+    public OptionalLong commitOf(long offset, List<Integer> ids) {
+        if (!ids.equals(voters.get(offset))) {
+            return OptionalLong.empty();
+        }
+        return highWatermarks.entrySet().stream().filter(move -> move.getValue() > offset).mapToLong(Map.Entry::getKey)
+            .findFirst();
+    }
+
+    /** Whether the high watermark was moving around a time, and no voter change was committed within three seconds. */
+    boolean isSettledAt(long time) {
+        long then = highWatermarkAt(time);
+        return highWatermarkAt(time - 2000) < then && then < highWatermarkAt(time + 2000)
+            && voters.subMap(highWatermarkAt(time - 3000), highWatermarkAt(time + 3000) + 1).isEmpty();
+    }
+}
