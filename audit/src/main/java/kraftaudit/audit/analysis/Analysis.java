@@ -35,6 +35,7 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.crash.AssumedRecovery;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
 import kraftaudit.replay.lineage.Lineage;
 import kraftaudit.replay.lineage.Standings;
@@ -281,7 +282,8 @@ public final class Analysis {
     @SuppressWarnings("exports")
     public Absences absences() {
         return derived(Absences.class, self -> Absences.of(cluster, textLogs, Standings.retirements(cluster, textLogs),
-            Standings.renewals(cluster, textLogs)));
+            Standings.renewals(cluster, textLogs), lineage().breaks().stream().filter(event -> event.kind().isSuccession())
+                .map(Break::undoneTime).toList()));
     }
 
     /** Settings that belong to no copy. */

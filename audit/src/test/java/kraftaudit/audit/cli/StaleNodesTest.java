@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.replay.WrittenCopies;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,15 @@ class StaleNodesTest {
         String said = Ran.run("audit", capture + "/before", capture + "/now").flat();
         assertTrue(said.contains("settings of controller 2 since the restore"), said);
         assertFalse(said.contains("node2/server.properties"), said);
+    }
+
+    /** The power failed at 19:22:24. The restored logs end with the backup, which says nothing about that time. */
+    @Test
+    void theRestoredNodesAreNotSaidToHaveDiedBeforeThePowerFailed() {
+        String said = Ran.run("audit", CollectedBesideDisksTest.history("restore-starts-stale-voter") + "/evidence").flat();
+        List<String> bounds = Pattern.compile("was killed at or before 2027-01-02 ([0-9:]+)Z").matcher(said).results()
+            .map(bound -> bound.group(1)).toList();
+        assertEquals(List.of(true, true), bounds.stream().map(time -> time.compareTo("19:22:24") >= 0).toList(), said);
     }
 
     @Test

@@ -47,11 +47,11 @@ public final class Absences {
      * @param sightings by node id
      */
     Absences(List<Term> terms, TextLogs logs, Map<Integer, Sighting> sightings) {
-        this(terms, logs, sightings, Map.of(), Map.of());
+        this(terms, logs, sightings, Map.of(), Map.of(), List.of());
     }
 
     private Absences(List<Term> terms, TextLogs logs, Map<Integer, Sighting> sightings, Map<Integer, Long> retired,
-        Map<Integer, Long> renewed) {
+        Map<Integer, Long> renewed, List<Interval> undone) {
         this.renewed = Map.copyOf(renewed);
         this.retired = Map.copyOf(retired);
         this.terms = new Terms(terms);
@@ -62,15 +62,21 @@ public final class Absences {
         contacts = new Contacts(logs);
         List<Integer> voters = sightings.keySet().stream().filter(node -> !sightings.get(node).isObserver()).toList();
         stalls = new Stalls(this.terms, logs, contacts, voters, this::whySilent);
-        onsets = new Onsets(this.terms, contacts, this.sightings);
+        onsets = new Onsets(this.terms, contacts, this.sightings, undone);
         lostLeads = findLostLeads().stream().flatMap(this::untilOver).toList();
         restarts = dated().flatMap(this::findRestarts).flatMap(this::untilOver).toList();
         wrongAddresses = List.copyOf(WrongAddress.of(logs, contacts));
     }
 
     public static Absences of(CaptureHistory history, TextLogs logs, Map<Integer, Long> retired, Map<Integer, Long> renewed) {
+        return of(history, logs, retired, renewed, List.of());
+    }
+
+    /** @param undone the times whose records a restore has taken back */
+    public static Absences of(CaptureHistory history, TextLogs logs, Map<Integer, Long> retired, Map<Integer, Long> renewed,
+        List<Interval> undone) {
         return new Absences(history.main().map(main -> Term.of(history, main)).orElse(List.of()), logs, Sighting.of(history),
-            retired, renewed);
+            retired, renewed, undone);
     }
 
     /** An absence ends when its node is renewed, or removed for good. One that begins after a removal is none. */

@@ -1,5 +1,6 @@
 package kraftaudit.replay.nodes;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.replay.cluster.Ending;
@@ -11,9 +12,14 @@ final class Onsets {
     private final Terms terms;
     private final Contacts contacts;
     private final Map<Integer, Sighting> sightings;
+    private final List<Interval> undone;
 
-    /** @param sightings by node id */
-    Onsets(Terms terms, Contacts contacts, Map<Integer, Sighting> sightings) {
+    /**
+     * @param sightings by node id
+     * @param undone    the times whose records a restore has taken back
+     */
+    Onsets(Terms terms, Contacts contacts, Map<Integer, Sighting> sightings, List<Interval> undone) {
+        this.undone = undone;
         this.terms = terms;
         this.contacts = contacts;
         this.sightings = sightings;
@@ -106,7 +112,9 @@ final class Onsets {
     private long wouldComplain(long line) {
         for (Term term : terms.all()) {
             long due = Math.max(line, term.last()) + Contacts.REPEATED_WITHIN_MS;
-            if (term.brokeOff() && due < term.successor().orElseThrow()) {
+            // A restored log only looks as if its quorum had lost its leader, and the text log can be from the backup too.
+            boolean isRestored = undone.stream().anyMatch(time -> time.overlaps(new Interval(due, due)));
+            if (term.brokeOff() && !isRestored && due < term.successor().orElseThrow()) {
                 return due;
             }
         }
