@@ -15,6 +15,7 @@ import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
@@ -30,8 +31,9 @@ import kraftaudit.replay.cluster.LogLine;
 final class LineTable extends TableView<MaskedLine> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
     private static final DateTimeFormatter DAY_AND_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
-    /** No window is wide enough for more at each end of a line. The details have all of it. */
-    private static final int ENDS = 200;
+    /** More would fill the table with one wrapped row. The details have all of it. */
+    private static final int LONGEST = 1200;
+    private static final PseudoClass WRAPPED = PseudoClass.getPseudoClass("wrapped");
     private static final int SCROLL_BAR = 18;
     private static final int TEXT_COLUMN = 3;
 
@@ -40,6 +42,7 @@ final class LineTable extends TableView<MaskedLine> {
     private final Text measure = new Text();
     private Set<LogLine> cited = Set.of();
     private boolean spansDays;
+    private boolean wraps;
     /** The index of the first line that is not before the cursor. */
     private int cursor = -1;
 
@@ -52,9 +55,19 @@ final class LineTable extends TableView<MaskedLine> {
             TableColumn<MaskedLine, String> column = new TableColumn<>();
             column.setSortable(false);
             column.setCellValueFactory(row -> new ReadOnlyStringWrapper(CanvasPen.printable(cell.apply(row.getValue()))));
+            if (getColumns().size() == TEXT_COLUMN) {
+                column.setCellFactory(any -> new TextCell());
+            }
             getColumns().add(column);
         }
         setRowFactory(any -> new TableRow<>() {
+            @Override
+            protected double computePrefHeight(double width) {
+                double usual = super.computePrefHeight(width);
+                return wraps ? getChildrenUnmodifiable().stream().mapToDouble(cell -> cell.prefHeight(-1)).max().orElse(usual)
+                    : usual;
+            }
+
             /** The same line can have become evidence, or have got the cursor. */
             @Override
             protected boolean isItemChanged(MaskedLine old, MaskedLine now) {
@@ -72,6 +85,31 @@ final class LineTable extends TableView<MaskedLine> {
             }
         });
         widthProperty().addListener(any -> fitColumns());
+    }
+
+    /** Whether a long text continues on further lines of its row. */
+    void wrap(boolean wanted) {
+        wraps = wanted;
+        pseudoClassStateChanged(WRAPPED, wanted);
+        applyCss();
+        refresh();
+        layout();
+        scrollTo(Math.max(0, getSelectionModel().isEmpty() ? cursor : getSelectionModel().getSelectedIndex()));
+    }
+
+    private final class TextCell extends TableCell<MaskedLine, String> {
+        @Override
+        protected void updateItem(String text, boolean empty) {
+            super.updateItem(text, empty);
+            setText(empty ? null : text);
+            setWrapText(wraps);
+        }
+
+        /** A row asks for the height without giving a width. */
+        @Override
+        protected double computePrefHeight(double width) {
+            return super.computePrefHeight(wraps && getTableColumn() != null ? getTableColumn().getWidth() : width);
+        }
     }
 
     /** In the zone of the window. If the zone of its log is unknown, it is as written. */
@@ -93,8 +131,8 @@ final class LineTable extends TableView<MaskedLine> {
 
     private static String text(MaskedLine line) {
         String more = line.more().isEmpty() ? "" : "  (" + Names.count(line.more().size(), "more line") + ")";
-        String text = line.text().replace('\t', ' ');
-        return (text.length() <= 2 * ENDS ? text : text.substring(0, ENDS) + " … " + text.substring(text.length() - ENDS)) + more;
+        String text = ShortLines.of(line.text()).replace('\t', ' ');
+        return (text.length() <= LONGEST ? text : text.substring(0, LONGEST) + " …") + more;
     }
 
     /**
@@ -112,7 +150,7 @@ final class LineTable extends TableView<MaskedLine> {
         applyCss();
         fitColumns();
         layout();
-        double rowsInView = getHeight() / Math.max(1, getFixedCellSize());
+        double rowsInView = wraps ? 0 : getHeight() / Math.max(1, getFixedCellSize());
         scrollTo(Math.max(0, first - (int) (rowsInView / 2)));
     }
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.collections.FXCollections;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -112,8 +113,11 @@ final class LogLinesPage extends VBox implements Drawer.Barred {
         cancel.setId("log-lines-cancel");
         cancel.setVisible(false);
         cancel.managedProperty().bind(cancel.visibleProperty());
-        List.of(cancel, node, level).forEach(control -> control.setMinWidth(USE_PREF_SIZE));
-        bar.getChildren().addAll(note, cancel, node, level, find,
+        CheckBox wrap = new CheckBox("Wrap");
+        wrap.setId("log-lines-wrap");
+        wrap.selectedProperty().addListener((of, old, now) -> table.wrap(now));
+        List.of(cancel, wrap, node, level).forEach(control -> control.setMinWidth(USE_PREF_SIZE));
+        bar.getChildren().addAll(note, cancel, wrap, node, level, find,
             Controls.flat(Feather.ARROW_UP, "Earlier lines", () -> turn(0)),
             Controls.flat(Feather.ARROW_DOWN, "Later lines", () -> turn(table.getItems().size() - 1)));
         bar.getStyleClass().add("table-bar");
@@ -136,6 +140,10 @@ final class LogLinesPage extends VBox implements Drawer.Barred {
     /** Whether the rows answer the last question. */
     boolean isCurrent() {
         return !isStale && !cancel.isVisible();
+    }
+
+    Optional<LogLine> selectedLine() {
+        return Optional.ofNullable(table.getSelectionModel().getSelectedItem()).map(MaskedLine::line).or(() -> target);
     }
 
     void close() {
