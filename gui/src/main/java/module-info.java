@@ -12,6 +12,7 @@ module kraftaudit.gui {
 
     exports kraftaudit.gui;
     exports kraftaudit.gui.model;
+    exports kraftaudit.gui.launch to javafx.graphics;
 
     provides kraftaudit.audit.cli.Window with kraftaudit.gui.TimelineWindow;
 }

@@ -18,6 +18,7 @@ import kraftaudit.audit.cli.Window;
 import kraftaudit.audit.cli.WrongUsage;
 import kraftaudit.audit.recover.Request;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.gui.launch.KraftAuditWindow;
 import kraftaudit.gui.model.Remembered;
 
 /** Opens the window for the command {@code gui}. */
@@ -50,7 +51,7 @@ public final class TimelineWindow implements Window {
     public int open(Request request) throws WrongUsage {
         CountDownLatch closed = new CountDownLatch(1);
         try {
-            Platform.startup(() -> show(request, closed));
+            Platform.startup(() -> KraftAuditWindow.open(() -> show(request, closed)));
         } catch (UnsupportedOperationException | UnsatisfiedLinkError | NoClassDefFoundError noWindow) {
             throw new WrongUsage("no window can open here: " + firstLine(noWindow)
                 + "; `kraft-audit audit` and `kraft-audit timeline` need none");

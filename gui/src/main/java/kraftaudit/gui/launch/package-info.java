@@ -1,0 +1,2 @@
+/** What JavaFX needs to start the window under a name of its own. */
+package kraftaudit.gui.launch;
