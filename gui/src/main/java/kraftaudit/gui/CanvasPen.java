@@ -233,19 +233,11 @@ final class CanvasPen implements Pen, Ink {
             : TextAlignment.RIGHT);
         String shown = printable(text);
         written.add(new Written(x, y, shown, type, align));
-        if (type == Type.ALARM) {
-            // A thin line may pass behind the text.
+        if (type == Type.ALARM || type == Type.LABEL_ON_DOTS) {
+            // A thin line or a pattern of dots may pass behind the text.
             double width = width(shown, type);
             gc.setFill(background);
             box(align == Align.RIGHT ? x - width - 2 : x - 2, y - 9, align == Align.RIGHT ? x + 2 : x + width + 2, y + 3);
-        } else if (type == Type.LABEL_ON_DOTS) {
-            // Shifted copies of the text as an outline: cached glyphs are faster than a stroked path.
-            gc.setFill(background);
-            for (int around = 0; around < 9; around++) {
-                if (around != 4) {
-                    gc.fillText(shown, x + around % 3 - 1, y + around / 3 - 1);
-                }
-            }
         }
         gc.setFill(texts.get(type));
         gc.fillText(shown, x, y);
