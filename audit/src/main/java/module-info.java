@@ -46,6 +46,7 @@ module kraftaudit.audit {
     exports kraftaudit.audit.quorum to kraftaudit.gui;
     exports kraftaudit.audit.quorum.rows to kraftaudit.gui;
     exports kraftaudit.audit.quote to kraftaudit.gui;
+    exports kraftaudit.audit.stalls to kraftaudit.gui;
     exports kraftaudit.audit.timing to kraftaudit.gui;
     exports kraftaudit.audit.watermarks to kraftaudit.gui;
 

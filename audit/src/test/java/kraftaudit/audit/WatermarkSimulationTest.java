@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.moment.AnswerWords;
-import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.moment.Committed;
 import kraftaudit.audit.moment.Proviso;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumAnswers;
+import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -69,7 +69,7 @@ class WatermarkSimulationTest {
     void todaysStaticVotersForAllTimesAreCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.branch().asConfigured(answer.span()), answer.below(),
             answer.exposed(), answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.verdict(),
-            answer.nodesAreKnown()));
+            answer.nodesAreKnown(), false));
     }
 
     @Slow
@@ -77,14 +77,14 @@ class WatermarkSimulationTest {
     void theProofOfTheVotersRecordForAllHighWatermarksIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.span().status().orElse(answer.below()),
             answer.exposed(), answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.verdict(),
-            answer.nodesAreKnown()));
+            answer.nodesAreKnown(), false));
     }
 
     @Test
     void takingDurableRecordsForAReachedHighWatermarkIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.below(), answer.below() == Status.PROVEN,
             answer.rivalry(), answer.bootstrap(), answer.list(), answer.actedOn(), answer.verdict(),
-            answer.nodesAreKnown()));
+            answer.nodesAreKnown(), false));
     }
 
     @Test
@@ -237,7 +237,8 @@ class WatermarkSimulationTest {
             return Optional.of(new Fault("an answer outside the copies", Optional.empty()));
         }
         count("answers by time " + answer.certainty());
-        boolean isClaim = Set.of(Certainty.PROVEN, Certainty.CHANGING, Certainty.UNDECIDED).contains(answer.certainty());
+        boolean isClaim = Set.of(Certainty.PROVEN, Certainty.COMMITTED, Certainty.CHANGING, Certainty.UNDECIDED)
+            .contains(answer.certainty());
         if (!isClaim || answer.committed().provisos().contains(Proviso.Plain.MAY_MISS_A_CHANGE) || !capture.hasOneHistory()) {
             return Optional.empty();
         }
@@ -253,6 +254,10 @@ class WatermarkSimulationTest {
         if (inBounds && capture.isMiswritten()
             && answer.committed().source().orElseThrow().span().assumptions().contains(Assumption.LATEST_VOTERS)) {
             excuse = Optional.of("a node wrote older voters into its checkpoint");
+        }
+        // RaftJudgeTest limits how often this happens with Kafka's own timing.
+        if (answer.committed().proviso(Proviso.FetchedAgain.class).isPresent()) {
+            excuse = Optional.of("a follower got a change and all later records in one fetch");
         }
         // Such a proof can have become true by the time of the capture.
         Branch branch = answer.branch().orElseThrow();

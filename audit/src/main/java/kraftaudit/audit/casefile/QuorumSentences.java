@@ -32,6 +32,7 @@ import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.ClusterIdRequirement;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.traces.StaticList;
 
 /** The central table of one cluster, summed up in a sentence for each question of an auditor. */
@@ -136,7 +137,7 @@ public final class QuorumSentences {
         }
         QuorumRow last = changes.get(changes.size() - 1);
         String text = changes.size() == 1 ? nodes(last) + (known.size() == examined.size() ? ", at every examined moment." : ".")
-            : nodes(last) + When.text(", last set at ", last.from()) + ".";
+            : nodes(last) + When.text(", last set at ", written(last)) + ".";
         VoterAnswer latest = last.facts().orElseThrow().voters();
         boolean isStatic = latest.assumed() || latest.isElected() && !latest.isProven();
         String proof = latest.verdict().sign().map(sign -> " The change was committed: " + SignWords.evidence(sign) + ".")
@@ -144,7 +145,7 @@ public final class QuorumSentences {
         String assumed = latest.restsOn(StaticList.Basis.OPERATOR) ? " The operator stated them."
             : " They come from the settings of the nodes.";
         text += isStatic ? assumed : proof;
-        text += table.delayOf(last).filter(effect -> changes.size() > 1)
+        text += last.effect().filter(effect -> changes.size() > 1 && effect.wasHeldUp())
             .map(effect -> " That change took effect " + EffectWords.interval(effect, last.from()) + ".").orElse("");
         if (examined.get(examined.size() - 1) != known.get(known.size() - 1)) {
             text += " For the end of the log, the voters are not proven.";
@@ -152,6 +153,11 @@ public final class QuorumSentences {
             text += unprovenTail(known.get(known.size() - 1));
         }
         return text + outcomes();
+    }
+
+    private static long written(QuorumRow row) {
+        return row.facts().flatMap(facts -> facts.voters().span().record()).filter(record -> row.effect().isPresent())
+            .map(Cause::timestamp).orElse(row.from());
     }
 
     private String outcomes() {
@@ -162,7 +168,7 @@ public final class QuorumSentences {
         String lastLost = changes.stream().filter(change -> change.outcome() == Reconfiguration.Outcome.LOST)
             .reduce((earlier, later) -> later)
             .map(lost -> " The last lost change was " + lost.summary() + ": " + lost.reason() + ".").orElse("");
-        return " " + QuorumWords.outcomes(changes) + lastLost;
+        return " " + QuorumWords.outcomes(table) + lastLost;
     }
 
     private static String assuming(VoterAnswer answer, long highWatermark) {

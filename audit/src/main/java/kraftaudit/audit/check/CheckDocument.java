@@ -67,7 +67,7 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
     }
 
     public String historyCsv(boolean raw) {
-        Cells cells = table(raw, HISTORY, List.of("generation", "event", "effective_from", "effective_until"));
+        Cells cells = table(raw, HISTORY, List.of("generation", "event", "effective_from", "effective_until", "written"));
         for (Cluster cluster : clusters) {
             for (HistoryRow row : cluster.history()) {
                 cells.text(cluster.clusterId()).text(row.from()).text(row.until()).number(row.highWatermarkFrom())
@@ -75,7 +75,8 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
                     .text(row.outcome().name()).text(row.metadataVersion()).text(row.clusterIdCheck().map(Enum::name))
                     .text(row.evidence());
                 cluster.capture().ifPresent(cells::text);
-                cells.number(row.generation()).text(row.event()).text(row.effectiveFrom()).text(row.effectiveUntil()).end();
+                cells.number(row.generation()).text(row.event()).text(row.effectiveFrom()).text(row.effectiveUntil())
+                    .text(row.written()).end();
             }
         }
         return cells.toString();

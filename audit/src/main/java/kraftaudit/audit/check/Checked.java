@@ -33,7 +33,7 @@ public record Checked(Optional<String> capture, Decision decision, List<List<Str
         verdict.history().cluster().cluster().main().map(QuorumWords::provenUpTo).ifPresent(notes::add);
         notes.addAll(verdict.compliance().notes());
         return new Checked(Optional.empty(), verdict.decision(), LinesText.cells(lines),
-            lines.stream().map(line -> HistoryRow.of(line, verdict)).toList(), notes.stream().distinct().toList(),
+            lines.stream().flatMap(line -> HistoryRow.of(line, verdict).stream()).toList(), notes.stream().distinct().toList(),
             verdict.lostIds());
     }
 

@@ -1,5 +1,6 @@
 package kraftaudit.audit.check;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -7,6 +8,7 @@ import kraftaudit.audit.answers.Compliance.Result;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.moment.EffectWords;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
@@ -14,44 +16,78 @@ import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.lineage.Break;
 
 /**
- * A row of {@code quorum-history.csv}: a range of high watermarks, a gap, or a change that took effect in no such range. What
- * does not apply is empty.
+ * A row of {@code quorum-history.csv}: a range of high watermarks, the interval in which its voters took effect, a gap, or a
+ * change that took effect in no such range. What does not apply is empty.
  */
 public record HistoryRow(Optional<String> from, Optional<String> until, OptionalLong highWatermarkFrom,
     OptionalLong highWatermarkTo, Optional<List<Integer>> committedVoters, String change, Outcome outcome,
     Optional<String> metadataVersion, Optional<Result> clusterIdCheck, String evidence, int generation,
-    Optional<String> event, Optional<String> effectiveFrom, Optional<String> effectiveUntil) {
+    Optional<String> event, Optional<String> effectiveFrom, Optional<String> effectiveUntil, Optional<String> written) {
 
     /** What became of the voters or the change in a row. A restore or a wipe is LOST, and {@code event} says which. */
-    public enum Outcome { COMMITTED, LOST, ABORTED, UNDECIDED, SPLIT, NOT_EXAMINED }
+    public enum Outcome { COMMITTED, LOST, ABORTED, UNDECIDED, SPLIT, NOT_EXAMINED, CHANGING }
 
-    static HistoryRow of(QuorumLine line, ClusterVerdict verdict) {
-        int generation = verdict.history().cluster().analysis().lineage().numberAt(line.from());
+    /** One row, or two if the voters of the line were changing at first. */
+    static List<HistoryRow> of(QuorumLine line, ClusterVerdict verdict) {
+        int generation = verdict.history().cluster().analysis().lineage().numberAt(line.row().map(QuorumRow::from)
+            .orElse(line.from()));
         if (line.event().isPresent()) {
-            return ofBreak(line.event().get(), generation);
+            return List.of(ofBreak(line.event().get(), generation));
         }
         String undone = line.cause().flatMap(verdict.history()::undoing).map(event -> "; undone by " + BreakWords.name(event))
             .orElse("");
         Optional<TookEffect> effect = line.cause().flatMap(verdict.history()::effectOf);
         if (line.row().isEmpty()) {
-            return ofChange(line.cause().orElseThrow(), verdict.acceptance(line) + undone, generation, effect);
+            return List.of(ofChange(line, verdict, undone, generation, effect));
         }
         QuorumRow row = line.row().get();
+        List<HistoryRow> rows = new ArrayList<>();
+        if (row.settled() > row.from()) {
+            rows.add(changing(line, row, generation));
+        }
+        if (line.standing() != Standing.CHANGING) {
+            rows.add(ofRange(line, verdict.history(), undone, generation, effect));
+        }
+        return rows;
+    }
+
+    private static HistoryRow ofRange(QuorumLine line, QuorumTable history, String undone, int generation,
+        Optional<TookEffect> effect) {
+        QuorumRow row = line.row().orElseThrow();
         Optional<Facts> facts = row.facts();
         Outcome outcome = facts.map(known -> outcome(known.voters())).orElse(Outcome.NOT_EXAMINED);
         Optional<List<Integer>> voters = facts.filter(Facts::nodesAreKnown).map(Facts::voters)
-            .or(() -> verdict.history().votersAcross(row)).flatMap(VoterAnswer::ids);
-        return new HistoryRow(Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(), voters,
+            .or(() -> history.votersWithoutRecords(row)).flatMap(VoterAnswer::ids);
+        // The voters of a stalled change have not held at any time.
+        boolean isStalled = row.standing() == Standing.STALLED;
+        long from = isStalled ? line.from() : row.settled();
+        long until = isStalled || row.until() < 0 ? -1 : Math.max(from, row.until());
+        return new HistoryRow(Times.iso(from), Times.iso(until), row.first(), row.last(), voters,
             facts.isPresent() ? line.change() : "", outcome,
             facts.filter(known -> known.level().isPresent()).map(Facts::levelName),
             facts.map(known -> check(row)),
-            facts.isPresent() ? evidence(line, row, verdict.history().partWith(row)) + undone : line.change(), generation,
-            Optional.empty(), from(effect), until(effect));
+            facts.isPresent() ? evidence(line, row, history.partWith(row)) + undone : line.change(), generation,
+            Optional.empty(), from(effect), until(effect), written(line));
+    }
+
+    private static HistoryRow changing(QuorumLine line, QuorumRow row, int generation) {
+        TookEffect effect = row.effect().orElseThrow();
+        Facts facts = row.facts().orElseThrow();
+        return new HistoryRow(Times.iso(row.from()), Times.iso(Math.min(row.settled(), row.until())), OptionalLong.empty(),
+            OptionalLong.empty(), Optional.empty(), "the voters were changing to " + line.voters(), Outcome.CHANGING,
+            facts.level().map(known -> facts.levelName()), Optional.of(check(row)),
+            "the change took effect " + EffectWords.withEvidence(effect, row.from()), generation, Optional.empty(),
+            from(row.effect()), until(row.effect()), written(line));
+    }
+
+    private static Optional<String> written(QuorumLine line) {
+        return line.cause().flatMap(change -> Times.iso(change.timestamp()));
     }
 
     private static Optional<String> from(Optional<TookEffect> effect) {
@@ -67,21 +103,25 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
         return new HistoryRow(Times.iso(event.time()), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
             Optional.empty(), BreakWords.clause(event), event.isCertain() ? outcome : Outcome.UNDECIDED, Optional.empty(),
             Optional.empty(), BreakWords.evidence(event), generation, Optional.of(BreakWords.label(event)), Optional.empty(),
-            Optional.empty());
+            Optional.empty(), Optional.empty());
     }
 
     static HistoryRow notExamined(String reason) {
         return new HistoryRow(Optional.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(), Optional.empty(),
             "", Outcome.NOT_EXAMINED, Optional.empty(), Optional.empty(), reason, 1, Optional.empty(), Optional.empty(),
-            Optional.empty());
+            Optional.empty(), Optional.empty());
     }
 
-    private static HistoryRow ofChange(Reconfiguration change, String remarks, int generation, Optional<TookEffect> effect) {
-        Outcome outcome = Outcome.valueOf(change.outcome().name());
-        return new HistoryRow(Times.iso(change.timestamp()), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
+    private static HistoryRow ofChange(QuorumLine line, ClusterVerdict verdict, String undone, int generation,
+        Optional<TookEffect> effect) {
+        Reconfiguration change = line.cause().orElseThrow();
+        boolean isLater = verdict.history().outlastsPeriod(change);
+        Outcome outcome = isLater ? Outcome.UNDECIDED : Outcome.valueOf(change.outcome().name());
+        String reason = isLater ? line.outcome() : change.reason();
+        return new HistoryRow(written(line), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
             outcome == Outcome.COMMITTED ? Optional.of(change.after()) : Optional.empty(), change.summary(), outcome,
-            Optional.empty(), Optional.empty(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence()
-                + remarks, generation, Optional.empty(), from(effect), until(effect));
+            Optional.empty(), Optional.empty(), (reason.isEmpty() ? "" : reason + "; ") + change.evidence()
+                + verdict.acceptance(line) + undone, generation, Optional.empty(), from(effect), until(effect), written(line));
     }
 
     private static Outcome outcome(VoterAnswer answer) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Reconfiguration;
@@ -14,7 +13,6 @@ import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.Extents;
 import kraftaudit.audit.quorum.HistoryCoverage;
-import kraftaudit.audit.quorum.PeriodEdge;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -89,18 +87,12 @@ final class ChangesCompleted implements PeriodControl {
 
     @Override
     public String passed(QuorumTable period) {
-        Optional<PeriodEdge> unsettled = PeriodEdge.end(period).filter(end -> end.isUnsettled() && end.ofRow().isPresent());
-        List<String> sentences = new ArrayList<>();
-        if (unsettled.isEmpty() || !period.allChanges().isEmpty()) {
-            sentences.add(QuorumWords.outcomes(period.allChanges()));
-        }
+        List<String> sentences = new ArrayList<>(List.of(QuorumWords.outcomes(period)));
         LostChanges.of(period).forEach(lost -> Reconfigurations.of(analysis).retryOf(lost)
             .filter(retry -> retry.outcome() == Outcome.COMMITTED).ifPresent(retry -> sentences.add("The lost change ("
                 + lost.summary() + ") was repeated successfully" + When.text(" at ", retry.timestamp().orElse(-1))
                 + (period.allChanges().contains(retry) ? "." : ", outside the period."))));
-        unsettled.ifPresent(end -> sentences.add("The change to " + English.list(end.ofRow().orElseThrow())
-            + (end.answer().committed().voters().isPresent() ? " was still" : " may still have been")
-            + " in progress at the end of the period, and was committed later."));
+        UnfinishedChange.of(period).ifPresent(change -> sentences.add(change.sentence()));
         caveat(period).ifPresent(sentences::add);
         return String.join(" ", sentences);
     }

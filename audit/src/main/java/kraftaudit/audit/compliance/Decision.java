@@ -16,9 +16,10 @@ import kraftaudit.audit.meaning.Control;
  * @param statements what the operator stated, which is not evidence
  * @param steps      what to do about the controls that did not pass
  * @param periods    the parts of the period that would pass
+ * @param briefNotes the notes for page one, which only count what a restore undid
  */
 public record Decision(Compliance compliance, String period, Map<Control, Judgement> controls, List<String> statements,
-    List<NextStep> steps, List<NextStep> periods) {
+    List<NextStep> steps, List<NextStep> periods, List<String> briefNotes) {
     /** For copies that could not be opened at all. */
     public static Decision unreadable(String reason) {
         NextStep step = NextStep.of("Copy the log directories of the controllers again.");
@@ -26,7 +27,7 @@ public record Decision(Compliance compliance, String period, Map<Control, Judgem
             Judgement.incomplete("The copies could not be read: " + reason, step));
         return new Decision(new Compliance("", unread.get(Control.FILES_INTACT).details(), Optional.empty(), Optional.empty(),
             OptionalDouble.of(0), released(unread), List.of(), List.of(step.text())), "an unknown period", unread, List.of(),
-            List.of(step), List.of());
+            List.of(step), List.of(), List.of());
     }
 
     static List<Compliance.Control> released(Map<Control, Judgement> controls) {

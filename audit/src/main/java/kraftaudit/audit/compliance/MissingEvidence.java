@@ -79,7 +79,7 @@ final class MissingEvidence {
         List<QuorumRow> same = period.rows().stream().filter(row -> row == stretch || isSame.test(row)).toList();
         QuorumRow first = same.get(0);
         QuorumRow last = same.get(same.size() - 1);
-        return new QuorumRow(first.from(), last.until(), first.first(), last.last(), stretch.place(), stretch.facts(), List.of());
+        return stretch.during(first.from(), last.until()).covering(first.first().orElseThrow(), last.last().orElseThrow());
     }
 
     /** A new copy cannot show the end of a log that was replaced. */

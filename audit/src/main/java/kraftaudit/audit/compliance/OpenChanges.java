@@ -80,10 +80,13 @@ final class OpenChanges {
 
     /** A text log can reach further back than the metadata log, and then does not decide every old change. */
     private Optional<Ruling> undecided(Reconfiguration change, Extent written) {
+        if (change.outcome() != Reconfiguration.Outcome.UNDECIDED) {
+            return Optional.empty();
+        }
         long start = whole.coverage().rows().get(0).first().orElse(0);
         boolean isBeforeLog = change.source() == Reconfiguration.Source.TEXT_LOG
             && (change.offset().orElse(start) + 1 < start || written.last() < start && isReplaced(change));
-        if (change.outcome() != Reconfiguration.Outcome.UNDECIDED || isBeforeLog) {
+        if (isBeforeLog) {
             return Optional.empty();
         }
         long last = lastOpen(change, analysis).orElse(Long.MAX_VALUE);

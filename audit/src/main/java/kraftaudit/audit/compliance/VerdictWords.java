@@ -26,6 +26,7 @@ import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.UndoneChanges;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.timing.Blackouts;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -54,13 +55,17 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
         if (rulings.verdict() == Result.PASS && hasLostQuorum(period)) {
             summary += " But the quorum has no leader at the end; `kraft-audit audit` shows why.";
         }
+        if (rulings.verdict() == Result.PASS) {
+            summary += UnfinishedChange.of(period).filter(UnfinishedChange::hadStalled).map(change -> " " + change.sentence())
+                .orElse("");
+        }
         summary += datesTakenAsOffsets(request, period.cluster().cluster());
         List<NextStep> steps = steps();
         Compliance compliance = new Compliance(period.cluster().clusterId(), summary, time(coverage.from()),
-            time(coverage.until()), coverage.percent(), Decision.released(folded), notes(coverage),
+            time(coverage.until()), coverage.percent(), Decision.released(folded), notes(coverage, false),
             Stream.concat(steps.stream(), periods.stream()).map(NextStep::text).toList());
         Decision decision = new Decision(compliance, CoverageSentences.period(coverage), Collections.unmodifiableMap(folded),
-            statements, steps, periods);
+            statements, steps, periods, notes(coverage, true));
         return new ClusterVerdict(decision, period, request,
             LostChanges.of(whole).map(LostChanges::id).distinct().toList(), false);
     }
@@ -187,25 +192,28 @@ record VerdictWords(Rulings rulings, Map<Control, PeriodControl> controls) {
     }
 
     /** What each restore or wipe of the period took back. */
-    private List<String> undone() {
+    private List<String> undone(boolean briefly) {
         Analysis analysis = rulings.period().cluster().analysis();
         List<String> notes = new ArrayList<>();
         for (Break event : rulings.period().breaks()) {
             List<String> loss = event.kind().isSuccession() ? UndoneChanges.sentences(event, analysis) : List.of();
             if (!loss.isEmpty()) {
-                notes.add("About " + BreakWords.name(event) + ": " + String.join(" ", loss));
+                Optional<String> summary = briefly ? UndoneChanges.summary(event, analysis) : Optional.empty();
+                notes.add("About " + BreakWords.name(event) + ": "
+                    + summary.map(counts -> counts + " The history of the quorum names them.").orElse(String.join(" ", loss)));
             }
         }
         return notes;
     }
 
-    private List<String> notes(HistoryCoverage coverage) {
+    private List<String> notes(HistoryCoverage coverage, boolean briefly) {
         List<String> notes = new ArrayList<>();
         CoverageSentences.leftOut(coverage).ifPresent(notes::add);
         notes.addAll(limited(rulings.outside().stream().map(Ruling::judgement).sorted(Comparator.comparing(Judgement::result))
             .map(judgement -> "Outside the period: " + judgement.details()).distinct().toList(), MOST_LISTED));
+        notes.addAll(limited(rulings.period().stalls().stream().map(StallWords::period).toList(), MOST_LISTED));
         blackouts().ifPresent(notes::add);
-        notes.addAll(limited(undone(), MOST_LISTED));
+        notes.addAll(limited(undone(briefly), MOST_LISTED));
         CaptureHistory cluster = rulings.period().cluster().cluster();
         QuorumSigns.withOtherDisk(rulings.period().cluster().analysis()).forEach(node -> notes.add("The newest copy of "
             + "controller " + node + " has a disk with which it cannot vote. `kraft-audit audit` prints the safe steps."));

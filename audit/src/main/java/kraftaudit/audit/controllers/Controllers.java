@@ -1,9 +1,11 @@
 package kraftaudit.audit.controllers;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.replay.Branch;
 
@@ -27,6 +29,12 @@ public record Controllers(List<Side> sides) {
      */
     public static Controllers of(Analysis analysis, List<Map.Entry<Branch, List<Integer>>> apart) throws IOException {
         return new Controllers(analysis.cluster().main().isEmpty() ? List.of() : new SideFinder(analysis).sides(apart));
+    }
+
+    /** The times at which the process of any node is known to have been gone, the earliest first. */
+    public static List<Outage> downtimes(Analysis analysis, int node) {
+        return new Outages(analysis, node, new TreeSet<>()).until(analysis.last().timestamp()).stream()
+            .filter(outage -> outage.type() == Outage.Type.DOWN).sorted(Comparator.comparingLong(Outage::from)).toList();
     }
 
     /** Timestamps before 2000 and after 2199 are missing or damaged. */

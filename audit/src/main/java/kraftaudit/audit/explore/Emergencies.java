@@ -1,21 +1,28 @@
 package kraftaudit.audit.explore;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.state.Origin;
 
 /** Marks on their nodes for the grave diagnoses that no record shows, such as a power loss. They stand at the end of the log. */
 final class Emergencies {
+    private static final Set<NodeEnd.State> DOWN = EnumSet.of(NodeEnd.State.DOWN, NodeEnd.State.HALTED,
+        NodeEnd.State.FAILED_START);
+
     private Emergencies() {
     }
 
@@ -31,12 +38,21 @@ final class Emergencies {
             boolean inLog = diagnosis.incident().isPresent()
                 || diagnosis.findings().stream().limit(1).anyMatch(finding -> finding.where().offset().isPresent());
             if (grave && !inLog && last.offset() >= 0) {
-                diagnosis.nodes().forEach(node -> marks.putIfAbsent(node, new Mark(node, new Item(Kind.DAMAGE, last.offset(),
-                    last.offset() + 1, last.timestamp(), last.timestamp(), Optional.empty(), words(report, node, diagnosis),
-                    Locator.offset("", -1)), diagnosis)));
+                for (int node : diagnosis.nodes()) {
+                    // An outage of the cluster can be about nodes that run.
+                    if (diagnosis.urgency() == Urgency.ACT_NOW || isDown(report, node)) {
+                        marks.putIfAbsent(node, new Mark(node, new Item(Kind.DAMAGE, last.offset(), last.offset() + 1,
+                            last.timestamp(), last.timestamp(), Optional.empty(), words(report, node, diagnosis),
+                            Locator.offset("", -1)), diagnosis));
+                    }
+                }
             }
         }
         return List.copyOf(marks.values());
+    }
+
+    private static boolean isDown(ClusterReport report, int node) {
+        return ClusterEnd.of(report.analysis()).nodes().stream().anyMatch(end -> end.id() == node && DOWN.contains(end.state()));
     }
 
     private static String words(ClusterReport report, int node, Diagnosis diagnosis) {

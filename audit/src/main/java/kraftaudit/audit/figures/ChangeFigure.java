@@ -10,6 +10,7 @@ import kraftaudit.audit.controllers.MajorityWords;
 import kraftaudit.audit.controllers.Shortfall;
 import kraftaudit.audit.moment.EffectWords;
 import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.timing.CommitTimes;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.IncidentWords;
@@ -23,9 +24,10 @@ import kraftaudit.replay.cluster.LogLine;
  * @param shortfall empty unless the change was lost
  * @param effect    empty unless it was committed
  * @param stall     empty unless it had to wait for a majority
+ * @param late      the voters that ended that wait
  */
 public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall, Optional<TookEffect> effect,
-    Optional<Stall> stall) implements Figure {
+    Optional<Stall> stall, List<CommitTimes.LateVoter> late) implements Figure {
     @Override
     public RowKind kind() {
         return RowKind.VOTER_CHANGE;
@@ -113,7 +115,11 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
 
     /** Sentences on what shows the outcome. */
     public String evidence() {
-        return (stall.map(StallWords::sentences).orElse("") + " " + IncidentWords.sentence(change.evidence())).strip();
+        List<String> sentences = new ArrayList<>(stall.map(StallWords::sentences).stream().toList());
+        late.forEach(voter -> sentences.add("Controller " + voter.node() + " only logged the record at "
+            + TimeWords.second(voter.time(), change.timestamp().orElse(-1)) + " (" + voter.line() + ")."));
+        sentences.add(IncidentWords.sentence(change.evidence()));
+        return String.join(" ", sentences).strip();
     }
 
     @Override

@@ -83,7 +83,7 @@ public final class IncidentsCsv {
             cells.text(cluster.clusterId()).number(++rank).text("STALLED_VOTER_CHANGE").text("false").time(began)
                 .time(stall.isOngoing() ? -1 : stall.until()).number(stall.record().offset()).number(untilOffset)
                 .text((stall.isFinal() ? Status.PROVEN : Status.UNPROVEN).name()).empty(1).number(0).number(0).number(0)
-                .text(StallWords.outage(stall)).number(0).empty(2).time(began).text(ids(stall.waitsFor())).end();
+                .text(StallWords.outage(stall)).number(0).empty(2).time(began).empty(1).end();
         }
     }
 

@@ -13,8 +13,8 @@ public enum Control {
             + "election record is gone, its leader's own quorum-state or server.log does.",
         "Add the leader's log directory and server.log, or an older copy."),
     CHANGES_COMPLETED("No voter change was left unfinished",
-        "No change of the voters is still open, and each lost change was repeated or accepted. Once Kafka has truncated a lost "
-            + "change, only server.log or an earlier copy shows it.",
+        "Each voter change of the period was committed, if only after the period, or was lost and then repeated or accepted. "
+            + "Once Kafka has truncated a lost change, only server.log or an earlier copy shows it.",
         "Finish or repeat the change. If it was given up on purpose, record that with `--accept ID=REASON`."),
     CLUSTER_ID_RECORDED("The cluster id is recorded",
         "Wherever the metadata.version supports KIP-1262, the log has a ClusterIdRecord that equals the nodes' cluster id.",

@@ -26,7 +26,7 @@ public final class AnswerWords {
     private AnswerWords() {
     }
 
-    /** Such as {@code 1, 2, 4 (committed; the text logs show the time)}. */
+    /** Such as {@code 1, 2, 4 (committed by then, as the text logs show)}. */
     public static String withReason(QuorumAnswer answer) {
         return voters(answer) + " (" + reason(answer) + ")";
     }
@@ -121,7 +121,7 @@ public final class AnswerWords {
             return "last known";
         }
         if (answer.asked() == Asked.HIGH_WATERMARK && committed.source().filter(VoterAnswer::nodesAreKnown).isPresent()) {
-            return "unchanged, if it was reached";
+            return "unchanged, but not proven this far";
         }
         boolean isLogged = committed.timeBasis().equals(Optional.of(TimeBasis.TEXT_LOGS));
         String word = Standing.UNDECIDED.word() + (isLogged ? ": only the text logs show the commit" : "");
@@ -144,7 +144,7 @@ public final class AnswerWords {
         }
         return answer.committed().timeBasis().map(basis -> switch (basis) {
             case LATER_RECORD -> "proven by the records until then";
-            case TEXT_LOGS -> "committed; the text logs show the time";
+            case TEXT_LOGS -> "committed by then, as the text logs show";
             case ACKNOWLEDGEMENTS -> "committed; a majority had acknowledged them by then";
             case FETCH_TIMEOUT -> "committed; the time is likely, by the leader's fetch timeout";
         }).orElse("committed; no copied record changes them before that time");
@@ -192,7 +192,10 @@ public final class AnswerWords {
         if (answer.asked() == Asked.TIME && answer.outside().isEmpty()) {
             return Optional.of("At that time the high watermark was " + range(range) + ".");
         } else if (answer.asked() == Asked.HIGH_WATERMARK && range.proven() < range.atMost()) {
-            return Optional.of("The files do not prove that the high watermark reached " + Names.number(range.atMost()) + ".");
+            String reached = "the high watermark reached " + Names.number(range.atMost()) + ".";
+            boolean isFinal = answer.certainty() == Certainty.PROVEN;
+            return Optional.of(isFinal ? "These records can no longer be lost, but no file shows that " + reached
+                : "The files do not prove that " + reached);
         }
         return Optional.empty();
     }
@@ -209,9 +212,7 @@ public final class AnswerWords {
 
     /** What Kafka can have broken without a trace, if only such evidence shows that the voters were committed by then. */
     public static List<String> assumptions(QuorumAnswer answer) {
-        boolean restsOnSign = answer.asked() != Asked.TIME
-            || answer.committed().timeBasis().equals(Optional.of(TimeBasis.ACKNOWLEDGEMENTS));
-        if (restsOnSign) {
+        if (answer.asked() != Asked.TIME) {
             return answer.committed().source().stream().flatMap(source -> SignWords.sentence(source.verdict()).stream()).toList();
         }
         if (!answer.committed().timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD))) {

@@ -10,7 +10,9 @@ import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
 import kraftaudit.audit.timing.Blackouts;
+import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.watermarks.Certainty;
+import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
@@ -51,6 +53,10 @@ final class AtTime {
         }
         VoterAnswer latest = atUpperBound.get();
         Committed committed = committed(latest).with(provisos());
+        if (committed.timeBasis().equals(Optional.of(TimeBasis.ACKNOWLEDGEMENTS))) {
+            committed = committed.with(range.acknowledgements().filter(sign -> !sign.assumed().isEmpty())
+                .<Proviso>map(Proviso.FetchedAgain::new).stream().toList());
+        }
         Optional<Change> change = change(committed, latest);
         return Optional.of(new QuorumAnswer(Asked.TIME, Optional.of(history.branch()), committed, change,
             leader.currentVoters(change, latest), leader.leadership(), bounds, history.clusterIdCheck(bounds.atMost())));
@@ -119,9 +125,12 @@ final class AtTime {
             latest.verdict().isFinal()));
     }
 
-    private List<Proviso> provisos() {
+    private List<Proviso> provisos() throws IOException {
         List<Proviso> provisos = new ArrayList<>();
-        if (!range.isFollowedByProvenRecord()) {
+        boolean isAfterLog = history.watermarks().logEnds().outside(time).equals(Optional.of(Outside.AFTER));
+        if (isAfterLog && history.branch().isMain() && time <= SilentEnd.until(history.analysis())) {
+            provisos.add(Proviso.Plain.IN_SILENT_END);
+        } else if (!range.isFollowedByProvenRecord()) {
             provisos.add(Proviso.Plain.MAY_MISS_A_CHANGE);
         }
         if (leader.leadership().isEmpty() && history.branch().isMain() && isInBlackout()) {

@@ -38,6 +38,14 @@ public final class EffectWords {
         return until.isPresent() ? "by " + exactly(until.getAsLong(), named) : "at an unknown time";
     }
 
+    /** Such as {@code by 09:44:23Z}. The date is left out if the named time has the same one. */
+    public static String briefly(TookEffect effect, long named) {
+        if (effect.until().isPresent()) {
+            return "by " + TimeWords.second(effect.until().getAsLong(), named);
+        }
+        return effect.from().isPresent() ? "after " + TimeWords.second(effect.from().getAsLong(), named) : "later";
+    }
+
     private static String exactly(long time, long named) {
         String millis = Long.toString(1000 + Math.floorMod(time, 1000)).substring(1);
         return TimeWords.second(time, named).replaceFirst("(\\d\\d:\\d\\d:\\d\\d)", "$1." + millis);

@@ -4,10 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
+import kraftaudit.audit.stalls.StallOutages;
+import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.timing.WrittenChange;
 import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.ChangeVerdict;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
@@ -47,7 +51,7 @@ final class Present {
         long logEnd = Math.max(0, history.watermarks().end());
         Optional<VoterAnswer> written = history.watermarks().evenIfLost(logEnd);
         Optional<VoterAnswer> committed = lastCommitted();
-        Optional<Change> change = change(committed, written);
+        Optional<Change> change = change(committed);
         Committed voters = committed.flatMap(VoterAnswer::ids).isPresent() ? known(committed.get(), change)
             : unknown(committed, written);
         HighWatermark range = range(logEnd);
@@ -62,11 +66,13 @@ final class Present {
             logEnd);
     }
 
-    /** The last change that was written, unless it is committed. */
-    private Optional<Change> change(Optional<VoterAnswer> committed, Optional<VoterAnswer> written) {
-        boolean isOpen = written.filter(last -> last.verdict().state() == ChangeVerdict.State.OPEN).isPresent();
-        return verdicts.ongoingStall().map(Change::of)
-            .or(() -> committed.filter(any -> isOpen).flatMap(voters -> history.pending().between(written.get(), voters)));
+    /** The last change to other nodes that is not committed. A leader can have queued a second one, which reverses it. */
+    private Optional<Change> change(Optional<VoterAnswer> committed) {
+        List<VoterSpan> later = cluster.spansOf(branch).stream().filter(span -> span.from() > committedEnd).toList();
+        Stream<Change> open = later.stream().flatMap(span -> history.watermarks().evenIfLost(span.to()).stream())
+            .filter(written -> written.verdict().state() == ChangeVerdict.State.OPEN)
+            .flatMap(written -> committed.flatMap(voters -> history.pending().between(written, voters)).stream());
+        return verdicts.ongoingStall().map(Change::of).or(() -> open.reduce((earlier, last) -> last));
     }
 
     /**
@@ -99,12 +105,22 @@ final class Present {
         if (LaterRecords.areLikely(cluster, branch.asConfigured(committed.span()).voters())) {
             provisos.add(Proviso.Plain.END_IS_MISSING);
         }
-        Committed voters = history.sinceTheirChange(firstOfSame(committed)).with(provisos);
+        VoterAnswer source = firstOfSame(committed);
+        afterStall(source).ifPresent(provisos::add);
+        Committed voters = history.sinceTheirChange(source).with(provisos);
         if (change.filter(last -> last.state() == Change.State.UNDECIDED).isPresent() && voters.certainty().isCommitted()) {
             voters = voters.or(change.get().to());
         }
         // After a restore, a wipe or a clone, this need not be the log that the cluster uses.
         return new LogInUse(analysis).qualify(voters);
+    }
+
+    private Optional<Proviso> afterStall(VoterAnswer source) {
+        return StallOutages.of(analysis.whole()).stream()
+            .filter(stall -> branch.isMain() && !stall.isOngoing() && stall.record().offset() + 1 == source.span().from())
+            .findFirst().map(stall -> new Proviso.AfterStall(
+                CommitTimes.of(analysis, branch).intervalOf(WrittenChange.of(stall.record(), stall.after())),
+                stall.record().timestamp()));
     }
 
     /** Says why the voters are unknown, and names the last ones that were written. */

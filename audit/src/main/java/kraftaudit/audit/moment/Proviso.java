@@ -2,6 +2,8 @@ package kraftaudit.audit.moment;
 
 import java.util.List;
 import kraftaudit.audit.timing.Skew;
+import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.watermarks.CommitSign;
 import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.lineage.Break;
@@ -20,7 +22,17 @@ public sealed interface Proviso {
         /** The next record is not proven, so another leader can have changed the voters without a trace in these copies. */
         MAY_MISS_A_CHANGE,
         /** The log is silent at that time. It would look the same if all machines had gone back to snapshots. */
-        IN_BLACKOUT
+        IN_BLACKOUT,
+        /** The time is after the last record, and {@link SilentEnd} shows that nothing was committed since. */
+        IN_SILENT_END
+    }
+
+    /** The change to these voters had stalled, so they hold only from the end of its interval on. */
+    record AfterStall(TookEffect effect, long written) implements Proviso {
+    }
+
+    /** The time rests on the assumption that these followers fetched again after they got the change. */
+    record FetchedAgain(CommitSign.Acknowledged sign) implements Proviso {
     }
 
     /** No copy has the records of the time. */

@@ -3,6 +3,7 @@ package kraftaudit.audit.moment;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.lineage.BreakWords;
+import kraftaudit.audit.stalls.SignWords;
 import kraftaudit.audit.words.TimeWords;
 
 /** A clause for each {@link Proviso}. */
@@ -26,6 +27,10 @@ final class ProvisoWords {
             return source + English.list(list.voters());
         } else if (proviso instanceof Proviso.ClocksDisagree clocks) {
             return "the nodes' clocks differ by about " + TimeWords.lasted(clocks.skew().widest());
+        } else if (proviso instanceof Proviso.AfterStall late) {
+            return "that change stalled, and took effect " + EffectWords.briefly(late.effect(), late.written());
+        } else if (proviso instanceof Proviso.FetchedAgain fetched) {
+            return "this assumes that " + SignWords.assumption(fetched.sign()).orElseThrow();
         } else if (proviso instanceof Proviso.Since since) {
             return "this is the log since " + BreakWords.name(since.event());
         } else if (proviso instanceof Proviso.Until until) {
@@ -42,7 +47,8 @@ final class ProvisoWords {
             case ON_ONE_SIDE_OF_SPLIT -> "on one side of the split";
             case END_IS_MISSING -> "the end of the log is missing and may contain a change";
             case MAY_MISS_A_CHANGE -> "this assumes that no later records are missing from the copies";
-            case IN_BLACKOUT -> "a restore then would not show";
+            case IN_BLACKOUT -> "a restore in this outage would not show";
+            case IN_SILENT_END -> "the log ends earlier, but the quorum has had no leader since";
         };
     }
 

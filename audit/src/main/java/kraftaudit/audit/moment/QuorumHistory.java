@@ -69,11 +69,14 @@ public final class QuorumHistory {
         return answers;
     }
 
-    /** The last records seem older than they are if their leader's clock was behind. */
+    /** The log also answers for a silent time after it. Its last records seem older if their leader's clock was behind. */
     private Optional<Outside> outside(BranchHistory branch, long time) throws IOException {
         Optional<Outside> outside = branch.watermarks().logEnds().outside(time);
         if (!outside.equals(Optional.of(Outside.AFTER))) {
             return outside;
+        }
+        if (branch.branch().isMain() && time <= SilentEnd.until(analysis)) {
+            return Optional.empty();
         }
         long behind = CommitTimes.of(analysis, branch.branch()).skewAt(time).behind();
         return branch.watermarks().logEnds().outside(time - behind).filter(Outside.AFTER::equals);

@@ -15,6 +15,7 @@ import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.timing.WrittenChange;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
+import kraftaudit.audit.watermarks.CommitSign;
 import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.Branch;
@@ -125,6 +126,12 @@ final class RangeAtTime {
         boolean needsTextLogs = waiting.isPresent() || stall.flatMap(Stall::line).isPresent();
         Stream<TimeBasis> upper = needsTextLogs ? Stream.of(TimeBasis.TEXT_LOGS) : Stream.empty();
         return Stream.concat(lower.stream(), upper).max(Comparator.naturalOrder());
+    }
+
+    /** The acknowledgements on which the lower bound rests. */
+    Optional<CommitSign.Acknowledged> acknowledgements() {
+        return commits.stream().filter(Commit.ByAcknowledgements.class::isInstance)
+            .map(commit -> ((Commit.ByAcknowledgements) commit).sign()).findFirst();
     }
 
     Optional<Stall> stall() {

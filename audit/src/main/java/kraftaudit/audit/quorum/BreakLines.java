@@ -3,7 +3,6 @@ package kraftaudit.audit.quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -39,17 +38,17 @@ final class BreakLines {
                 && row.from() < restore.time() && restore.time() <= row.until());
             if (across.isPresent()) {
                 QuorumRow row = across.get();
-                lines.set(i, with(line, new QuorumRow(row.from(), restore.time(), row.first(), OptionalLong.of(offset),
-                    row.place(), row.facts(), row.brokenRules()), line.cause(), line.change()));
-                return Optional.of(with(line, new QuorumRow(restore.time(), row.until(), OptionalLong.of(offset + 1), row.last(),
-                    row.place(), row.facts(), row.brokenRules()), Optional.empty(), ""));
+                QuorumRow before = row.endingAt(restore.time()).covering(row.first().orElseThrow(), offset);
+                QuorumRow after = row.beginningAt(restore.time()).covering(offset + 1, row.last().orElseThrow());
+                lines.set(i, with(line, line.from(), before, line.cause(), line.change()));
+                return Optional.of(with(line, after.from(), after, Optional.empty(), ""));
             }
         }
         return Optional.empty();
     }
 
-    private static QuorumLine with(QuorumLine line, QuorumRow row, Optional<Reconfiguration> cause, String change) {
-        return new QuorumLine(row.from(), Optional.of(row), cause, line.voters(), change, line.standing(), line.outcome(),
+    private static QuorumLine with(QuorumLine line, long from, QuorumRow row, Optional<Reconfiguration> cause, String change) {
+        return new QuorumLine(from, Optional.of(row), cause, line.voters(), change, line.standing(), line.outcome(),
             line.level(), line.check());
     }
 }

@@ -72,7 +72,7 @@ public record HistoryCoverage(AskedPeriod period, List<QuorumRow> rows, List<Quo
             if (i > 0 && isGap(joined.get(joined.size() - 1))
                 && (isGap(row) || isOnlyCheckpoint && (gapGoesOn || !row.showsVotersAndLevel()))) {
                 QuorumRow gap = joined.remove(joined.size() - 1);
-                joined.add(new QuorumRow(gap.from(), row.until(), gap.first(), row.last(), gap.place(), gap.facts(), List.of()));
+                joined.add(gap.endingAt(row.until()).covering(gap.first().orElseThrow(), row.last().orElseThrow()));
             } else {
                 joined.add(row);
             }

@@ -57,9 +57,7 @@ final class JoinedRows {
         for (QuorumRow row : rows) {
             int end = joined.size() - 1;
             if (end >= 0 && alike.test(joined.get(end), row)) {
-                QuorumRow first = joined.remove(end);
-                joined.add(new QuorumRow(first.from(), row.until(), first.first(), row.last(), row.place(), row.facts(),
-                    row.brokenRules()));
+                joined.add(row.since(joined.remove(end)));
             } else {
                 joined.add(row);
             }

@@ -4,15 +4,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.replay.lineage.Break;
 
 /**
  * Cuts the rows of the main branch to a period, so that every moment of the period is in a row:
  * <ol>
  * <li>The high watermarks of the bounds select the rows. Where records are missing, the times of the rows narrow that down.
+ * While a change waits for its majority, the row before it goes on.
  * <li>The first and the last row are cut to the bounds.
  * <li>A part of the period before or after all rows gets a row of its own.
  * </ol>
@@ -53,8 +54,11 @@ final class PeriodRows {
         if (oldest.place() == Place.IN_LOG && beginsEarlier) {
             chosen.add(wholePeriod(Place.BEFORE_CLUSTER).endingAt(endingInPeriod(oldest.from())));
         }
-        for (QuorumRow row : rows) {
-            if (Extent.of(row).overlaps(extent) && (log.holds(row.last().orElseThrow() - 1) || isInTime(row))) {
+        for (int i = 0; i < rows.size(); i++) {
+            QuorumRow row = rows.get(i);
+            boolean isHeldBack = i + 1 < rows.size() && lastsIntoPeriod(row, rows.get(i + 1));
+            boolean wasWaiting = waitsAtBeginning(row) && row.last().orElseThrow() < extent.first();
+            if (isHeldBack || (isWrittenInPeriod(row) || wasWaiting) && !takesEffectLater(row)) {
                 chosen.add(cut(row));
             }
         }
@@ -62,6 +66,25 @@ final class PeriodRows {
             chosen.add(wholePeriod(Place.AFTER_LOG).beginningAt(beginningInPeriod(newest.until())));
         }
         return chosen;
+    }
+
+    private boolean isWrittenInPeriod(QuorumRow row) {
+        return Extent.of(row).overlaps(extent) && (log.holds(row.last().orElseThrow() - 1) || isInTime(row));
+    }
+
+    private boolean waitsAtBeginning(QuorumRow row) {
+        return period.firstTime().stream().anyMatch(row::waitsAt);
+    }
+
+    /** A change that is still stalled keeps its row, because that decides the verdict. */
+    private boolean takesEffectLater(QuorumRow row) {
+        return row.standing() != Standing.STALLED && period.lastTime().stream().anyMatch(row::waitsAt);
+    }
+
+    /** Whether the period begins while the change after a row waits for its majority. */
+    private boolean lastsIntoPeriod(QuorumRow row, QuorumRow next) {
+        return period.firstTime().stream()
+            .anyMatch(first -> next.waitsAt(first) && row.from() <= first && first < row.until());
     }
 
     /** A side of the period that has no time leaves that side of the row without one. */
@@ -91,12 +114,13 @@ final class PeriodRows {
 
     /** A bound that was given as a high watermark has the time of the record below it. */
     private QuorumRow cut(QuorumRow row) throws IOException {
-        long first = Math.max(row.first().orElseThrow(), extent.first());
         long last = Math.min(row.last().orElseThrow(), extent.last());
+        long first = waitsAtBeginning(row) ? row.first().orElseThrow()
+            : Math.min(last, Math.max(row.first().orElseThrow(), extent.first()));
         if (row.place() == Place.BEFORE_LOG && commonPast.orElse(last) < last) {
             first = Math.max(first, commonPast.orElseThrow() + 1);
         }
-        long begins = beginningInPeriod(row.from());
+        long begins = beginningInPeriod(row.standing() == Standing.STALLED ? endingInPeriod(row.from()) : row.from());
         long ends = endingInPeriod(row.until());
         if (period.firstTime().isEmpty() && first > row.first().orElseThrow() && row.place() == Place.IN_LOG) {
             begins = Math.max(begins, log.timeOf(first - 1));
@@ -104,7 +128,6 @@ final class PeriodRows {
         if (period.lastTime().isEmpty() && last < row.last().orElseThrow() && row.place() == Place.IN_LOG) {
             ends = Math.max(begins, log.timeOf(last - 1));
         }
-        return new QuorumRow(begins, ends, OptionalLong.of(first), OptionalLong.of(last), row.place(), row.facts(),
-            row.brokenRules());
+        return row.during(begins, ends).covering(first, last);
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,6 +30,8 @@ import kraftaudit.replay.Status;
 
 /** Turns a table into lines: each row with what changed in it, the other changes in their place, then the other branches. */
 public final class QuorumLines {
+    private static final long NOTICEABLE_MS = 20_000;
+
     private final QuorumTable table;
     private final AskedFor asked;
     /** The changes that can begin a row, by the high watermark at which they take effect. */
@@ -116,7 +119,7 @@ public final class QuorumLines {
             return new QuorumLine(row.from(), Optional.of(row), Optional.empty(), voters, QuorumWords.NOT_RUN_YET,
                 Standing.AS_FORMATTED, Standing.AS_FORMATTED.word(), "", ClusterIdWords.result(table));
         } else if (row.facts().isEmpty()) {
-            Optional<VoterAnswer> unchanged = table.votersAcross(row);
+            Optional<VoterAnswer> unchanged = table.votersWithoutRecords(row);
             boolean isBetweenLogs = row.from() >= 0 && row.until() >= 0 && table.cluster().analysis().generations().size() > 1;
             String missing = QuorumWords.missing(isBetweenLogs ? QuorumRow.Place.GAP : row.place());
             return new QuorumLine(row.from(), Optional.of(row), Optional.empty(),
@@ -128,28 +131,50 @@ public final class QuorumLines {
         long first = row.first().orElseThrow();
         Optional<Reconfiguration> cause = recorded.getOrDefault(first, List.of()).stream().filter(change ->
             change.epoch().isEmpty() || change.epoch().equals(epochBelow(facts.voters(), first))).findFirst();
+        boolean isChanging = standing == Standing.COMMITTED && table.period().lastTime().stream()
+            .anyMatch(end -> row.settled() > end);
+        standing = isChanging ? Standing.CHANGING : standing;
+        // Voters that never took effect are dated by their record.
+        long from = standing == Standing.COMMITTED || cause.isEmpty() && !isChanging ? row.settled()
+            : cause.map(Reconfiguration::timestamp).orElse(OptionalLong.empty()).orElse(row.from());
         String outcome = standing.word();
         if (standing == Standing.FAILS) {
             outcome += " " + English.list(Stream.of(Family.E, Family.V).flatMap(one -> row.brokenRules(one).stream()).toList());
         } else if (standing == Standing.NOT_EXAMINED) {
             outcome += " then";
         } else if (standing == Standing.UNDECIDED && cause.isEmpty() && facts.nodesAreKnown()) {
-            outcome = "same voters, if reached";
+            outcome = "same voters, not proven this far";
         } else if (standing == Standing.COMMITTED && cause.isPresent()) {
-            outcome += table.delayOf(cause.get()).map(effect -> " after " + TimeWords.second(effect.from().orElseThrow(),
-                row.from())).orElse("");
+            outcome += writtenEarlier(cause.get(), from);
         }
         boolean unproven = atBound(first, facts.voters().branch()).orElseThrow().voters().below() != Status.PROVEN;
         if (unproven && (standing == Standing.FAILS || standing == Standing.SPLIT)) {
             outcome += ", if reached";
         }
-        return new QuorumLine(row.from(), Optional.of(row), cause, QuorumWords.voters(facts.voters().span()),
+        return new QuorumLine(from, Optional.of(row), cause, QuorumWords.voters(facts.voters().span()),
             String.join("; ", news(row, cause)), standing, outcome, facts.levelName(), QuorumWords.check(row));
     }
 
-    private static QuorumLine line(Reconfiguration change) {
+    /** When a change was written, if it stalled or that was long before it is known to have taken effect. */
+    private String writtenEarlier(Reconfiguration change, long settled) {
+        long written = change.timestamp().orElse(settled);
+        boolean hadStalled = table.stallOf(change).isPresent();
+        if (!hadStalled && settled - written < NOTICEABLE_MS) {
+            return "";
+        }
+        return (hadStalled ? " (after stalling since " : " (written at ")
+            + TimeWords.second(written, settled) + ")";
+    }
+
+    private QuorumLine line(Reconfiguration change) {
+        long written = change.timestamp().orElse(-1);
+        if (table.outlastsPeriod(change)) {
+            Standing then = table.stallOf(change).isPresent() ? Standing.STALLED : Standing.UNDECIDED;
+            return new QuorumLine(written, Optional.empty(), Optional.of(change), "", change.summary(), then,
+                then.word() + "; committed after the period", "", "");
+        }
         Standing standing = QuorumWords.standing(change);
-        return new QuorumLine(change.timestamp().orElse(-1), Optional.empty(), Optional.of(change),
+        return new QuorumLine(written, Optional.empty(), Optional.of(change),
             standing == Standing.COMMITTED ? English.list(change.after()) : "", change.summary(), standing,
             QuorumWords.outcome(change), "", "");
     }

@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,11 +22,14 @@ import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.controllers.Controllers;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.moment.Committed;
+import kraftaudit.audit.moment.SilentEnd;
 import kraftaudit.audit.quorum.rows.CheckedLog;
 import kraftaudit.audit.quorum.rows.ClusterIdNow;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.quorum.rows.QuorumRows;
+import kraftaudit.audit.stalls.StallOutages;
 import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.EpochVoters;
@@ -39,8 +40,8 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.nodes.Interval;
 
 /**
  * The history of one cluster's quorum. The text, the tables, the window, the picture and the compliance check all print this.
@@ -122,17 +123,18 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         return QuorumAnswers.effectOf(change, own.cluster.analysis());
     }
 
-    /** When the voters of a row took effect, if its record had to wait for a majority for more than a second. */
-    public Optional<TookEffect> delayOf(QuorumRow row) {
-        QuorumTable own = partWith(row);
-        Optional<Cause> record = row.facts().flatMap(facts -> facts.voters().span().record());
-        return own.changes.stream().filter(change -> record.filter(its -> change.offset().equals(OptionalLong.of(its.offset()))
-            && change.epoch().equals(OptionalInt.of(its.epoch()))).isPresent()).findFirst().flatMap(own::delayOf);
+    /** Whether a change was committed, but is not shown to have taken effect by the end of the period. */
+    public boolean outlastsPeriod(Reconfiguration change) {
+        boolean changesNodes = !change.before().equals(change.after()) && !change.before().isEmpty();
+        return changesNodes && period.lastTime().stream().anyMatch(end -> effectOf(change)
+            .filter(effect -> effect.until().orElse(end) > end).isPresent());
     }
 
-    /** The same for a change. */
-    public Optional<TookEffect> delayOf(Reconfiguration change) {
-        return stallOf(change).flatMap(stall -> effectOf(change));
+    /** The stalls of the changes of all generations that count as outages. */
+    public List<Stall> stalls() {
+        return parts().stream().flatMap(part -> StallOutages.of(part.cluster.analysis().whole()).stream()
+            .filter(stall -> part.changes.stream()
+                .anyMatch(change -> stall.isOf(change.offset().orElse(-1), change.epoch().orElse(-1))))).toList();
     }
 
     /** The stall of a change of any generation, if it had one or is still in it. */
@@ -191,7 +193,8 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         Extents log = new Extents(cluster.cluster());
         Extent extent = asked.extent();
         List<Extent> places = log.of(changes);
-        List<Reconfiguration> chosen = IntStream.range(0, changes.size()).filter(i -> places.get(i).overlaps(extent))
+        List<Reconfiguration> chosen = IntStream.range(0, changes.size())
+            .filter(i -> places.get(i).overlaps(extent) || stallsAtBeginning(changes.get(i), asked))
             .mapToObj(changes::get).toList();
         List<Transition> lostThen = new ArrayList<>();
         for (Transition change : lost) {
@@ -211,6 +214,11 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         return new QuorumTable(cluster, cut, beside, lostThen, chosen, asked, earlier, breaks);
     }
 
+    private boolean stallsAtBeginning(Reconfiguration change, AskedPeriod asked) {
+        return asked.firstTime().stream().anyMatch(first -> stallOf(change)
+            .filter(stall -> StallOutages.during(stall).overlaps(new Interval(first, first))).isPresent());
+    }
+
     /** The voters during a gap, if the quorum is static and one leader wrote the records on both sides of it. */
     public Optional<VoterAnswer> votersAcross(QuorumRow gap) {
         if (gap.place() != Place.GAP) {
@@ -227,6 +235,15 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         // kraft.version never falls, so a quorum that is static after the gap was static within it.
         return Watermarks.of(cluster.analysis(), main).at(main.held().atOrAbove(missing).baseOffset() + 1)
             .filter(VoterAnswer::isElected);
+    }
+
+    /** The same, or the last committed voters for a time after the log in which nothing was committed. */
+    public Optional<VoterAnswer> votersWithoutRecords(QuorumRow row) {
+        if (row.place() != Place.AFTER_LOG || row.until() <= 0 || row.until() - 1 > SilentEnd.until(cluster.analysis())) {
+            return votersAcross(row);
+        }
+        Committed last = QuorumAnswers.of(cluster).present().committed();
+        return last.source().filter(any -> last.certainty().isCommitted());
     }
 
     /** Where the voters are known and the log is proven. High watermarks that two quorums dispute are left out. */

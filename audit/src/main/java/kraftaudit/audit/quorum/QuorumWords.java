@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
@@ -255,13 +256,21 @@ public final class QuorumWords {
     }
 
     /** A sentence that counts them. */
-    public static String outcomes(List<Reconfiguration> changes) {
+    public static String outcomes(QuorumTable period) {
+        List<Reconfiguration> changes = period.allChanges();
+        // A change that took effect only after the period is not counted as committed.
+        Predicate<Reconfiguration> isInProgress = period::outlastsPeriod;
         if (changes.isEmpty()) {
             return "These files show no voter change.";
         }
         Map<Reconfiguration.Outcome, Long> counts = new EnumMap<>(Reconfiguration.Outcome.class);
-        changes.forEach(change -> counts.merge(change.outcome(), 1L, Long::sum));
-        return Names.count(changes.size(), "voter change") + ": " + English.and(counts.entrySet().stream()
-            .map(count -> Names.number(count.getValue()) + " " + count.getKey().name().toLowerCase(Locale.ROOT)).toList()) + ".";
+        changes.stream().filter(isInProgress.negate()).forEach(change -> counts.merge(change.outcome(), 1L, Long::sum));
+        List<String> words = new ArrayList<>();
+        counts.forEach((outcome, count) -> words.add(Names.number(count) + " " + outcome.name().toLowerCase(Locale.ROOT)));
+        long inProgress = changes.stream().filter(isInProgress).count();
+        if (inProgress > 0) {
+            words.add(Names.number(inProgress) + " in progress at the end of the period");
+        }
+        return Names.count(changes.size(), "voter change") + ": " + English.and(words) + ".";
     }
 }

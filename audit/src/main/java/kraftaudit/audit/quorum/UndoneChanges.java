@@ -85,6 +85,32 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
         return voters.isEmpty() && others.orElse(List.of()).isEmpty();
     }
 
+    /** How much a break took back, without naming the changes; empty if {@link #sentences} names none. */
+    public static Optional<String> summary(Break event, Analysis any) {
+        UndoneChanges undone = by(event, any);
+        if (undone.isEmpty() || event.fork().isEmpty()) {
+            return Optional.empty();
+        }
+        int others = undone.others.orElse(List.of()).size();
+        List<String> counts = new ArrayList<>();
+        if (!undone.voters.isEmpty()) {
+            counts.add(Names.count(undone.voters.size(), "committed voter change"));
+        }
+        if (others > 0) {
+            counts.add(Names.count(others, "committed change") + " to topics, ACLs, users or settings");
+        }
+        return Optional.of(undid(event) + BreakWords.loss(event).map(records -> records + ", with ").orElse("")
+            + (undone.isWhole ? "" : "at least ") + English.and(counts) + ".");
+    }
+
+    private static String undid(Break event) {
+        return switch (event.doubt()) {
+            case NONE -> "This undid ";
+            case NOT_STARTED -> "That would undo ";
+            case WRONG_CLOCK, ONLY_ONE_NODE -> "That would have undone ";
+        };
+    }
+
     /** What a break took back, in a sentence or two. */
     public static List<String> sentences(Break event, Analysis any) {
         UndoneChanges undone = by(event, any);
@@ -93,11 +119,7 @@ public record UndoneChanges(List<Reconfiguration> voters, Optional<List<Change>>
             others.stream().map(ChangeSentences::of)).limit(NAMED).toList();
         int more = undone.voters.size() + others.size() - named.size();
         List<String> sentences = new ArrayList<>();
-        String undid = switch (event.doubt()) {
-            case NONE -> "This undid ";
-            case NOT_STARTED -> "That would undo ";
-            case WRONG_CLOCK, ONLY_ONE_NODE -> "That would have undone ";
-        };
+        String undid = undid(event);
         if (!named.isEmpty() && event.fork().isPresent()) {
             sentences.add(undid + BreakWords.loss(event).map(records -> records + ", with ").orElse("")
                 + "these committed changes: "

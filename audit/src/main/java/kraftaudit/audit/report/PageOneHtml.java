@@ -17,6 +17,7 @@ import kraftaudit.audit.casefile.QuorumSentences;
 import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.quorum.Excerpt;
 import kraftaudit.audit.quorum.QuorumLines;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.words.Names;
 
 /**
@@ -109,6 +110,7 @@ final class PageOneHtml {
         limited(period(cluster));
         ControlsHtml.verdict(page, List.of(cluster.compliance()), room);
         ControlsHtml.brief(page, cluster.compliance(), room);
+        limited(stalls(cluster));
         page.open("div", "spare").open("p", "small")
             .link("#table", "The history of the quorum (the full table is on a later page)").close("p");
         picture.ifPresent(svg -> page.open("figure").raw(svg).close("figure"));
@@ -186,6 +188,11 @@ final class PageOneHtml {
         QuorumSentences sentences = new QuorumSentences(cluster.table());
         return Stream.concat(Stream.of(new Entry("Period", sentences.period(), 2, true)),
             sentences.notCovered().map(times -> new Entry("Not covered", times, 2, true)).stream()).toList();
+    }
+
+    private static List<Entry> stalls(ClusterCase cluster) {
+        List<String> sentences = cluster.table().stalls().stream().map(StallWords::period).toList();
+        return sentences.isEmpty() ? List.of() : List.of(new Entry("Stalled", String.join(" ", sentences), 3, true));
     }
 
     private static List<Entry> access(ClusterCase cluster) {

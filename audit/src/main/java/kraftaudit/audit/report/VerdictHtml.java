@@ -77,7 +77,7 @@ final class VerdictHtml {
         page.open("dl");
         entries("Statements", decision.statements().isEmpty() ? List.of("The operator made none.")
             : Stream.concat(decision.statements().stream(), Stream.of("A statement is not evidence.")).toList());
-        entries("Notes", verdict.compliance().notes());
+        entries("Notes", decision.briefNotes());
         entries("Next steps", verdict.compliance().nextSteps().stream().map(step -> step.replace("`", "")).toList());
         page.close("dl");
     }
@@ -103,6 +103,8 @@ final class VerdictHtml {
         page.prose("A high watermark is a position in the metadata log, up to which the voters had committed its records.");
         HistoryHtml.lines(page, verdict.lines());
         HistoryHtml.changes(page, verdict.history(), verdict.history().allChanges());
+        verdict.compliance().notes().stream().filter(note -> !verdict.decision().briefNotes().contains(note))
+            .forEach(note -> page.element("p", note));
         CoverageSentences.all(verdict.history()).forEach(page::prose);
     }
 }

@@ -39,7 +39,8 @@ public final class SignWords {
             .map(clause -> "The commit of that voter change assumes that " + clause + ". A server.log would show that.");
     }
 
-    private static Optional<String> assumption(CommitSign.Acknowledged sign) {
+    /** A clause; empty if text logs rule that out. */
+    public static Optional<String> assumption(CommitSign.Acknowledged sign) {
         if (sign.assumed().isEmpty()) {
             return Optional.empty();
         }

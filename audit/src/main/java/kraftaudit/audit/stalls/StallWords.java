@@ -83,6 +83,16 @@ public final class StallWords {
         return "The quorum committed nothing " + length + ", starting at " + start + ": " + subject(stall) + " had stalled.";
     }
 
+    /** A sentence on when the change stalled, and on whom it waited for. */
+    public static String period(Stall stall) {
+        long written = stall.record().timestamp();
+        String text = stall.isOngoing()
+            ? clause(stall) + " since " + TimeWords.second(written) + ", and waits for " + awaited(stall)
+            : subject(stall) + " stalled from " + TimeWords.second(written) + " until at least "
+                + TimeWords.second(stall.until(), written) + ", because it waited for " + awaited(stall);
+        return English.sentences(List.of(text, "nothing was committed in that time")) + ".";
+    }
+
     /** A sentence on whom the change waited for, and on what shows that. */
     public static String why(Stall stall) {
         return "Kafka counts the majority among the new voters (" + English.list(List.copyOf(stall.after().ids()))

@@ -88,6 +88,12 @@ public final class Stalls {
         return late.stream().map(CommitTimes.LateVoter::node).sorted().toList();
     }
 
+    /** The voters that completed the majority at the end of a stall. */
+    public static List<CommitTimes.LateVoter> lateVoters(Analysis analysis, Stall stall) {
+        return stall.isOngoing() ? List.of() : CommitTimes.of(analysis, analysis.cluster().main().orElseThrow())
+            .lateVoters(WrittenChange.of(stall.record(), stall.after()), stall.until() - NOTICEABLE_MS);
+    }
+
     /** In the order of the log. */
     public List<Stall> all() {
         return List.copyOf(stalls.values());

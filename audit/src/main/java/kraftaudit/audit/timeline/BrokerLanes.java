@@ -13,6 +13,8 @@ import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.controllers.Outage;
+import kraftaudit.audit.controllers.Controllers;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
@@ -24,6 +26,8 @@ public final class BrokerLanes {
     /** Up to this many brokers each keep their lane, in the order of their ids. */
     private static final int FEW = 6;
     private static final int MOST_TROUBLED = 10;
+    /** A shorter overlap with the time online can come from the clocks. */
+    private static final long SHORTEST_DOWNTIME_MS = 2500;
 
     private BrokerLanes() {
     }
@@ -50,8 +54,42 @@ public final class BrokerLanes {
         order.retainAll(phases.keySet());
         order.addAll(phases.keySet());
         return order.stream().map(id -> ClusterLanes.lane(Subject.Type.BROKER, "broker " + id, clock,
-            items(phases.get(id), ClusterLanes.during(trouble.getOrDefault(id, List.of())), ClusterLanes.end(analysis), copy)))
-            .toList();
+            withDowntimes(items(phases.get(id), ClusterLanes.during(trouble.getOrDefault(id, List.of())),
+                ClusterLanes.end(analysis), copy), Controllers.downtimes(analysis, id), clock))).toList();
+    }
+
+    /** The metadata calls a dead broker online until its session expires, and for as long as the quorum has no leader. */
+    private static List<Item> withDowntimes(List<Item> bars, List<Outage> downtimes, Clock clock) {
+        List<Item> items = new ArrayList<>();
+        for (Item bar : bars) {
+            Item rest = bar;
+            for (Outage down : bar.kind() == Kind.ONLINE ? downtimes : List.<Outage>of()) {
+                long from = Math.max(rest.timestampFrom(), down.from());
+                long until = Math.min(rest.timestampTo(), down.until());
+                if (until - from >= SHORTEST_DOWNTIME_MS) {
+                    items.add(part(rest, rest.timestampFrom(), from, clock));
+                    Item gone = part(rest, from, until, clock);
+                    items.add(new Item(Kind.FENCED, gone.offsetFrom(), gone.offsetTo(), from, until, Optional.empty(),
+                        "down, but not fenced yet", Locator.offset("", -1)));
+                    rest = part(rest, until, rest.timestampTo(), clock);
+                }
+            }
+            if (rest == bar || rest.timestampFrom() < rest.timestampTo()) {
+                items.add(rest);
+            }
+        }
+        return items;
+    }
+
+    private static Item part(Item bar, long from, long until, Clock clock) {
+        long first = from == bar.timestampFrom() ? bar.offsetFrom() : offsetIn(bar, from, clock);
+        long end = until == bar.timestampTo() ? bar.offsetTo() : offsetIn(bar, until, clock);
+        return new Item(bar.kind(), first, Math.max(first, end), from, until, bar.status(), bar.label(), bar.locator(), 1,
+            bar.planned(), bar.fact());
+    }
+
+    private static long offsetIn(Item bar, long time, Clock clock) {
+        return Math.max(bar.offsetFrom(), Math.min(bar.offsetTo(), (long) clock.offsetAt(time) + 1));
     }
 
     private static List<Item> items(List<Health.BrokerPhase> phases, LongPredicate inTrouble, Origin end, String copy) {

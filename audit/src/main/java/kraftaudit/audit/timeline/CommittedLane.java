@@ -8,17 +8,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.moment.SilentEnd;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
-import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.replay.Status;
 
 /** The lane of the committed voters, with the high watermarks, times and outcomes of the rows that {@code voters} prints. */
 final class CommittedLane {
     private static final Set<Place> ON_AXIS = Set.of(Place.IN_LOG, Place.GAP, Place.DIVERGED);
+    private static final long NOTICEABLE_MS = 2000;
 
     private CommittedLane() {
     }
@@ -37,40 +39,52 @@ final class CommittedLane {
             Optional<Item> set = row.facts().flatMap(any -> setAt(sets, row.last().orElseThrow()));
             boolean becomesUndecided = printed.contains(row.first()) && row.standing() == Standing.UNDECIDED
                 && previous != Standing.UNDECIDED;
-            if (set.isPresent() && set.equals(previousSet) && !becomesUndecided) {
+            boolean followsBar = previousSet.isPresent() && set.isPresent();
+            if (followsBar && set.equals(previousSet) && !becomesUndecided) {
                 bars.add(extended(bars.remove(bars.size() - 1), row));
-            } else if (row.standing() == Standing.STALLED && set.isPresent() && !bars.isEmpty()) {
-                bars.add(stalled(bar(row, set), bars.get(bars.size() - 1)));
+            } else if (followsBar && !row.facts().orElseThrow().nodesAreKnown() && row.standing() != Standing.SPLIT) {
+                addOpenChange(bars, row, bar(row, set));
+            } else if (followsBar) {
+                addCommittedChange(bars, row, bar(row, set));
             } else {
-                boolean followsOtherSet = previousSet.isPresent() && !set.equals(previousSet);
-                add(bars, bar(row, set), followsOtherSet ? table.delayOf(row) : Optional.empty());
+                bars.add(bar(row, set));
             }
             previousSet = set;
             previous = row.standing();
         }
+        long silent = SilentEnd.until(table.cluster().analysis());
+        if (!bars.isEmpty() && silent > bars.get(bars.size() - 1).timestampTo()) {
+            Item last = bars.remove(bars.size() - 1);
+            bars.add(during(last, last.offsetTo(), last.timestampFrom(), silent));
+        }
         return new Lane(sets.subject(), sets.row(), sets.name(), sets.detail(), sets.copy(), sets.clock(), bars);
     }
 
-    /** While a change waits for a majority, the voters before it stay committed. */
-    private static void add(List<Item> bars, Item next, Optional<TookEffect> delay) {
-        long from = Math.max(next.timestampFrom(), delay.map(TookEffect::from).orElse(OptionalLong.empty()).orElse(-1));
-        if (from == next.timestampFrom()) {
-            bars.add(next);
-            return;
+    /** New voters are drawn from the time by which they had taken effect. A long interval before it gets a bar of its own. */
+    private static void addCommittedChange(List<Item> bars, QuorumRow row, Item bar) {
+        Item before = bars.get(bars.size() - 1);
+        if (row.settled() - row.from() >= NOTICEABLE_MS && before.fact() instanceof Fact.Voters old
+            && bar.fact() instanceof Fact.Voters next && !old.ids().equals(next.ids())) {
+            bars.add(new Item(Kind.UNKNOWN, bar.offsetFrom(), bar.offsetFrom(), row.from(), row.settled(), Optional.empty(),
+                "changing to " + English.list(next.ids()), Locator.offset("", -1)));
         }
-        Item before = bars.remove(bars.size() - 1);
-        bars.add(during(before, before.offsetTo(), before.timestampFrom(), from));
-        bars.add(during(next, next.offsetTo(), from, Math.max(from, next.timestampTo())));
+        bars.add(during(bar, bar.offsetTo(), row.settled(), Math.max(row.settled(), bar.timestampTo())));
     }
 
-    /** While a change is still stalled, its bar has the voters before it. */
-    private static Item stalled(Item bar, Item before) {
+    /** The bar of a change that is not known to be committed has the voters before it. */
+    private static void addOpenChange(List<Item> bars, QuorumRow row, Item bar) {
+        Item before = bars.get(bars.size() - 1);
         if (!(before.fact() instanceof Fact.Voters committed && bar.fact() instanceof Fact.Voters written)) {
-            return bar;
+            bars.add(bar);
+            return;
         }
-        String label = "{" + English.list(committed.ids()) + "}, change to {" + English.list(written.ids()) + "} stalled";
-        return new Item(bar.kind(), bar.offsetFrom(), bar.offsetTo(), bar.timestampFrom(), bar.timestampTo(), bar.status(), label,
-            bar.locator()).with(committed);
+        Optional<Stall> stall = row.facts().orElseThrow().voters().verdict().stall().filter(Stall::isOngoing);
+        long from = stall.map(ongoing -> Math.max(before.timestampFrom(), ongoing.record().timestamp())).orElse(row.from());
+        String label = "{" + English.list(committed.ids()) + "}, change to {" + English.list(written.ids()) + "} "
+            + (stall.isPresent() ? "stalled" : "undecided");
+        bars.set(bars.size() - 1, during(before, before.offsetTo(), before.timestampFrom(), from));
+        bars.add(new Item(bar.kind(), bar.offsetFrom(), bar.offsetTo(), from, bar.timestampTo(),
+            stall.isPresent() ? before.status() : Optional.of(Status.UNPROVEN), label, bar.locator()).with(committed));
     }
 
     private static Optional<Item> setAt(Lane sets, long highWatermark) {
@@ -92,7 +106,7 @@ final class CommittedLane {
     }
 
     private static Item extended(Item bar, QuorumRow row) {
-        return during(bar, row.last().orElseThrow(), bar.timestampFrom(), row.until());
+        return during(bar, row.last().orElseThrow(), bar.timestampFrom(), Math.max(bar.timestampFrom(), row.until()));
     }
 
     private static Item during(Item bar, long offsetTo, long from, long until) {

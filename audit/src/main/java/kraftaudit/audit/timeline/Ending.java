@@ -79,7 +79,9 @@ public record Ending(Map<String, List<Last>> byRow) {
     }
 
     private static List<Item> lastVoters(Timeline timeline, Lane lane) {
-        List<Item> sets = lane.items().stream().filter(item -> !item.status().equals(Optional.of(Status.LOST))).toList();
+        // The bar for the interval of a change has no offsets.
+        List<Item> sets = lane.items().stream().filter(item -> !item.status().equals(Optional.of(Status.LOST)))
+            .filter(item -> item.offsetFrom() < item.offsetTo()).toList();
         if (sets.stream().map(Ending::ids).distinct().count() < 2) {
             return List.of();
         }

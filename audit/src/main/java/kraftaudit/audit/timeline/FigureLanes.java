@@ -27,6 +27,8 @@ import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quorum.UndoneChanges;
+import kraftaudit.audit.stalls.Stalls;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -136,8 +138,9 @@ final class FigureLanes {
                 long time = change.timestamp().orElse(-1);
                 // An aborted change has no record, so it stands between those of its time.
                 long offset = change.offset().orElseGet(() -> time < 0 ? -1 : offsets.at(time));
+                Optional<Stall> stall = table.stallOf(change);
                 Figure figure = new ChangeFigure(change, LostRecords.of(analysis).shortfallOf(change), table.effectOf(change),
-                    table.stallOf(change));
+                    stall, stall.map(its -> Stalls.lateVoters(analysis, its)).orElse(List.of()));
                 // Without a time, only their lines tell two attempts apart.
                 String where = time < 0 ? change.line().map(line -> " (" + line + ")").orElse("") : "";
                 marks.put(new Item(Kind.RECORD, offset, change.offset().isPresent() ? offset + 1 : offset, time, time,

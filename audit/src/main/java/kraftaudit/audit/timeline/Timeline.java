@@ -94,6 +94,12 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
         return new Timeline(clusterId, others, offsetFrom, offsetTo, timeFrom, timeTo, clock, curve);
     }
 
+    /** The same with an axis of time that reaches at least so far. */
+    Timeline until(long time) {
+        return new Timeline(clusterId, lanes, offsetFrom, offsetTo, timeFrom, hasTimes() ? Math.max(timeTo, time) : 0, clock,
+            curve);
+    }
+
     /** The same axis with only the items that match. Lanes are kept even if they become empty. */
     public Timeline filtered(Predicate<Item> wanted) {
         List<Lane> kept = lanes.stream().map(lane -> lane.filtered(wanted)).toList();
@@ -105,8 +111,13 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
         long end = Math.max(part.to(), part.from() + 1);
         List<Lane> kept = lanes.stream().map(lane -> lane.filtered(item -> item.isPlaced()
             && (begins(part, lane, item) || goesOn(part, lane, item)))).filter(lane -> !lane.items().isEmpty()).toList();
-        return new Timeline(clusterId, kept, part.from(), end, hasTimes() ? (long) clock.timeAt(part.from()) : 0,
-            hasTimes() ? (long) clock.timeAt(end - 1) : 0, clock, curve);
+        if (!hasTimes()) {
+            return new Timeline(clusterId, kept, part.from(), end, 0, 0, clock, curve);
+        }
+        // A quorum without a leader writes nothing, so a period can begin or end far from any record.
+        long from = Math.max(timeFrom, part.timeFrom().orElse((long) clock.timeAt(part.from())));
+        long until = Math.min(timeTo, part.timeTo().orElse((long) clock.timeAt(end - 1)));
+        return new Timeline(clusterId, kept, part.from(), end, Math.min(from, until), until, clock, curve);
     }
 
     /** Whether an item begins in a part of the log. */

@@ -12,6 +12,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
+import kraftaudit.audit.figures.LeaderFigure;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.replay.CaptureHistory;
 
@@ -51,15 +52,18 @@ final class TimelineBuilder {
         List<Item> findings = FindingItems.of(report).stream().map(this::placedByTime).toList();
         List<Lane> ofLog = logLanes(() -> LogChart.of(table, clocks));
         List<Lane> ofCluster = ClusterLanes.of(analysis, ofLog, clocks.main());
-        // The axis covers the metadata log. Figures can reach beyond it, because they also rest on text logs.
-        Timeline axis = timeline(joined(findings(findings), ofLog, ofCluster));
+        List<Lane> figures = FigureLanes.of(report.analysis(), table, clocks);
+        // The axis covers the metadata log, and the time without a leader after it. Figures can begin earlier, by the text logs.
+        long end = figures.stream().filter(lane -> lane.shows(LeaderFigure.class)).flatMap(lane -> lane.items().stream())
+            .mapToLong(Item::timestampTo).filter(Clock::isUsable).max().orElse(0);
+        Timeline axis = timeline(joined(findings(findings), ofLog, ofCluster)).until(end);
 
         List<Reconfiguration> changes = Reconfigurations.of(report.analysis()).all();
         return axis.withLanes(joined(
             findings(findings.stream().map(finding -> FindingItems.atLostChange(finding, changes)).toList()),
             ofLog.stream().map(lane -> isOfMainVoters(lane) ? CommittedLane.of(table, lane) : lane).toList(),
             ofCluster,
-            FigureLanes.of(report.analysis(), table, clocks),
+            figures,
             List.of(CheckLane.of(table, clocks.main()))));
     }
 

@@ -87,10 +87,13 @@ final class ChangeInterval {
     /** The last batch that a follower holds came with a later fetch. The only voter commits with its own flush. */
     private Optional<Commit> byAcknowledgements(long written) {
         return evidence.acknowledgementsOf(change).map(sign -> {
-            long flushed = Math.min(written + SLOWEST_FLUSH_MS, evidence.nextRecordAfter(change).orElse(Long.MAX_VALUE));
-            long time = sign.followers().isEmpty() ? flushed : sign.by() + NEXT_FETCH_MS;
+            long time = sign.followers().isEmpty() ? flushed(written) : sign.by() + NEXT_FETCH_MS;
             return new Commit.ByAcknowledgements(change.offset() + 1, time, sign);
         });
+    }
+
+    private long flushed(long written) {
+        return Math.min(written + SLOWEST_FLUSH_MS, evidence.nextRecordAfter(change).orElse(Long.MAX_VALUE));
     }
 
     /**

@@ -129,11 +129,12 @@ public final class CommitTimes {
 
     /** The followers that only got a change at or after a time, the earliest first. */
     public List<LateVoter> lateVoters(WrittenChange change, long time) {
-        return arrivalsOf(change).notBefore(time).stream().map(late -> new LateVoter(late.node(), late.line())).toList();
+        return arrivalsOf(change).notBefore(time).stream().map(late -> new LateVoter(late.node(), late.latest(), late.line()))
+            .toList();
     }
 
-    /** @param line its first one about the record */
-    public record LateVoter(int node, LogLine line) {
+    /** @param line its first one about the record, which has this time */
+    public record LateVoter(int node, long time, LogLine line) {
     }
 
     // ---- the evidence about one change ----

@@ -36,7 +36,7 @@ public final class ChangeListText {
             Split.sentences(table.cluster().analysis()).forEach(sentence -> page.line(Page.Mark.BAD, sentence, 0, 2, ""));
             table.breaks().stream().filter(event -> event.kind().isSuccession())
                 .forEach(event -> page.line(Page.Mark.BAD, BreakWords.sentence(event), 0, 2, ""));
-            page.line(0, 2, QuorumWords.outcomes(table.allChanges()));
+            page.line(0, 2, QuorumWords.outcomes(table));
             table.parts().forEach(part -> part.changes().forEach(change -> change(page, change, part)));
             page.blank();
             CoverageSentences.all(table).forEach(sentence -> page.line(0, 2, sentence));

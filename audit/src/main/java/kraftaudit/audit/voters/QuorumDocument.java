@@ -75,7 +75,8 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
         String note = then.filter(answer -> !answer.isProvenByRecords() && row.standing() == Standing.COMMITTED)
             .map(answer -> "at that time, the committed voters were " + AnswerWords.withReason(answer))
             .orElseGet(() -> QuorumWords.note(row));
-        return new Row(table.cluster().clusterId(), Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(),
+        long until = row.until() < 0 ? -1 : Math.max(row.settled(), row.until());
+        return new Row(table.cluster().clusterId(), Times.iso(row.settled()), Times.iso(until), row.first(), row.last(),
             voters.flatMap(VoterAnswer::ids), voters.flatMap(VoterAnswer::status),
             voters.map(answer -> answer.proofs(row.last().orElseThrow())).orElse(List.of()), level,
             facts.flatMap(Facts::required), facts.flatMap(Facts::clusterId), row.result(), name(level), facts.map(Facts::check),

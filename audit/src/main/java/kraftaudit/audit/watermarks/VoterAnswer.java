@@ -27,16 +27,19 @@ import kraftaudit.replay.traces.StaticList;
  * @param actedOn   the older voters that elected the leader, if it had missed those of its own log
  * @param verdict   what became of the change that set these voters
  * @param nodesAreKnown whether that change was committed, or keeps the nodes of a committed one, as a new address does
+ * @param isPassed  whether a leader's high watermark is known to have got to the end of the span, if only without a proof
  */
 public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean exposed, Rivalry rivalry, boolean bootstrap,
-    Optional<StaticList.Basis> list, Optional<List<Integer>> actedOn, ChangeVerdict verdict, boolean nodesAreKnown) {
+    Optional<StaticList.Basis> list, Optional<List<Integer>> actedOn, ChangeVerdict verdict, boolean nodesAreKnown,
+    boolean isPassed) {
     public boolean disputed() {
         return rivalry != Rivalry.NONE;
     }
 
     /** The same answer, with an earlier span that has the same voters as their source. */
     public VoterAnswer from(VoterSpan earlier) {
-        return new VoterAnswer(branch, earlier, below, exposed, rivalry, bootstrap, list, actedOn, verdict, nodesAreKnown);
+        return new VoterAnswer(branch, earlier, below, exposed, rivalry, bootstrap, list, actedOn, verdict, nodesAreKnown,
+            isPassed);
     }
 
     /** Whether these static voters are only a later setting or the operator's statement. */
@@ -124,8 +127,11 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
         } else if (!verdict.isFinal()) {
             return Certainty.COMMITTED;
         }
-        // Another leader can still replace the records after the change, with a change of its own among them.
-        return below == Status.PROVEN ? Certainty.PROVEN : Certainty.UNDECIDED;
+        if (below == Status.PROVEN) {
+            return Certainty.PROVEN;
+        }
+        // Otherwise another leader can still replace the records after the change, with a change of its own among them.
+        return isPassed && below == Status.UNPROVEN ? Certainty.COMMITTED : Certainty.UNDECIDED;
     }
 
     /** The word for it in a table, which also has rows for records that were lost or undone. */

@@ -110,7 +110,7 @@ public final class Watermarks {
         Optional<StaticList.Basis> sourceOfStaticList = epochs.basis(span, highWatermark);
         Optional<List<Integer>> olderVotersOfLeader = epochs.actedOn(span, highWatermark);
         return new VoterAnswer(branch, span, below, isExposed, rival, isBootstrap, sourceOfStaticList, olderVotersOfLeader,
-            verdict, nodesAreKnown(span));
+            verdict, nodesAreKnown(span), span.to() <= verdicts.reached());
     }
 
     private boolean nodesAreKnown(VoterSpan span) {

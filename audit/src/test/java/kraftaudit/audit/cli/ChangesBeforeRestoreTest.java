@@ -38,6 +38,6 @@ class ChangesBeforeRestoreTest {
             Samples.copy(CAPTURES.resolve("later").resolve(node).resolve("data"), folder.resolve(node));
         }
         String text = Ran.run("voters", "--at=05:46:15", folder.toString()).flat();
-        assertTrue(text.contains("a restore then would not show"), text);
+        assertTrue(text.contains("a restore in this outage would not show"), text);
     }
 }

@@ -207,7 +207,8 @@ class CheckCommandTest {
 
     @Test
     void theHistoryHasEveryAttemptInItsPlace() throws Exception {
-        assertEquals(List.of("COMMITTED 1;2;3", "COMMITTED 1;2;3", "ABORTED ", "LOST ", "COMMITTED 1;2;3;4", "COMMITTED 1;2;4"),
+        assertEquals(List.of("COMMITTED 1;2;3", "COMMITTED 1;2;3", "ABORTED ", "LOST ", "CHANGING ",
+            "COMMITTED 1;2;3;4", "CHANGING ", "COMMITTED 1;2;4"),
             check(RECONFIGURED, "--history --format csv").csv().stream()
                 .map(row -> row.get("outcome") + " " + row.get("committed_voters")).toList());
     }

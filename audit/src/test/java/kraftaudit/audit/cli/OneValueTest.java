@@ -71,7 +71,8 @@ class OneValueTest {
 
     /** Such a fault, or a break in the history, is no incident of one log. Only these rows name nodes in the last column. */
     private static boolean isUnrecorded(Map<String, String> row) {
-        return "UNRECORDED".equals(row.get("kind")) || !row.getOrDefault("unrecorded_nodes", "").isEmpty();
+        return Set.of("UNRECORDED", "STALLED_VOTER_CHANGE").contains(row.getOrDefault("kind", ""))
+            || !row.getOrDefault("unrecorded_nodes", "").isEmpty();
     }
 
     private static List<String> column(Path csv, String name, boolean unrecorded) throws IOException {
@@ -96,7 +97,7 @@ class OneValueTest {
         JsonNode faults = ask("incidents", capture);
         List<JsonNode> incidents = all(faults, "clusters", "incidents");
         assertEquals(faults.path("clusters").valueStream()
-                .flatMap(cluster -> Stream.concat(cluster.path("unrecorded").valueStream(), cluster.path("breaks").valueStream()))
+                .flatMap(cluster -> Stream.of("unrecorded", "breaks", "stalls").flatMap(list -> cluster.path(list).valueStream()))
                 .map(fault -> fault.get("summary").asText()).toList(),
             column(folder.resolve("incidents.csv"), "summary", true));
         JsonNode partitions = ask("partitions", capture);

@@ -50,7 +50,9 @@ class OutdatedCopiesTest {
         assertFalse(urgencies.contains("ACT_NOW") || urgencies.contains("DOWN"), urgencies::toString);
         List<String> steps = UnfinishedBreaksTest.steps(audit);
         assertTrue(steps.stream().noneMatch(step -> step.matches("(STOP|START|REMOVE|FORMAT|RECOVER).*")), steps::toString);
-        assertTrue(run("voters", capture, folders).out().startsWith("Committed voters: " + voters + " (proven"));
+        // The last addition of the repaired quorum is acknowledged, but no proof covers it.
+        String certainty = capture.equals("standalone-repaired") ? "committed" : "proven";
+        assertTrue(run("voters", capture, folders).out().startsWith("Committed voters: " + voters + " (" + certainty));
         UnfinishedBreaksTest.assertSays("LeaderId: " + leader, run("describe", capture, folders));
     }
 

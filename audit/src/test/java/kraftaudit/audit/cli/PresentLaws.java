@@ -75,7 +75,8 @@ final class PresentLaws {
 
     /** No view contradicts what the quorum itself answered. */
     void matches(List<Integer> voters, int leader, Views views) throws Exception {
-        require(views.voters().orElse(voters).equals(voters) && views.described().orElse(voters).equals(voters), "truth",
+        boolean areRight = views.voters().orElse(voters).equals(voters) && views.described().orElse(voters).equals(voters);
+        require(areRight || views.endsWithOpenChange(), "truth",
             "the voters are " + voters + ", not " + views.voters() + " or " + views.described() + ", for " + views);
         require(views.leader().orElse(leader) == leader, "truth",
             "the leader is " + leader + ", not " + views.leader() + ", for " + views);

@@ -59,8 +59,11 @@ class QuorumTableTest {
             CSVRecord row = rows.get(i);
             assertEquals(next, number(row, "high_watermark_from"));
             next = number(row, "high_watermark_to") + 1;
-            if (i > 0) {
+            if (i > 0 && rows.get(i - 1).get("committed_voters").equals(row.get("committed_voters"))) {
                 assertEquals(rows.get(i - 1).get("until"), row.get("from"));
+            } else if (i > 0) {
+                // In between, the change took effect.
+                assertTrue(rows.get(i - 1).get("until").compareTo(row.get("from")) <= 0, row::toString);
             }
         }
         boolean broken = Ran.run("audit", "--format", "csv", folder).csv().stream().anyMatch(outcome ->

@@ -62,7 +62,10 @@ class SameAnswerTest {
             .anyMatch(change -> !change.get("outcome").equals("COMMITTED"));
         if (!atEnd.isEmpty() && !endsWithAChange && atEnd.get(0).voters().equals(present.get(0).voters())
             && present.get(0).certainty().equals("proven")) {
-            assertEquals(present.get(0), atEnd.get(0), "the present and the end of the log");
+            // Another leader can still replace the last records, so their high watermark need not ever be reached.
+            boolean isFinal = Ran.onLoaded("voters", "--table", "--format=csv", "--at=end", path).csv().get(0).get("status")
+                .equals("PROVEN");
+            assertEquals(isFinal ? "proven" : "unchanged", atEnd.get(0).certainty(), "the end of the log");
         }
     }
 

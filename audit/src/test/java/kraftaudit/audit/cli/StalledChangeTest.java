@@ -71,24 +71,38 @@ class StalledChangeTest {
     }
 
     @Test
-    void aPeriodWithAnEdgeInTheStallSaysSo() {
+    void aPeriodWithAnEdgeInTheStallSaysSo() throws Exception {
         String ending = run("afterwards", "check", "--until=21:16:00").flat();
-        assertTrue(ending.contains("At the end, the voters were 1, 2, 3"), ending);
-        assertTrue(ending.contains("The change to 1, 2 was still in progress at the end of the period"), ending);
-        assertTrue(ending.contains("A majority of the 2 new voters"), ending);
-        for (String option : List.of("--history", "--color=never")) {
-            String beginning = run("afterwards", "check", "--since=21:17:00", option).flat();
-            assertTrue(beginning.contains("At the beginning, the voters were 1, 2, 3"), beginning);
-        }
+        assertTrue(ending.contains("The voters were 1, 2, 3."), ending);
+        assertTrue(ending.startsWith("PASS Every control that applies passed, and the copies cover the whole period. "
+            + "At the end of the period, the removal of controller 3 had stalled."), ending);
+        assertTrue(ending.contains("1 voter change: 1 in progress at the end of the period."), ending);
+        assertEquals(List.of("1;2;3 COMMITTED", "1;2;3 COMMITTED", " UNDECIDED"), history("--until=21:16:00"));
+        assertEquals(List.of("1;2;3 COMMITTED", " CHANGING", "1;2 COMMITTED"), history("--since=21:17:00"));
+    }
+
+    private static List<String> history(String bound) throws Exception {
+        return run("afterwards", "check", "--history", "--format=csv", bound).csv().stream()
+            .map(row -> row.get("committed_voters") + " " + row.get("outcome")).toList();
     }
 
     @Test
-    void theHistorySaysThatTheChangeTookEffectLater() throws Exception {
+    void theHistoryDatesTheNewVotersByWhenTheyTookEffect() throws Exception {
         String text = run("afterwards", "check", "--history").flat();
-        assertTrue(text.contains("removed controller 3 committed after 21:17:14Z"), text);
-        CSVRecord row = run("afterwards", "check", "--history", "--format=csv").csv().get(2);
+        assertTrue(text.contains("21:17:14Z 47 to 131 1, 2 removed controller 3 committed (after stalling since"), text);
+        CSVRecord row = run("afterwards", "check", "--history", "--format=csv").csv().get(3);
         assertEquals(List.of("2027-01-02T21:15:50", "2027-01-02T21:17:14", "2027-01-02T21:17:14"),
-            cells(row, "from", "effective_from", "effective_until").stream().map(time -> time.substring(0, 19)).toList());
+            cells(row, "written", "from", "effective_until").stream().map(time -> time.substring(0, 19)).toList());
+    }
+
+    /** The quorum had no leader from 21:16:05 until it was stopped. */
+    @ParameterizedTest
+    @CsvSource({"21:16:30, true", "21:18:00, false"})
+    void theTimeWithoutALeaderAfterTheLastRecordHasTheOldVoters(String time, boolean isShown) throws Exception {
+        try (KraftAudit audit = KraftAudit.read(CAPTURES.resolve("stopped"))) {
+            QuorumAt then = audit.quorumAt(audit.clusters().get(0), Instant.parse("2027-01-02T" + time + "Z")).get(0);
+            assertEquals(Optional.of(OLD_VOTERS).filter(any -> isShown), then.committedIds());
+        }
     }
 
     @Test

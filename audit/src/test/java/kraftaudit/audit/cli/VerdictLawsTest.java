@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The {@link VerdictLaws} on the packed captures and on simulated ones. A campaign prints how often each law was tried. */
 class VerdictLawsTest {
@@ -54,14 +54,14 @@ class VerdictLawsTest {
         report();
     }
 
-    /** In these histories, a change before a gap is undecided, and later voters are proven. */
+    /** In these histories, no proof covers a change before a gap, and later voters are proven. The first was acknowledged. */
     @Slow
     @ParameterizedTest
-    @ValueSource(longs = {12607, 12612})
-    void theyHoldForASupersededChange(long seed) {
+    @CsvSource({"12607, false", "12612, true"})
+    void theyHoldForASupersededChange(long seed, boolean isUndecided) {
         SimulatedCapture.eachAged(seed, 1, capture -> judge(capture.folder(), capture.toString().split(" \\(")[0]));
         assertEquals("", String.join("\n", violations));
-        assertTrue(tried.containsKey(Law.AGREES_WITH_AUDIT));
+        assertEquals(isUndecided, tried.containsKey(Law.AGREES_WITH_AUDIT));
     }
 
     private void judge(Path capture, String name) {

@@ -43,10 +43,13 @@ final class Views {
         String text = run("voters").flat();
         List<String> named = Pattern.compile("Committed voters: (unknown|[0-9, ]+) \\(").matcher(text).results()
             .map(line -> line.group(1)).distinct().toList();
-        boolean isOpen = named.contains("unknown") || text.contains("side of the split")
-            || text.contains("(last known; a change");
-        return named.size() != 1 || isOpen ? Optional.empty()
+        return named.size() != 1 || named.contains("unknown") || text.contains("side of the split") ? Optional.empty()
             : Optional.of(Stream.of(named.get(0).split(", ")).map(Integer::valueOf).toList());
+    }
+
+    /** Whether {@link #voters} are only the last known ones, because a later change is undecided. */
+    boolean endsWithOpenChange() {
+        return run("voters").flat().contains("(last known; a change");
     }
 
     /** The committed voters of {@code describe}, if it has one answer. */

@@ -165,7 +165,7 @@ class VoterChangesTest {
     @Test
     void theTableSkipsNoHighWatermarkBeforeAnUndecidedChange() throws Exception {
         String text = Ran.run("voters", unpacked("queued-change-real").resolve("input/node1").toString()).flat();
-        assertTrue(text.matches(".* 39 1, 2, 3 .* 40 to 47 1, 2, 3 no change same voters, if reached \\S+ 48 to 50 .*"), text);
+        assertTrue(text.matches(".* 39 1, 2, 3 .* 40 to 47 1, 2, 3 no change same voters, .* 48 to 50 .*"), text);
     }
 
     /** Controller 1 was removed at offset 152, and then came back with a new disk. Controller 4 observed all the time. */

@@ -52,7 +52,7 @@ class QuorumHistoryTest {
         ClusterReport report = report(Samples.folder("static-resized"));
         VoterAnswer known = Watermarks.at(report.analysis(), 40).get(0);
         VoterAnswer assumed = new VoterAnswer(known.branch(), known.span(), below, false, Rivalry.NONE, false,
-            Optional.of(StaticList.Basis.LAST_START), Optional.empty(), known.verdict(), true);
+            Optional.of(StaticList.Basis.LAST_START), Optional.empty(), known.verdict(), true, false);
         assertEquals(Certainty.BY_THE_SETTINGS, new BranchHistory(report, known.branch(), List.of())
             .sinceTheirChange(assumed).certainty());
     }

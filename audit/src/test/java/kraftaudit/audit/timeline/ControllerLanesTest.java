@@ -1,6 +1,7 @@
 package kraftaudit.audit.timeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -56,7 +57,8 @@ class ControllerLanesTest {
         Lane committed = timeline.lanes().stream().filter(lane -> lane.subject().is(Subject.Type.VOTER_SETS)).findFirst()
             .orElseThrow();
         assertEquals(List.of(32L, 231L, 232L, 252L, 359L, 464L, 479L, 588L, 598L),
-            committed.items().stream().map(bar -> bar.offsetFrom() + 1).toList(), "where the rows of `voters` begin");
+            committed.items().stream().filter(bar -> !bar.label().startsWith("changing")).map(bar -> bar.offsetFrom() + 1)
+                .toList(), "where the rows of `voters` begin");
         assertEquals("observer", labels(timeline, "controller 4").get(0));
     }
 
@@ -100,9 +102,10 @@ class ControllerLanesTest {
     }
 
     @Test
-    void theEndColumnSaysWhenTheLastVotersAreUnproven() throws Exception {
+    void theVotersOfAnUndecidedChangeAreNotDrawnAsCommitted() throws Exception {
         String svg = TimelineSvg.inset(timeline(Samples.folder("lost-voter-change").resolve("node1")), 900);
-        assertTrue(svg.contains(">unproven: 1, 2, 3, 4</text>"));
+        assertTrue(svg.contains("change to {1, 2, 3, 4} undecided"), svg);
+        assertFalse(svg.contains(">1, 2, 3, 4</text>"), svg);
     }
 
     @Test
@@ -111,7 +114,7 @@ class ControllerLanesTest {
             Reconfiguration.Kind.REMOVE, OptionalInt.of(3), Optional.empty(), List.of(1, 2, 3), List.of(1, 2),
             Reconfiguration.Outcome.LOST, Reconfiguration.Source.METADATA_LOG, "removing controller 3", "", "", Optional.empty());
         assertEquals(List.of("remove: lost (time unknown)", "lost, time unknown", "time unknown", "time?"),
-            new ChangeFigure(change, Optional.empty(), Optional.empty(), Optional.empty()).captions());
+            new ChangeFigure(change, Optional.empty(), Optional.empty(), Optional.empty(), List.of()).captions());
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.reader.record.Profile;
@@ -17,19 +18,24 @@ import kraftaudit.replay.traces.StaticList;
 /**
  * A stretch in which neither the answer about the voters, nor the metadata.version, nor the cluster id record changed.
  *
- * @param from        milliseconds since 1970; -1 if unknown
+ * @param from        the earliest time at which the high watermark can have got here, in milliseconds since 1970; -1 if unknown
  * @param until       the time at which the next row begins; -1 if unknown
  * @param first       first high watermark; empty for a time outside the log
  * @param last        last high watermark, inclusive; empty for a time outside the log
  * @param facts       empty if the stretch was not examined
  * @param brokenRules ids of the rules about voters and the cluster id that are broken in this stretch
+ * @param effect      the interval of the change that made these nodes the voters; empty if it has stalled, or no row precedes it
  */
 public record QuorumRow(long from, long until, OptionalLong first, OptionalLong last, Place place, Optional<Facts> facts,
-    List<String> brokenRules) {
+    List<String> brokenRules, Optional<TookEffect> effect) {
     public QuorumRow {
         brokenRules = List.copyOf(brokenRules);
         // Each leader has its own clock, and a clock can be set back.
         until = until < 0 ? until : Math.max(from, until);
+    }
+
+    QuorumRow(OptionalLong first, OptionalLong last, Place place, Optional<Facts> facts, List<String> brokenRules) {
+        this(-1, -1, first, last, place, facts, brokenRules, Optional.empty());
     }
 
     /** Where a stretch lies, relative to the records that the copies hold. */
@@ -123,16 +129,44 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         return first.isPresent() && first.getAsLong() <= highWatermark && highWatermark <= last.orElseThrow();
     }
 
-    /** A row without any time, which {@link #beginningAt} and {@link #endingAt} can add. */
+    /**
+     * The time from which these voters are known to have been the committed ones. Between {@link #from} and this time, they were
+     * changing. It can be later than {@link #until}.
+     */
+    public long settled() {
+        boolean isCommitted = facts.filter(Facts::nodesAreKnown).isPresent();
+        return effect.filter(any -> isCommitted).map(known -> Math.max(from, known.until().orElse(until))).orElse(from);
+    }
+
+    /** Whether its voters were written but still waited for their majority at a time. */
+    public boolean waitsAt(long time) {
+        return standing() == Standing.STALLED || effect.filter(known -> known.beginsAfter(time)).isPresent();
+    }
+
+    /** A row without any time, which {@link #during} can add. */
     public static QuorumRow outsideLog(Place place) {
-        return new QuorumRow(-1, -1, OptionalLong.empty(), OptionalLong.empty(), place, Optional.empty(), List.of());
+        return new QuorumRow(OptionalLong.empty(), OptionalLong.empty(), place, Optional.empty(), List.of());
     }
 
     public QuorumRow beginningAt(long time) {
-        return new QuorumRow(time, until, first, last, place, facts, brokenRules);
+        return during(time, until);
     }
 
     public QuorumRow endingAt(long time) {
-        return new QuorumRow(from, time, first, last, place, facts, brokenRules);
+        return during(from, time);
+    }
+
+    public QuorumRow during(long begins, long ends) {
+        return new QuorumRow(begins, ends, first, last, place, facts, brokenRules, effect);
+    }
+
+    /** The same with other high watermarks. */
+    public QuorumRow covering(long lowest, long highest) {
+        return new QuorumRow(from, until, OptionalLong.of(lowest), OptionalLong.of(highest), place, facts, brokenRules, effect);
+    }
+
+    /** This row, extended back to the beginning of an earlier one. */
+    public QuorumRow since(QuorumRow earlier) {
+        return new QuorumRow(earlier.from, until, earlier.first, last, place, facts, brokenRules, earlier.effect);
     }
 }

@@ -74,8 +74,8 @@ public final class QuorumRows {
             Long next = borders.higher(first);
             append(rows, watermarks.at(first), first, next == null ? end : next - 1);
         }
-        return rows.stream().map(row -> new QuorumRow(-1, -1, row.first(), row.last(), row.place(), row.facts(),
-            brokenRules(row))).toList();
+        return rows.stream().map(row -> new QuorumRow(row.first(), row.last(), row.place(), row.facts(), brokenRules(row)))
+            .toList();
     }
 
     public List<QuorumRow> all() throws IOException {
@@ -84,9 +84,9 @@ public final class QuorumRows {
         for (int i = 0; i < rows.size(); i++) {
             QuorumRow row = rows.get(i);
             long until = i + 1 < rows.size() ? begins(rows.get(i + 1)) : ends(row);
-            dated.add(new QuorumRow(begins(row), until, row.first(), row.last(), row.place(), row.facts(), row.brokenRules()));
+            dated.add(row.during(begins(row), until));
         }
-        return dated;
+        return new EffectiveTimes(report.analysis(), branch).applyTo(dated);
     }
 
     /** The high watermarks at which anything but the voters changes. */
@@ -113,7 +113,7 @@ public final class QuorumRows {
                 begin = rows.remove(rows.size() - 1).first().orElseThrow();
             }
         }
-        rows.add(new QuorumRow(-1, -1, OptionalLong.of(begin), OptionalLong.of(last), place, facts, List.of()));
+        rows.add(new QuorumRow(OptionalLong.of(begin), OptionalLong.of(last), place, facts, List.of()));
     }
 
     /** A checkpoint shows what was in force at its end, also where the records before it are gone. */

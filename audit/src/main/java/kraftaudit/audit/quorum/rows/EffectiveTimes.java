@@ -1,0 +1,58 @@
+package kraftaudit.audit.quorum.rows;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.timing.WrittenChange;
+import kraftaudit.audit.watermarks.Standing;
+import kraftaudit.replay.Branch;
+
+/** Moves the rows of a branch from the times at which their records were written to those at which they took effect. */
+record EffectiveTimes(Analysis analysis, Branch branch) {
+    List<QuorumRow> applyTo(List<QuorumRow> written) {
+        List<QuorumRow> rows = new ArrayList<>();
+        Optional<TookEffect> effect = Optional.empty();
+        for (int i = 0; i < written.size(); i++) {
+            QuorumRow row = written.get(i);
+            boolean changesNodes = i > 0 && !nodes(row).equals(nodes(written.get(i - 1)));
+            if (changesNodes) {
+                effect = effectOf(row, written.get(i - 1));
+            }
+            long from = row.from();
+            if (row.standing() == Standing.STALLED) {
+                // The high watermark has not got here yet, so the row before lasts until the log ends.
+                from = written.get(written.size() - 1).until();
+            } else if (effect.isPresent()) {
+                long earliest = effect.get().from().orElse(from);
+                from = changesNodes ? earliest : Math.max(from, earliest);
+            }
+            if (from != row.from() && i > 0) {
+                rows.set(i - 1, rows.get(i - 1).endingAt(from));
+            }
+            rows.add(new QuorumRow(from, row.until(), row.first(), row.last(), row.place(), row.facts(), row.brokenRules(),
+                effect));
+        }
+        return rows;
+    }
+
+    private static Optional<List<Integer>> nodes(QuorumRow row) {
+        return row.facts().flatMap(facts -> facts.voters().ids());
+    }
+
+    /** The record below the row is the voters record, or the election of a leader with another static list. */
+    private Optional<TookEffect> effectOf(QuorumRow row, QuorumRow before) {
+        long offset = row.first().orElseThrow() - 1;
+        OptionalInt epoch = branch.held().epochAt(offset);
+        boolean followsVoters = nodes(before).isPresent() && !before.facts().orElseThrow().voters().bootstrap();
+        if (!followsVoters || nodes(row).isEmpty() || epoch.isEmpty() || row.standing() == Standing.STALLED) {
+            return Optional.empty();
+        }
+        WrittenChange change = new WrittenChange(offset, epoch, OptionalLong.of(row.from()), nodes(row).get());
+        return Optional.of(CommitTimes.of(analysis, branch).intervalOf(change));
+    }
+}
