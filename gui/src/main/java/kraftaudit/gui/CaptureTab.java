@@ -247,7 +247,7 @@ final class CaptureTab extends Tab {
         content.setCenter(next);
         Optional<Session> restored = session.filter(s -> SavedChoice.of(s, all) == index);
         if (restored.isPresent()) {
-            next.model().restore(restored.get());
+            next.restore(restored.get());
             selection.ifPresent(next::restore);
         } else {
             next.begin(at);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
@@ -44,10 +45,12 @@ import kraftaudit.audit.report.RulesReport;
 import kraftaudit.audit.report.TimelineDocuments;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Palette;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Search;
 import kraftaudit.gui.model.Session;
 import kraftaudit.reader.batch.RecordDetail;
+import kraftaudit.replay.cluster.LogLine;
 import org.kordamp.ikonli.feather.Feather;
 
 /** The view of one cluster: the diagnoses and the details on the left, the timeline and the tables on the right. */
@@ -157,7 +160,7 @@ final class CaptureView extends BorderPane implements Links {
             summary);
         setTop(new VerdictBanner(answers, ofCluster, explorer.table(), cluster.cluster().branches().size() > 1
             || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0),
-            new ComplianceButton(explorer.compliance(), services.sheets())));
+            new ComplianceButton(explorer.compliance(), services.sheets()), model.whole()));
         setCenter(new ProportionalSplit(Orientation.HORIZONTAL, DIAGNOSES, left, right));
         exploration.readChanges();
     }
@@ -300,8 +303,8 @@ final class CaptureView extends BorderPane implements Links {
         // Zooming in on an incident would hide what happened to the quorum before and after it.
         exploration.landmarks().showWholeAxis();
         if (model.cursor().get() == ClusterViewModel.NONE) {
-            model.report().cluster().main().filter(main -> main.provenEnd() > 0)
-                .ifPresent(main -> model.cursor().set(model.clamped(main.provenEnd())));
+            ChangeVerdicts.ofMain(model.report().cluster()).map(ChangeVerdicts::committedEnd).filter(end -> end > 0)
+                .ifPresent(end -> model.cursor().set(model.clamped(end)));
         }
     }
 
@@ -436,6 +439,18 @@ final class CaptureView extends BorderPane implements Links {
     }
 
     Session session(List<Path> paths, int cluster) {
-        return model.session(paths, cluster);
+        Optional<LogLine> line = lines().page().selectedLine();
+        String tab = drawer().section() == Drawer.Section.VOTERS ? "" : drawer().section().name();
+        return model.session(paths, cluster).with(new Session.Reading(model.askedTime().get(), tab,
+            line.map(LogLine::file).orElse(""), line.map(LogLine::number).orElse(0L)));
+    }
+
+    void restore(Session session) {
+        model.restore(session);
+        Session.Reading reading = session.reading();
+        Stream.of(Drawer.Section.values()).filter(section -> section.name().equals(reading.tab())).forEach(drawer()::open);
+        if (!reading.file().isEmpty() && reading.line() > 0) {
+            lines().open(new LogLine(reading.file(), reading.line()));
+        }
     }
 }

@@ -7,8 +7,12 @@ import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.QuorumAnswers;
+import kraftaudit.audit.stalls.Stalls;
+import kraftaudit.audit.timeline.Axis;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.capture.SystemReason;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
 
 /** What {@code voters --at} answers for the places of the cursor. Every pane takes the committed voters from here. */
@@ -39,7 +43,18 @@ final class CursorAnswers {
 
     private long highWatermark(long h) {
         boolean lost = model.statusAtCursor().equals(Optional.of(Status.LOST));
-        return lost ? model.branchAtCursor().orElseThrow().forkOffset().orElse(h) : h;
+        return lost ? model.branchAtCursor().orElseThrow().forkOffset().orElse(h)
+            : stallAt(h).map(Stall::highWatermark).orElse(h);
+    }
+
+    /**
+     * The stall behind which the last record below the cursor waited. On the axis of high watermarks, a stall that has ended
+     * does not count, because the high watermark got there in the end.
+     */
+    Optional<Stall> stallAt(long cursor) {
+        boolean isAboutTime = model.viewport().get().axis() == Axis.TIME && cursor == model.cursor().get();
+        return Stalls.of(model.report().analysis()).at(cursor, isAboutTime ? model.cursorTime() : Long.MAX_VALUE)
+            .filter(stall -> model.branchAtCursor().filter(Branch::isMain).isPresent());
     }
 
     /** Reads the log, so it is not for the window's thread. */

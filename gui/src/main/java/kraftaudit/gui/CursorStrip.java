@@ -47,6 +47,11 @@ final class CursorStrip extends GridPane {
         model.cursor().addListener((of, old, now) -> refill.ask());
         model.selected().addListener((of, old, now) -> refill.ask());
         model.askedTime().addListener((of, old, now) -> refill.ask());
+        model.viewport().addListener((of, old, now) -> {
+            if (old.axis() != now.axis()) {
+                refill.ask();
+            }
+        });
         exploration.then().addListener((of, old, now) -> refill.ask());
         fill();
     }
@@ -62,9 +67,13 @@ final class CursorStrip extends GridPane {
             boolean isLost = model.statusAtCursor().equals(Optional.of(Status.LOST));
             // A record that had to wait for a majority was committed later than it was written.
             OptionalLong delayed = exploration.voterChanges().delayed(cursor - 1, model.cursorTime());
-            String time = delayed.isEmpty() || isLost ? Digits.clock(model) : "not before " + Digits.clock(delayed.getAsLong());
-            String place = isLost ? "At the lost record at offset " + Names.number(cursor - 1)
-                : "At high watermark " + Names.number(cursor);
+            boolean waits = !isLost && exploration.answers().stallAt(cursor).isPresent();
+            String time = delayed.isEmpty() || isLost || waits ? Digits.clock(model)
+                : "not before " + Digits.clock(delayed.getAsLong());
+            String place = "At high watermark " + Names.number(cursor);
+            if (isLost || waits) {
+                place = "At the " + (isLost ? "lost" : "waiting") + " record at offset " + Names.number(cursor - 1);
+            }
             answer(place + (time.isEmpty() ? "" : ", " + time), exploration.answers().at(cursor), "unknown");
         }
     }

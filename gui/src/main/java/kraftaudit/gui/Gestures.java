@@ -16,7 +16,6 @@ import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Picture;
 import kraftaudit.audit.timeline.Row;
-import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.LaneOrder;
@@ -145,8 +144,7 @@ final class Gestures {
         long h = hit.map(on -> model.highWatermarkAt(in, on.lane(), on.item())).orElseGet(() -> model.highWatermarkAt(in));
         if (item.isPresent() && item.get().kind().isMark()) {
             model.show(item.get());
-        } else if (model.viewport().get().axis() == Axis.TIME && in <= pane.plotWidth()
-            && hit.stream().allMatch(on -> on.lane().hasFigures() || on.lane().subject().isMain(Subject.Type.VOTER_SETS))) {
+        } else if (model.viewport().get().axis() == Axis.TIME && in <= pane.plotWidth()) {
             model.goToTime((long) model.viewport().get().place(in), item);
         } else {
             // On a bar the cursor goes to the clicked place, not to the start of the bar.

@@ -188,8 +188,8 @@ final class Landmarks {
     private Optional<Item> barOf(Diagnosis diagnosis) {
         if (!diagnosis.rules().contains(SPLIT)) {
             // A quorum without a leader says more than the mark on one of its nodes.
-            return explorer.marksOnNodes(diagnosis).stream().findFirst()
-                .map(mark -> explorer.quorumMarks().lostQuorumOf(diagnosis).orElse(mark));
+            return explorer.quorumMarks().lostQuorumOf(diagnosis).filter(bar -> diagnosis.incident().isEmpty())
+                .or(() -> explorer.marksOnNodes(diagnosis).stream().findFirst());
         }
         return model.whole().lanes().stream().filter(Lane::hasFigures).flatMap(lane -> lane.items().stream())
             .filter(this::isSplit).min(Comparator.comparingLong(Item::timestampFrom));
@@ -246,9 +246,15 @@ final class Landmarks {
             logged.filter(mark -> mark.kind() == Kind.LOGGED_ERROR).or(() -> explorer.quorumMarks().outageOf(story))
                 .or(() -> logged)
                 .or(() -> diagnosis.get().findings().stream().flatMap(finding -> markOf(finding).stream()).findFirst())
-                .ifPresentOrElse(model::show, () -> model.selected().set(Optional.empty()));
+                .ifPresentOrElse(model::show, () -> showTimeOf(diagnosis.get()));
             showWholeAxis();
         }
+    }
+
+    private void showTimeOf(Diagnosis diagnosis) {
+        model.selected().set(Optional.empty());
+        diagnosis.time().stream().filter(time -> model.whole().timeFrom() <= time && time <= model.whole().timeTo())
+            .forEach(time -> model.goToTime(time, Optional.empty()));
     }
 
     void showWholeAxis() {

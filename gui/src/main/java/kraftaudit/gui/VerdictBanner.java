@@ -28,6 +28,8 @@ import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Kind;
+import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.Names;
 
@@ -42,7 +44,8 @@ final class VerdictBanner extends HBox {
      * @param differ  whether it matters which copy one takes
      * @param check   the verdict of {@code check}, which stands on the right
      */
-    VerdictBanner(Answers answers, ClusterAnswers cluster, Optional<QuorumTable> table, boolean differ, ComplianceButton check) {
+    VerdictBanner(Answers answers, ClusterAnswers cluster, Optional<QuorumTable> table, boolean differ, ComplianceButton check,
+        Timeline timeline) {
         getStyleClass().addAll("verdict", tone(answers));
         setId("verdict");
         HBox headline = new HBox(8, Paragraphs.whole(FactGrid.unmarked(answers.lead()), "headline"));
@@ -53,6 +56,13 @@ final class VerdictBanner extends HBox {
             facts.getChildren().add(fact("Files", "a redacted copy", "Credentials and messages were removed. It is no backup."));
         }
         facts.getChildren().addAll(facts(cluster.committedVoters()));
+        // The timeline marks these in red, which an all-clear has to explain.
+        long errors = !answers.isAllClear() ? 0 : timeline.lanes().stream().flatMap(lane -> lane.items().stream())
+            .filter(item -> item.kind() == Kind.LOGGED_ERROR).count();
+        if (errors > 0) {
+            facts.getChildren().add(fact("Red marks", Names.count(errors, "logged error") + ", none ongoing",
+                "The text logs have these errors. Nothing shows that one of them is still going on."));
+        }
         boolean applies = cluster.kip1262().state() != Readiness.State.NOT_NEEDED;
         table.ifPresent(known -> facts.getChildren().add(fact("Cluster id check",
             applies ? ClusterIdWords.result(known) : cluster.kip1262().asCheck().answer(), ClusterIdWords.summary(known))));

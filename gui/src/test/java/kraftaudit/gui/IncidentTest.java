@@ -54,11 +54,19 @@ class IncidentTest {
         assertTrue(opened.entries().stream().noneMatch(Entry.Led.class::isInstance), opened.entries().toString());
     }
 
-    /** Controller 1 came back with another port. Nothing proves that this record was committed. */
+    /** Controller 1 came back with another port. No proof covers that record, but a majority acknowledged it. */
+    @Slow
+    @Test
+    void aChangeWithoutAProofIsNotCalledProven() {
+        opened.open("dynamic-4.1");
+        opened.run(() -> opened.model().go(39));
+        assertTrue(opened.state().contains("Committed voters\n1, 2, 3\ncommitted, offset 38"), opened.state());
+    }
+
     @Slow
     @Test
     void anUndecidedChangeIsNotCalledCommitted() {
-        opened.open("dynamic-4.1");
+        opened.open("dynamic-4.1/node2");
         opened.run(() -> opened.model().go(39));
         String state = opened.state();
         assertTrue(state.contains("Committed voters\n1, 2, 3\nthe same nodes as before; their record at offset 38 is undecided"),
@@ -85,7 +93,8 @@ class IncidentTest {
         assertEquals("shut down", besideTheAxis("broker 11"));
         assertEquals("Leader: controller 3", besideTheAxis("leader"), "its only record is the last one of the log");
         assertTrue(opened.words("drawer").startsWith("At high watermark 480, 09:12:33Z, the committed voters were 1, 2, 3 "
-            + "(proven).\nThe files do not prove that the high watermark reached 480."), opened.words("drawer"));
+            + "(unchanged, but not proven this far).\nThe files do not prove that the high watermark reached 480."),
+            opened.words("drawer"));
         assertTrue(opened.state().contains("Not serving\nbrokers 11, 12 and 13\n11 and 12 shut down, 13 fenced\n"),
             opened.state());
         assertTrue(opened.state().contains("21 partitions\norders, payments and 3 more topics\n"), opened.state());

@@ -25,6 +25,7 @@ import kraftaudit.audit.Triage;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.explore.Explorer;
+import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.lineage.Generations;
@@ -48,6 +49,7 @@ import org.testfx.api.FxToolkit;
 
 /** The window's model has the times, offsets and outcomes that the commands print, on every packed capture. */
 class SameAsCommandsTest {
+    private static final String STALL = "STALLED_VOTER_CHANGE";
     /** The last number in the first sentence about the high watermark is its upper bound. */
     private static final Pattern AT_MOST = Pattern.compile("high watermark was (?:at most |between \\S+ and )?([0-9,]*[0-9])");
 
@@ -76,8 +78,13 @@ class SameAsCommandsTest {
             assertEquals(rows("voters", "--changes", "--format", "csv", path)
                     .map(row -> String.join(" ", row[5], millis(row[1]), row[2], row[9])).sorted().toList(),
                 listed.apply(lanes(all, "voter changes").flatMap(lane -> lane.items().stream().map(mark -> change(lane, mark)))));
-            Map<Boolean, List<String[]>> isBreak = rows("incidents", "--format", "csv", path)
-                .filter(row -> row[3].equals("false") && !row[2].equals("UNRECORDED"))
+            List<String[]> incidents = rows("incidents", "--format", "csv", path).toList();
+            // A stall is drawn at the mark of its change.
+            incidents.stream().filter(row -> row[2].equals(STALL)).forEach(row -> assertTrue(lanes(all, "voter changes")
+                .anyMatch(lane -> lane.items().stream().anyMatch(mark -> Long.toString(mark.offsetFrom()).equals(row[6])
+                    && ((ChangeFigure) lane.figure(mark).orElseThrow()).stall().isPresent())), String.join(",", row)));
+            Map<Boolean, List<String[]>> isBreak = incidents.stream()
+                .filter(row -> row[3].equals("false") && !row[2].equals("UNRECORDED") && !row[2].equals(STALL))
                 .collect(Collectors.partitioningBy(row -> !row[row.length - 1].isEmpty()));
             assertEquals(isBreak.get(false).stream()
                     .map(row -> millis(row[row.length - 2]) + " " + row[6] + " " + millis(row[5])).sorted().toList(),

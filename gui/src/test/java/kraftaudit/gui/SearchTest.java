@@ -47,7 +47,7 @@ class SearchTest {
     void timesLeadToTheLastRecordWrittenByThen() {
         // The voters record at 54 has 2026-11-29T20:06:59.341Z, as dump-log printed it; the record at 55 is younger.
         for (String typed : List.of("2026-11-29T20:06:59.341Z", "2026-11-29 20:06:59.341", "20:06:59.341", "20:06:59.341Z")) {
-            assertEquals("2026-11-29T20:06:59.341Z", first(typed).text().replaceAll("go to ([^,]+),.*", "$1"), typed);
+            assertEquals("2026-11-29T20:06:59.341Z", first(typed).text().replace("go to ", ""), typed);
         }
         long before = first("20:06:40").highWatermark().orElseThrow();
         assertTrue(before <= 1, "the log begins at 20:06:40.6: " + before);

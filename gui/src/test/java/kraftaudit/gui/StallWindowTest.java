@@ -3,15 +3,24 @@ package kraftaudit.gui;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.control.TableRow;
 import javafx.stage.Stage;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Layout;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.gui.model.Session;
+import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,13 +81,64 @@ class StallWindowTest {
         Item removal = opened.lane("voter changes of controller 3").items().get(0);
         opened.run(() -> model.show(removal));
         opened.shows("cursor", "At 21:15:50Z, the committed voters were 1, 2, 3 ");
-        opened.shows("voters", "committed after 21:17:14Z");
+        opened.shows("voters", "committed (after stalling since 21:15:50Z)");
         String details = opened.shows("summary", "Controller 1 only logged the record at 21:17:14Z");
         assertTrue(details.matches("(?s).*Open server.log:[0-9]+ of controller 1\\n.*"), details);
     }
 
     @Test
+    void aRecordThatWaitedHasTheVotersOfItsTime() {
+        opened.run(() -> model.go(47));
+        opened.shows("cursor", "At the waiting record at offset 46, 21:15:50Z, the committed voters were 1, 2, 3 (proven).");
+    }
+
+    @Test
+    void aClickOnAnyLaneAnswersForThatTime(FxRobot robot) {
+        opened.unfold();
+        TimelinePane pane = opened.view().timeline();
+        List<Layout.Line> lines = opened.get(() -> model.layout().get().lines()).stream()
+            .filter(line -> line.row().isPresent() && TimelinePane.RULER + line.y() + line.height() < pane.getHeight()).toList();
+        assertTrue(lines.size() > 6, lines::toString);
+        for (Layout.Line line : lines) {
+            opened.run(() -> model.go(20));
+            robot.clickOn(onVoters("21:16:30.500").add(0, line.y() + line.height() / 2 - 10));
+            opened.shows("cursor", "At 21:16:30Z, the committed voters were 1, 2, 3 ");
+        }
+    }
+
+    @Test
+    void aSessionKeepsTheTimeTheTabAndTheLine() throws Exception {
+        LogLine line = new LogLine("node2/logs/server.log", 502);
+        long time = Instant.parse("2027-01-02T21:16:30Z").toEpochMilli();
+        opened.run(() -> model.goToTime(time, Optional.empty()));
+        opened.section(Drawer.Section.LINES).run(() -> opened.view().lines().open(line));
+        Path file = Files.write(folder.resolve("session.json"), opened.get(() -> opened.view().session(List.of(), 0)).toJson());
+        Session saved = Session.read(file);
+        assertEquals(new Session.Reading(OptionalLong.of(time), "LINES", line.file(), line.number()), saved.reading());
+        opened.section(Drawer.Section.VOTERS).run(() -> model.go(20));
+        opened.run(() -> opened.view().restore(saved));
+        opened.until(() -> opened.view().lines().page().isCurrent()
+            && opened.view().lines().page().selectedLine().equals(Optional.of(line)));
+        assertEquals(Drawer.Section.LINES, opened.view().drawer().section());
+    }
+
+    @Test
+    void aWrappedRowShowsAllOfALongLine(FxRobot robot) {
+        opened.section(Drawer.Section.LINES).run(() -> opened.view().lines().open(new LogLine("node2/logs/server.log", 502)));
+        opened.until(() -> opened.view().lines().page().isCurrent());
+        Callable<Double> height = () -> opened.node("log-lines").lookupAll(".table-row-cell").stream()
+            .filter(row -> row instanceof TableRow<?> own && own.isSelected())
+            .mapToDouble(row -> row.getLayoutBounds().getHeight()).max().orElse(0);
+        double oneLine = opened.get(height);
+        robot.clickOn(opened.node("log-lines-wrap"));
+        opened.settle();
+        double wrapped = opened.get(height);
+        assertTrue(wrapped > 1.5 * oneLine && oneLine > 0, wrapped + " after " + oneLine);
+    }
+
+    @Test
     void aHighWatermarkBehindItsRecordHasNotTheTimeOfThatRecord() {
+        opened.run(() -> model.axis(Axis.OFFSET));
         opened.run(() -> model.go(47));
         opened.shows("cursor", "At high watermark 47, not before 21:17:14Z, the committed voters were 1, 2 (proven).");
     }

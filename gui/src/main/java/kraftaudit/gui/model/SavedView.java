@@ -35,6 +35,7 @@ final class SavedView {
         session.selected().flatMap(key -> model.whole().lanes().stream().flatMap(lane -> lane.items().stream())
             .filter(item -> key.startsWith(item.kind().name()) && key(item).equals(key)).findFirst())
             .ifPresent(item -> model.selected().set(Optional.of(item)));
+        model.askedTime().set(session.reading().time());
         model.notes().setAll(session.notes());
     }
 

@@ -140,7 +140,7 @@ public final class Search {
             return Optional.empty();
         }
         long h = (long) Math.floor(timeline.clock().offsetAt(at.getAsLong())) + 1;
-        return Optional.of(Result.at("go to " + Instant.ofEpochMilli(at.getAsLong()) + ", near high watermark " + h, h));
+        return Optional.of(Result.at("go to " + Instant.ofEpochMilli(at.getAsLong()), h));
     }
 
     /** The time that a text names, in milliseconds since 1970. */

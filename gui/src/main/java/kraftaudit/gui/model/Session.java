@@ -35,9 +35,11 @@ import kraftaudit.replay.Status;
  * @param filter  what was hidden
  * @param notes   by offset
  * @param generation which log the view and its notes are about, if the cluster was restored or wiped; otherwise empty
+ * @param reading  what was open below the timeline
  */
 public record Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor, OptionalLong pin,
-    Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes, String generation) {
+    Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes, String generation,
+    Reading reading) {
     private static final String KIND = "kraft-audit session";
     private static final int VERSION = 1;
     private static final long LONGEST = 16L << 20;
@@ -45,6 +47,25 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
     public Session {
         paths = List.copyOf(paths);
         notes = List.copyOf(notes);
+    }
+
+    /**
+     * @param time the time of the cursor, if it was put at a time; in milliseconds since 1970
+     * @param tab  the name of the tab; empty for the usual one
+     * @param file the text log with the selected line; empty if none was selected
+     */
+    public record Reading(OptionalLong time, String tab, String file, long line) {
+        public static final Reading NONE = new Reading(OptionalLong.empty(), "", "", 0);
+    }
+
+    /** A view with the usual tab. */
+    public Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor, OptionalLong pin,
+        Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes, String generation) {
+        this(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, generation, Reading.NONE);
+    }
+
+    public Session with(Reading other) {
+        return new Session(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, generation, other);
     }
 
     /** A view that names no generation. */
@@ -79,6 +100,13 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
         Filter.ALL.statuses().stream().filter(k -> !filter.statuses().contains(k)).sorted()
             .forEach(k -> json.withArray("withoutStatuses").add(k.name()));
         filter.without().stream().sorted().forEach(voter -> json.withArray("withoutVoters").add(voter));
+        reading.time().ifPresent(time -> json.put("time", time));
+        if (!reading.tab().isEmpty()) {
+            json.put("tab", reading.tab());
+        }
+        if (!reading.file().isEmpty()) {
+            json.put("textLog", reading.file()).put("line", reading.line());
+        }
         ArrayNode written = json.putArray("notes");
         notes.forEach(note -> written.addObject().put("offset", note.offset()).put("text", note.text()));
         return (json.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
@@ -115,7 +143,8 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
                 json.path("from").asDouble(),
                 json.path("to").asDouble(), number(json, "cursor"), number(json, "pin"),
                 Optional.ofNullable(json.path("selected").textValue()), choice, filter(json), notes,
-                json.path("generation").asText());
+                json.path("generation").asText(), new Reading(number(json, "time"), json.path("tab").asText(),
+                    json.path("textLog").asText(), json.path("line").asLong()));
         } catch (JacksonException | IllegalArgumentException broken) {
             String why = broken instanceof InvalidPathException ? "names a path that is not valid"
                 : "is not a session: " + firstLine(broken);
