@@ -63,9 +63,9 @@ class SameAnswerTest {
         if (!atEnd.isEmpty() && !endsWithAChange && atEnd.get(0).voters().equals(present.get(0).voters())
             && present.get(0).certainty().equals("proven")) {
             // Another leader can still replace the last records, so their high watermark need not ever be reached.
-            boolean isFinal = Ran.onLoaded("voters", "--table", "--format=csv", "--at=end", path).csv().get(0).get("status")
-                .equals("PROVEN");
-            assertEquals(isFinal ? "proven" : "unchanged", atEnd.get(0).certainty(), "the end of the log");
+            boolean isOpen = Ran.onLoaded("voters", "--table", "--format=csv", "--at=end", path).csv().get(0).get("status")
+                .equals("UNPROVEN");
+            assertEquals(isOpen ? "unchanged" : "proven", atEnd.get(0).certainty(), "the end of the log");
         }
     }
 
