@@ -9,14 +9,6 @@ import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.metadata.MetadataRecordSerde;
-import org.apache.kafka.raft.Endpoints;
-import org.apache.kafka.raft.ExpirationService;
-import org.apache.kafka.raft.KafkaRaftClient;
-import org.apache.kafka.raft.NetworkChannel;
-import org.apache.kafka.raft.QuorumConfig;
-import org.apache.kafka.raft.RaftLog;
-import org.apache.kafka.raft.RaftMessageQueue;
-import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 
 /** The two members of {@link KafkaRaftClient} that a simulation needs, and that only this package can see. */
