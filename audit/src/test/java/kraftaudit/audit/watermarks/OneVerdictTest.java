@@ -39,7 +39,7 @@ class OneVerdictTest {
         }
     }
 
-    /** Release 0.5.0 contradicts itself on each of these. */
+    /** Release 0.5.0 contradicts itself on the first two. */
     @ParameterizedTest
     @CsvSource({"stalled-addition-called-committed, copies, true", "removal-stalls, stopped, true",
         "changes-omit-logged-stall, copies, false"})
