@@ -146,7 +146,8 @@ public final class Describe {
         long end = isCheckpointAhead ? branch.provenEnd() : committedEnd;
         boolean isLogged = verdicts.ongoingStall().filter(Stall::isExact).isPresent();
         boolean isOutdated = !span(branch.exposedEnd()).flatMap(VoterSpan::voters).equals(span(end).flatMap(VoterSpan::voters));
-        long highWatermark = isLogged ? verdicts.reached() : isOutdated ? end : branch.exposedEnd();
+        long byRecords = isOutdated ? end : branch.exposedEnd();
+        long highWatermark = isLogged ? verdicts.reached() : byRecords;
         Description.Committed committed = emptyUntilExposed(epoch, isCheckpointAhead ? branch.exposedEnd() : verdicts.reached())
             .<Description.Committed>map(Description.Empty::new).orElseGet(() -> committed(highWatermark));
         return description(OptionalLong.empty(), highWatermark, epoch, committed, current(branch, end(branch) - 1),

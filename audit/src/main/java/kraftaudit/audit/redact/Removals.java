@@ -52,7 +52,7 @@ final class Removals {
         }
     }
 
-    /** @param name such as that of the user or the setting */
+    /** @param name for example the name of the user or the setting */
     record Subject(Kind kind, String name) {
     }
 

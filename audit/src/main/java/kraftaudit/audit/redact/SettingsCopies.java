@@ -124,8 +124,9 @@ final class SettingsCopies {
             }
         } else if (!ComparableSettings.isDefined(key, any -> false)) {
             // A password on a line of its own reads as a key, so the summary does not name unknown keys either.
-            removals.remove(value.isEmpty() ? key : value, new Subject(value.isEmpty() ? Kind.SETTING
-                : Removals.kindOfSetting(key), "a key that Kafka does not define"), file.name());
+            String secret = value.isEmpty() ? key : value;
+            Kind removed = value.isEmpty() ? Kind.SETTING : Removals.kindOfSetting(key);
+            removals.remove(secret, new Subject(removed, "a key that Kafka does not define"), file.name());
         } else if (value.isEmpty() || ComparableSettings.isDefault(key, value)) {
             values.put(key, value);
         } else {

@@ -81,7 +81,10 @@ final class SmallFiles {
             return "#";
         }
         // Our own readers skip a line of several words that a later release may write.
-        return line.startsWith(" ") ? " ?" : line.contains(" ") ? "? ?" : "?";
+        if (line.startsWith(" ")) {
+            return " ?";
+        }
+        return line.contains(" ") ? "? ?" : "?";
     }
 
     /** The notes have the length of each file before and after it was copied. A file that became shorter still does. */

@@ -99,7 +99,7 @@ public final class Stalls {
         return List.copyOf(stalls.values());
     }
 
-    /** That of the voters record with an offset and an epoch. */
+    /** The stall of the voters record with an offset and an epoch. */
     public Optional<Stall> of(OptionalLong offset, OptionalInt epoch) {
         return Optional.ofNullable(stalls.get(offset.orElse(-1))).filter(stall -> stall.record().epoch() == epoch.orElse(-1));
     }

@@ -18,7 +18,7 @@ public record WrittenChange(long offset, OptionalInt epoch, OptionalLong time, L
         voters = List.copyOf(voters);
     }
 
-    /** That of a voters record. */
+    /** The change that a voters record makes. */
     public static WrittenChange of(Cause record, VoterSet voters) {
         return new WrittenChange(record.offset(), OptionalInt.of(record.epoch()), OptionalLong.of(record.timestamp()),
             List.copyOf(voters.ids()));

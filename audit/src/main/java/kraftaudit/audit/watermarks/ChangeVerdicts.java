@@ -76,7 +76,7 @@ public final class ChangeVerdicts {
         possible = ongoing.map(Stall::highWatermark).orElse(byStoppedVoters);
     }
 
-    /** Those of the main branch; empty if no copy has a log. */
+    /** The verdicts of the main branch; empty if no copy has a log. */
     public static Optional<ChangeVerdicts> ofMain(CaptureHistory cluster) {
         return cluster.main().map(main -> new ChangeVerdicts(cluster, main));
     }
