@@ -119,9 +119,10 @@ public final class Acknowledgements {
             return lastBatch > logged.fetched().get(voter.id());
         }
         boolean keptUp = leadersLastBatch() - lastBatch <= SLOW_FETCH_MS;
-        // A leader that removes itself resigns as soon as that is committed, so it was still waiting at its last batch.
+        boolean isLongAfter = lastBatch - record.timestamp() > SLOW_FETCH_MS;
+        // A leader that removes itself resigns as soon as that is committed. If it wrote on, its followers were behind.
         boolean removesLeader = leader.stream().anyMatch(id -> !voters.ids().contains(id));
-        return keptUp || !removesLeader && lastBatch - record.timestamp() > SLOW_FETCH_MS;
+        return removesLeader ? keptUp && !isLongAfter : keptUp || isLongAfter;
     }
 
     private long leadersLastBatch() {
