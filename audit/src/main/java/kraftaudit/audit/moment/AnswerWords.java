@@ -131,7 +131,7 @@ public final class AnswerWords {
     /** Voters are only called proven if a proof shows their commit, and a time if a record does. */
     private static String proven(QuorumAnswer answer) {
         VoterAnswer source = answer.committed().source().orElseThrow();
-        String word = SourceWords.howShown(source);
+        String word = SourceWords.howShown(answer.committed());
         if (answer.certainty() == Certainty.SPLIT) {
             String origin = answer.asked() == Asked.PRESENT ? SourceWords.briefly(source) : "";
             return origin.isEmpty() ? IN_ONE_LOG : IN_ONE_LOG + ", " + origin;
@@ -191,13 +191,18 @@ public final class AnswerWords {
         HighWatermark range = answer.highWatermark();
         if (answer.asked() == Asked.TIME && answer.outside().isEmpty()) {
             return Optional.of("At that time the high watermark was " + range(range) + ".");
-        } else if (answer.asked() == Asked.HIGH_WATERMARK && range.proven() < range.atMost()) {
-            String reached = "the high watermark reached " + Names.number(range.atMost()) + ".";
-            boolean isFinal = answer.certainty() == Certainty.PROVEN;
-            return Optional.of(isFinal ? "These records can no longer be lost, but no file shows that " + reached
-                : "The files do not prove that " + reached);
+        } else if (answer.asked() != Asked.HIGH_WATERMARK || range.proven() >= range.atMost()) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        String asked = Names.number(range.atMost());
+        if (answer.stall().filter(stall -> stall.isExact() && stall.highWatermark() == range.atMost()).isPresent()) {
+            return Optional.of("The leader logged that its high watermark was " + asked + ".");
+        }
+        return Optional.of(switch (answer.certainty()) {
+            case PROVEN -> "These records can no longer be lost, but no file shows that the high watermark reached " + asked;
+            case COMMITTED -> "The records below " + asked + " were committed, but the copies have no proof that they are final";
+            default -> "The files do not prove that the high watermark reached " + asked;
+        } + ".");
     }
 
     /** A sentence on the cluster id check at that moment. */

@@ -1,6 +1,7 @@
 package kraftaudit.audit.moment;
 
 import kraftaudit.audit.stalls.SignWords;
+import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.VoterSource;
@@ -17,8 +18,9 @@ final class SourceWords {
     }
 
     /** The word for committed voters. */
-    static String howShown(VoterAnswer source) {
-        return source.verdict().sign().isPresent() ? "committed" : "proven";
+    static String howShown(Committed committed) {
+        boolean needsSign = committed.source().orElseThrow().verdict().sign().isPresent();
+        return committed.certainty() == Certainty.PROVEN && !needsSign ? "proven" : "committed";
     }
 
     /** Such as {@code last set at 2026-12-01 02:13:07Z}; empty for a checkpoint. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Pipe;
@@ -28,6 +29,7 @@ final class VerdictViews {
     private static final Set<String> COMMITTED = Set.of("PROVEN", "COMMITTED");
     /** Rows with these words are about something worse than the state of their change. */
     private static final Set<String> BESIDE_THE_POINT = Set.of("SPLIT", "FAILS", "undone", "not examined", "LOST");
+    private static final Pattern PROVEN_AT = Pattern.compile("Committed voters at high watermark [^(]*\\(proven");
 
     private final Path capture;
     private final boolean stopped;
@@ -93,6 +95,10 @@ final class VerdictViews {
         expect(entry.get("outcome").asText().equals(change.outcome().name()), about + "voters --changes has " + entry);
         expect(isCommitted != entry.get("effectiveFrom").isNull(), about + "its interval is " + entry.get("effectiveFrom"));
 
+        if (!isCommitted) {
+            // A stall holds the high watermark here.
+            compareAt(offset);
+        }
         Optional<Boolean> row = compareAt(offset + 1);
         expect(row.orElse(isCommitted) == isCommitted, about + "the row above it differs");
         for (CSVRecord history : run("check", "--history", "--format=csv").csv()) {
@@ -124,6 +130,9 @@ final class VerdictViews {
         String about = "at high watermark " + highWatermark + ", the table says " + word.get() + ", but ";
         String certainty = run("describe", "--format=json", at).json().at("/clusters/0/answers/0/quorum/certainty").asText();
         expect(COMMITTED.contains(certainty) == isCommitted, about + "describe says " + certainty);
+        String headline = run("voters", at).flat();
+        expect(!PROVEN_AT.matcher(headline).lookingAt() || certainty.equals("PROVEN"),
+            "describe says " + certainty + ", but voters says " + headline);
         run("voters", "--format=csv", at).csv().stream().limit(1)
             .forEach(row -> expect(row.get("outcome").equals(word.get()), about + "voters.csv says " + row.get("outcome")));
         return Optional.of(isCommitted);
