@@ -12,6 +12,7 @@ import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumAnswers;
@@ -40,10 +41,14 @@ final class AtOption {
     }
 
     /** Sentences about a time that the logs do not reach; none if all is well. */
-    List<String> outside(List<CaptureHistory> clusters) throws IOException {
+    List<String> outside(List<ClusterReport> generations) throws IOException {
         List<String> sentences = new ArrayList<>();
-        for (CaptureHistory cluster : at.isPresent() ? clusters : List.<CaptureHistory>of()) {
+        for (ClusterReport generation : at.isPresent() ? generations : List.<ClusterReport>of()) {
+            CaptureHistory cluster = generation.cluster();
             OptionalLong time = at.get().time(cluster);
+            if (time.isPresent() && isInSilentEnd(generation)) {
+                continue;
+            }
             sentences.addAll(MissingLog.outside(cluster, OptionalLong.empty(),
                 time.isEmpty() ? time : OptionalLong.of(time.getAsLong() + 1)));
             if (isInGap(cluster)) {
@@ -126,6 +131,12 @@ final class AtOption {
     private static List<String> voters(QuorumHistory history, long time) throws IOException {
         return history.atTime(time).stream().limit(1).filter(answer -> !answer.committed().candidates().isEmpty())
             .map(AnswerWords::voters).toList();
+    }
+
+    /** The answer itself then says that the log ends earlier. */
+    private boolean isInSilentEnd(ClusterReport generation) throws IOException {
+        return QuorumAnswers.of(generation).atTime(time(generation.cluster()).orElseThrow()).stream()
+            .anyMatch(QuorumAnswer::isInSilentEnd);
     }
 
     private boolean isInGap(CaptureHistory cluster) throws IOException {

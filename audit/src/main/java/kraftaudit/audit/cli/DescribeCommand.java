@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.lineage.BreakWords;
@@ -62,8 +63,9 @@ final class DescribeCommand extends CaptureCommand {
             OptionalLong time = at.time(cluster.cluster());
             described.add(time.isPresent() ? cluster.atTime(time.getAsLong(), cluster.report().analysis()) : cluster);
         }
-        tellOfMissing(at.outside(capture.clusters()));
-        tellOfMissing(at.withinSecond(described.stream().map(Described::report).toList()));
+        List<ClusterReport> reports = described.stream().map(Described::report).toList();
+        tellOfMissing(at.outside(reports));
+        tellOfMissing(at.withinSecond(reports));
         print(switch (format.format()) {
             case TEXT -> text(described, high, capture);
             case CSV -> DescribeCsv.render(described, output().csvRaw());

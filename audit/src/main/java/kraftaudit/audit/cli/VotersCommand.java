@@ -95,9 +95,9 @@ final class VotersCommand extends CaptureCommand {
         tellOfMissing(at.mistakenOption(present.clusters()));
         OptionalLong high = at.highWatermark(capture.clusters(),
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
-        tellOfMissing(at.outside(capture.clusters()));
-        tellOfMissing(at.beforeChange(capture.clusters()));
         AuditReport report = QuorumFindings.of(chosen.capture());
+        tellOfMissing(at.outside(report.clusters()));
+        tellOfMissing(at.beforeChange(capture.clusters()));
         List<QuorumTable> tables = tables(report);
         AskedFor asked = at.asked(report.clusters(), high);
         tellOfMissing(at.withinSecond(report.clusters()));

@@ -12,7 +12,6 @@ import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
 import kraftaudit.audit.timing.Blackouts;
 import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.watermarks.Certainty;
-import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
@@ -127,10 +126,8 @@ final class AtTime {
 
     private List<Proviso> provisos() throws IOException {
         List<Proviso> provisos = new ArrayList<>();
-        boolean isAfterLog = history.watermarks().logEnds().outside(time).equals(Optional.of(Outside.AFTER));
-        if (isAfterLog && history.branch().isMain() && time <= SilentEnd.until(history.analysis())) {
-            provisos.add(Proviso.Plain.IN_SILENT_END);
-        } else if (!range.isFollowedByProvenRecord()) {
+        SilentEnd.at(history, time).ifPresent(provisos::add);
+        if (provisos.isEmpty() && !range.isFollowedByProvenRecord()) {
             provisos.add(Proviso.Plain.MAY_MISS_A_CHANGE);
         }
         if (leader.leadership().isEmpty() && history.branch().isMain() && isInBlackout()) {

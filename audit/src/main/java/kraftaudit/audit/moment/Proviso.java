@@ -24,7 +24,9 @@ public sealed interface Proviso {
         /** The log is silent at that time. It would look the same if all machines had gone back to snapshots. */
         IN_BLACKOUT,
         /** The time is after the last record, and {@link SilentEnd} shows that nothing was committed since. */
-        IN_SILENT_END
+        IN_SILENT_END,
+        /** The same, unless stopped voters were copied before that time and then started again. */
+        STAYED_STOPPED
     }
 
     /** The change to these voters had stalled, so they hold only from the end of its interval on. */

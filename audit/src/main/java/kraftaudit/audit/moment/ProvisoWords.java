@@ -49,6 +49,7 @@ final class ProvisoWords {
             case MAY_MISS_A_CHANGE -> "this assumes that no later records are missing from the copies";
             case IN_BLACKOUT -> "a restore in this outage would not show";
             case IN_SILENT_END -> "the log ends earlier, but the quorum has had no leader since";
+            case STAYED_STOPPED -> "the log ends earlier; this assumes that the stopped controllers were not started again";
         };
     }
 

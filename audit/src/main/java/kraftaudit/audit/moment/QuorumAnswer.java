@@ -112,6 +112,12 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
         return committed.timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD)) && committed.provisos().isEmpty();
     }
 
+    /** Whether this is an answer for a time after the last record. See {@link SilentEnd}. */
+    public boolean isInSilentEnd() {
+        return committed.provisos().contains(Proviso.Plain.IN_SILENT_END)
+            || committed.provisos().contains(Proviso.Plain.STAYED_STOPPED);
+    }
+
     public boolean isOn(Branch other) {
         return branch.orElse(null) == other;
     }

@@ -75,7 +75,7 @@ public final class QuorumHistory {
         if (!outside.equals(Optional.of(Outside.AFTER))) {
             return outside;
         }
-        if (branch.branch().isMain() && time <= SilentEnd.until(analysis)) {
+        if (SilentEnd.at(branch, time).isPresent()) {
             return Optional.empty();
         }
         long behind = CommitTimes.of(analysis, branch.branch()).skewAt(time).behind();

@@ -1,11 +1,13 @@
 package kraftaudit.audit.moment;
 
+import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.watermarks.LaterRecords;
+import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.Branch;
@@ -25,19 +27,37 @@ public final class SilentEnd {
     private final Analysis analysis;
     private final CaptureHistory cluster;
     private final Branch main;
+    private final boolean assumesLateCopies;
 
-    private SilentEnd(Analysis analysis, Branch main) {
+    /** In milliseconds since 1970; -1 if there is no such time. */
+    private record Ends(long shown, long assumed) {
+    }
+
+    private SilentEnd(Analysis analysis, Branch main, boolean assumesLateCopies) {
         this.analysis = analysis;
         this.main = main;
+        this.assumesLateCopies = assumesLateCopies;
         cluster = analysis.cluster();
+    }
+
+    private static Ends ends(Analysis analysis) {
+        return analysis.derived(Ends.class, whole -> whole.cluster().main()
+            .map(main -> new Ends(new SilentEnd(whole, main, false).find(), new SilentEnd(whole, main, true).find()))
+            .orElse(new Ends(-1, -1)));
     }
 
     /** In milliseconds since 1970; -1 if the files show no such time. */
     public static long until(Analysis analysis) {
-        record Until(long time) {
+        return ends(analysis).assumed();
+    }
+
+    /** What an answer has to say if a time is in the silent end of a branch; empty if it is not. */
+    static Optional<Proviso> at(BranchHistory history, long time) throws IOException {
+        boolean isAfterLog = history.watermarks().logEnds().outside(time).equals(Optional.of(Outside.AFTER));
+        if (!isAfterLog || !history.branch().isMain() || time > until(history.analysis())) {
+            return Optional.empty();
         }
-        return analysis.derived(Until.class, whole -> new Until(whole.cluster().main()
-            .map(main -> new SilentEnd(whole.whole(), main).find()).orElse(-1L))).time();
+        return Optional.of(time <= ends(history.analysis()).shown() ? Proviso.Plain.IN_SILENT_END : Proviso.Plain.STAYED_STOPPED);
     }
 
     private long find() {
@@ -86,13 +106,16 @@ public final class SilentEnd {
         return until;
     }
 
-    /** Unless {@code collect} noted the time, stopped nodes were copied after the last line of any text log. */
+    /** Unless {@code collect} noted the time, we can only assume that the nodes were copied after the last line of any log. */
     private long copied(Voter voter) {
         OptionalLong noted = cluster.series().copiesOf(voter).stream()
             .flatMap(copy -> copy.scan().copyNotes().flatMap(FileReading::value).stream())
             .mapToLong(notes -> notes.from().toEpochMilli()).max();
-        return noted.orElseGet(() -> analysis.textLogs().nodes().stream().filter(log -> log.nodeId().isPresent())
-            .flatMapToLong(log -> log.last().utc().stream()).max().orElse(-1));
+        if (noted.isPresent() || !assumesLateCopies) {
+            return noted.orElse(-1);
+        }
+        return analysis.textLogs().nodes().stream().filter(log -> log.nodeId().isPresent())
+            .flatMapToLong(log -> log.last().utc().stream()).max().orElse(-1);
     }
 
     private int lastEpoch() {

@@ -98,7 +98,7 @@ final class RaftJudge {
     }
 
     private void judge() throws IOException {
-        for (long time = history.began() + FIRST_QUESTION_MS; time < history.firstCopied(); time += 1000) {
+        for (long time = history.began() + FIRST_QUESTION_MS; time < history.lastCopied(); time += 1000) {
             judgeTime(time, answers.atTime(time).get(0));
         }
         List<Reconfiguration> written = Reconfigurations.of(report.analysis()).all().stream()
