@@ -109,7 +109,7 @@ class WatermarkSimulationTest {
     }
 
     private static VoterAnswer onMain(CaptureHistory cluster, long highWatermark) {
-        return new Watermarks(cluster, cluster.main().orElseThrow()).at(highWatermark).orElseThrow();
+        return Watermarks.withoutLineage(cluster, cluster.main().orElseThrow()).at(highWatermark).orElseThrow();
     }
 
     /** The change at 27 followed before the one at 26 was committed. Two of four voters were stopped without either. */
@@ -136,7 +136,7 @@ class WatermarkSimulationTest {
     @Test
     void aCheckpointDoesNotContinueALostBranch() {
         Map.of(173146, 4L, 210940, 14L).forEach((seed, end) ->
-            assertIsTrue(seed, cluster -> assertEquals(end, new Watermarks(cluster, cluster.branches().get(1)).end())));
+            assertIsTrue(seed, cluster -> assertEquals(end, Watermarks.withoutLineage(cluster, cluster.branches().get(1)).end())));
     }
 
     /** Node 5 had got a list with only itself. After the capture it committed the record that voters 1, 2 and 3 had replaced. */
@@ -151,7 +151,7 @@ class WatermarkSimulationTest {
     /** The only proof is the name of a checkpoint that ends at 2 in epoch 4. The only log is of epoch 1. */
     @Test
     void aRowEndsWhereACheckpointWithoutALogExcludesItsRecords() {
-        assertIsTrue(273017, cluster -> assertEquals(List.of(1L), new Watermarks(cluster, cluster.branches().get(1))
+        assertIsTrue(273017, cluster -> assertEquals(List.of(1L), Watermarks.withoutLineage(cluster, cluster.branches().get(1))
             .table().rows(OptionalLong.empty()).stream().map(VoterSpan::to).toList()));
     }
 
@@ -187,7 +187,7 @@ class WatermarkSimulationTest {
         Set<String> excuses = new TreeSet<>();
         List<String> wrong = new ArrayList<>();
         for (Branch branch : cluster.branches()) {
-            Watermarks watermarks = new Watermarks(cluster, branch);
+            Watermarks watermarks = Watermarks.withoutLineage(cluster, branch);
             NavigableSet<Long> borders = watermarks.table().borders();
             for (long h = branch.forkOffset().orElse(0) + 1; h <= watermarks.end(); h++) {
                 if (!watermarks.at(h).equals(watermarks.at(borders.floor(h)))) {

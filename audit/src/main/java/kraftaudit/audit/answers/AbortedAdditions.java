@@ -12,7 +12,7 @@ import kraftaudit.audit.answers.Reconfiguration.Kind;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.audit.reconfiguration.NodeReplay.Abort;
-import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -71,12 +71,12 @@ final class AbortedAdditions {
     /** From the metadata log, if that covers the time. */
     private static Optional<Map.Entry<Long, VoterSet>> votersAt(CaptureHistory cluster, OptionalLong time) {
         Branch main = cluster.main().orElseThrow();
-        Watermarks watermarks = new Watermarks(cluster, main);
+        LogEnds ends = new LogEnds(cluster, main);
         try {
-            if (time.isEmpty() || watermarks.logEnds().outside(time.getAsLong()).isPresent()) {
+            if (time.isEmpty() || ends.outside(time.getAsLong()).isPresent()) {
                 return Optional.empty();
             }
-            Step<VoterSet> step = main.state().voters().at(watermarks.logEnds().at(time.getAsLong()) - 1);
+            Step<VoterSet> step = main.state().voters().at(ends.at(time.getAsLong()) - 1);
             return step.value().map(set -> Map.entry(step.offset(), set));
         } catch (IOException gone) {
             return Optional.empty();

@@ -12,7 +12,6 @@ import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
-import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.LogEnds;
 import kraftaudit.audit.watermarks.Stall;
@@ -50,20 +49,21 @@ public final class Describe {
      * branch; more only where branches that exclude each other are both proven. Empty if no copy holds a log.
      */
     public static List<Description> now(CaptureHistory history) {
-        return now(Described.withoutFindings(history).analysis());
+        return now(Described.withoutFindings(history));
     }
 
-    private static List<Description> now(Analysis analysis) {
-        CaptureHistory history = analysis.cluster();
+    private static List<Description> now(ClusterReport report) {
+        CaptureHistory history = report.cluster();
         return history.branches().stream()
             .filter(branch -> branch.isMain() || history.conflict() && branch.provenEnd() > branch.forkOffset().orElse(0))
-            .map(branch -> new Describe(analysis, branch).now()).toList();
+            .map(branch -> new Describe(report.analysis(), branch).now(Reconfigurations.historyOf(report).present(branch)))
+            .toList();
     }
 
     /** Like {@link #now}, but without an answer where a break leaves open which log is in use. A split has one for each side. */
     static List<Description> present(ClusterReport report) {
         Analysis analysis = report.analysis();
-        List<Description> answers = now(analysis);
+        List<Description> answers = now(report);
         if (analysis.lineage().doubt().isEmpty() && analysis.lineage().behindConflict(report.cluster()).isPresent()) {
             return answers.subList(0, 1);
         }
@@ -92,13 +92,12 @@ public final class Describe {
      * @return empty if no copy goes as far
      */
     public static List<Description> at(CaptureHistory history, long highWatermark) {
-        return at(Described.withoutFindings(history).analysis(), highWatermark);
+        return at(Described.withoutFindings(history), highWatermark);
     }
 
-    static List<Description> at(Analysis analysis, long highWatermark) {
-        return analysis.cluster().branches().stream().map(branch -> new Describe(analysis, branch))
-            .filter(describe -> describe.watermarks.at(highWatermark).isPresent()).map(describe -> describe.at(highWatermark))
-            .toList();
+    static List<Description> at(ClusterReport report, long highWatermark) {
+        return Reconfigurations.historyOf(report).atHighWatermark(highWatermark).stream()
+            .map(answer -> new Describe(report.analysis(), answer.branch().orElseThrow()).at(highWatermark)).toList();
     }
 
     /** The answers at a time, in milliseconds since 1970. Each side of a split has its own high watermark then. */
@@ -137,18 +136,16 @@ public final class Describe {
      * The high watermark is the one that a leader is proven to have exposed. If the voters have changed since, or a leader has
      * logged where a stall holds it, it is the end of the committed log.
      */
-    private Description now() {
-        OptionalInt epoch = Leaders.latestEpoch(history, branch);
-        ChangeVerdicts verdicts = watermarks.verdicts();
-        long committedEnd = Math.min(verdicts.committedEnd(), verdicts.highestPossible());
+    private Description now(QuorumAnswer present) {
+        QuorumAnswer.HighWatermark range = present.highWatermark();
+        OptionalInt epoch = present.leader().stream().mapToInt(QuorumAnswer.Leadership::epoch).findFirst();
         // Nothing ties a checkpoint ahead of the log to the records.
         boolean isCheckpointAhead = branch.isMain() && branch.provenEnd() < history.provenEnd();
-        long end = isCheckpointAhead ? branch.provenEnd() : committedEnd;
-        boolean isLogged = verdicts.ongoingStall().filter(Stall::isExact).isPresent();
-        boolean isOutdated = !span(branch.exposedEnd()).flatMap(VoterSpan::voters).equals(span(end).flatMap(VoterSpan::voters));
-        long byRecords = isOutdated ? end : branch.exposedEnd();
-        long highWatermark = isLogged ? verdicts.reached() : byRecords;
-        Description.Committed committed = emptyUntilExposed(epoch, isCheckpointAhead ? branch.exposedEnd() : verdicts.reached())
+        long end = isCheckpointAhead ? branch.provenEnd() : Math.min(watermarks.verdicts().committedEnd(), range.atMost());
+        boolean isOutdated = !span(range.proven()).flatMap(VoterSpan::voters).equals(span(end).flatMap(VoterSpan::voters));
+        long byRecords = isOutdated ? end : range.proven();
+        long highWatermark = present.stall().filter(Stall::isExact).isPresent() ? range.atLeast() : byRecords;
+        Description.Committed committed = emptyUntilExposed(epoch, isCheckpointAhead ? range.proven() : range.atLeast())
             .<Description.Committed>map(Description.Empty::new).orElseGet(() -> committed(highWatermark));
         return description(OptionalLong.empty(), highWatermark, epoch, committed, current(branch, end(branch) - 1),
             OptionalLong.of(end(branch)));
@@ -211,7 +208,7 @@ public final class Describe {
         Description.Current current, OptionalLong logEnd) {
         Optional<Leader> leader = Optional.ofNullable(Leaders.all(analysis, branch).get(epoch.orElse(-1))).map(Leader::from);
         Optional<Status> status = highWatermark == 0 ? Optional.empty()
-            : watermarks.atOrOnMain(highWatermark).map(VoterAnswer::below);
+            : atOrOnMain(highWatermark).map(VoterAnswer::below);
         Description.Bounds bounds = new Description.Bounds(branch.exposedEnd(), branch.provenEnd(), span(branch.exposedEnd()),
             span(branch.provenEnd()), branch.provenEnd() > 0 ? branch.proofsOf(branch.provenEnd() - 1) : List.of());
         return new Description(BranchName.of(branch), asked, highWatermark, status,
@@ -254,7 +251,12 @@ public final class Describe {
     }
 
     private Optional<VoterSpan> spanAt(long highWatermark) {
-        return watermarks.atOrOnMain(highWatermark).map(VoterAnswer::span);
+        return atOrOnMain(highWatermark).map(VoterAnswer::span);
+    }
+
+    /** Up to its fork, a branch has the answers of the main one. */
+    private Optional<VoterAnswer> atOrOnMain(long highWatermark) {
+        return watermarks.at(highWatermark).or(() -> Watermarks.of(analysis, history.main().orElseThrow()).at(highWatermark));
     }
 
     private Description.Committed committed(long highWatermark) {
@@ -267,7 +269,7 @@ public final class Describe {
             return new Description.Empty(span.get().why());
         }
         return span.get().source() == VoterSource.STATIC
-            ? new Description.Fixed(watermarks.atOrOnMain(highWatermark).orElseThrow().cut(span.get().from(), span.get().to()))
+            ? new Description.Fixed(atOrOnMain(highWatermark).orElseThrow().cut(span.get().from(), span.get().to()))
             : new Description.Recorded(span.get());
     }
 

@@ -38,7 +38,7 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
     /** Every cluster, now or at a high watermark; clusters that do not go as far have no answers. */
     public static List<Described> of(List<ClusterReport> reports, OptionalLong at) {
         return reports.stream().map(report -> new Described(report.cluster(),
-            at.isPresent() ? Describe.at(report.analysis(), at.getAsLong()) : Describe.present(report),
+            at.isPresent() ? Describe.at(report, at.getAsLong()) : Describe.present(report),
             Strain.of(report.cluster(), report.findings()), StoppedAnswer.of(report.cluster()), false, report,
             OptionalLong.empty())).toList();
     }

@@ -46,7 +46,7 @@ final class RecordedChanges {
         this.cluster = cluster;
         this.branch = branch;
         this.logged = logged;
-        watermarks = new Watermarks(cluster, branch);
+        watermarks = Watermarks.withoutLineage(cluster, branch);
     }
 
     List<Attempt> among(List<Transition> records) {

@@ -33,12 +33,12 @@ public record KnownMoment(long highWatermark, OptionalLong time, Optional<String
         KnownMoment written = of(analysis.cluster(), at);
         return StalledMoments.at(analysis, at)
             .map(held -> new KnownMoment(held.highWatermark(), written.time(), Optional.of(StallWords.leftOut(held))))
-            .orElseGet(() -> at.equals(Moment.END) ? written.notingOpenChange(analysis.cluster()) : written);
+            .orElseGet(() -> at.equals(Moment.END) ? written.notingOpenChange(analysis) : written);
     }
 
     /** The state at the end has all that was written. An open voter change must not pass for a committed one there. */
-    private KnownMoment notingOpenChange(CaptureHistory cluster) {
-        long open = ChangeVerdicts.ofMain(cluster).map(ChangeVerdicts::firstUncommitted).orElse(Long.MAX_VALUE);
+    private KnownMoment notingOpenChange(Analysis analysis) {
+        long open = ChangeVerdicts.ofMain(analysis).map(ChangeVerdicts::firstUncommitted).orElse(Long.MAX_VALUE);
         if (open >= highWatermark) {
             return this;
         }

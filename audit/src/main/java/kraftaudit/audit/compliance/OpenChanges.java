@@ -117,7 +117,7 @@ final class OpenChanges {
     }
 
     static Judgement undecided(Reconfiguration change, Analysis analysis) {
-        Optional<Stall> stall = ChangeVerdicts.ongoingStall(analysis.cluster())
+        Optional<Stall> stall = ChangeVerdicts.ongoingStall(analysis)
             .filter(one -> one.isOf(change.offset().orElse(-1), change.epoch().orElse(-1)));
         if (stall.isPresent()) {
             return stalled(stall.get()).shownBy(change.evidence());

@@ -11,7 +11,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.controllers.ControllerState.Role;
+import kraftaudit.audit.watermarks.ChangeVerdict;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
@@ -25,12 +27,15 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.traces.EmptiedVoters;
 
-/** Who was a voter on one branch at each time. A committed change counts from the time of its record. */
+/** Who was a voter on one branch at each time. Kafka acts on a change from the time of its record. */
 final class Roles {
     private final NavigableMap<Long, VoterSpan> spans = new TreeMap<>();
     private final List<CopyHistory> copies;
+    private final Watermarks watermarks;
 
-    Roles(CaptureHistory cluster, Branch branch) throws IOException {
+    Roles(Analysis analysis, Branch branch) throws IOException {
+        CaptureHistory cluster = analysis.cluster();
+        watermarks = Watermarks.of(analysis, branch);
         copies = cluster.series().current();
         LogClock clock = new LogClock(cluster, branch);
         long fork = branch.forkOffset().orElse(0);
@@ -38,8 +43,7 @@ final class Roles {
         if (!branch.isMain()) {
             cluster.main().orElseThrow().spans().stream().filter(span -> span.from() <= fork).forEach(all::add);
         }
-        all.addAll(branch.isMain() && !cluster.conflict() ? new Watermarks(cluster, branch).table().spans()
-            : cluster.spansOf(branch));
+        all.addAll(branch.isMain() && !cluster.conflict() ? watermarks.table().spans() : cluster.spansOf(branch));
         long latest = Long.MIN_VALUE;
         for (VoterSpan span : all) {
             if (span.from() <= span.to() && !span.status().equals(Optional.of(Status.LOST))) {
@@ -84,7 +88,7 @@ final class Roles {
         for (Map.Entry<Long, VoterSpan> entry : spans.entrySet()) {
             VoterSpan span = entry.getValue();
             Role role = span.voters().map(set -> set.ids().contains(node) ? Role.VOTER : Role.OBSERVER).orElse(Role.UNKNOWN);
-            if (settled == Role.UNKNOWN || span.status().orElse(Status.PROVEN) == Status.PROVEN) {
+            if (settled == Role.UNKNOWN || !isOpen(span)) {
                 settled = role;
             }
             roles.put(entry.getKey(), role == settled ? role : Role.UNKNOWN);
@@ -92,6 +96,12 @@ final class Roles {
         copies.stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(node)))
             .max(Comparator.comparingLong(copy -> copy.held().endOffset())).ifPresent(copy -> observeWithNewDisk(copy, roles));
         return roles;
+    }
+
+    /** A leader counts majorities among the voters of a change that has stalled. */
+    private boolean isOpen(VoterSpan span) {
+        boolean isFinal = span.status().orElse(Status.PROVEN) == Status.PROVEN;
+        return !isFinal && watermarks.verdicts().of(span).state() == ChangeVerdict.State.OPEN;
     }
 
     /** From its format on, a node only observes for as long as the voters record has its old directory id. */

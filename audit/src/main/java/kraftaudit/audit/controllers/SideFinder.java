@@ -105,13 +105,13 @@ final class SideFinder {
 
     List<Controllers.Side> sides(List<Map.Entry<Branch, List<Integer>>> apart) throws IOException {
         Branch main = cluster.main().orElseThrow();
-        Roles ofMain = new Roles(cluster, main);
+        Roles ofMain = new Roles(analysis, main);
         controllers.addAll(ofMain.votersEver());
         List<Controllers.Side> sides = new ArrayList<>();
         for (Map.Entry<Branch, List<Integer>> other : apart) {
             List<Integer> own = other.getValue().stream().filter(controllers::contains).toList();
             own.forEach(controllers::remove);
-            sides.add(side(other.getKey(), new Roles(cluster, other.getKey()), own));
+            sides.add(side(other.getKey(), new Roles(analysis, other.getKey()), own));
         }
         sides.add(0, side(main, ofMain, List.copyOf(controllers)));
         return List.copyOf(sides);

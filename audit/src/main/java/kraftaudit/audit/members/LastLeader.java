@@ -18,7 +18,7 @@ record LastLeader(Analysis analysis) {
 
     /** Its id, if it still leads and a stalled change keeps it from committing anything. */
     OptionalInt waiting() {
-        boolean waits = ChangeVerdicts.ongoingStall(analysis.cluster()).filter(Stall::leaderStillWaits).isPresent();
+        boolean waits = ChangeVerdicts.ongoingStall(analysis).filter(Stall::leaderStillWaits).isPresent();
         return id().stream().filter(id -> waits && mayRun(id)).findFirst();
     }
 

@@ -162,7 +162,7 @@ public final class QuorumWords {
     /** A sentence for a number that no branch has as a high watermark. */
     public static String noHighWatermark(CaptureHistory cluster, long asked) {
         return "This cluster has no high watermark " + Names.number(asked) + "." + cluster.branches().stream()
-            .flatMap(branch -> new Watermarks(cluster, branch).evenIfLost(asked).stream())
+            .flatMap(branch -> Watermarks.withoutLineage(cluster, branch).evenIfLost(asked).stream())
             .filter(answer -> answer.reached() == Status.LOST).findFirst().map(lost -> " The record at offset "
                 + Names.number(asked - 1) + " " + whose(cluster, lost.branch()) + " was lost.").orElse("");
     }

@@ -13,11 +13,9 @@ import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.DescribeText.Part;
 import kraftaudit.audit.stalls.SignWords;
-import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Standing;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
-import kraftaudit.replay.Branch;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
@@ -52,7 +50,7 @@ final class DescribeEvidence {
         for (Transition change : answer.pending()) {
             page.line(2, 6, "This high watermark excludes the change at offset " + Names.number(change.offset()) + ": "
                 + VoterChangesText.what(change.change()) + " (outcome: "
-                + outcome(change, described.cluster(), quorum.branch().orElseThrow()).word() + ")");
+                + outcome(change, Watermarks.of(described.report().analysis(), quorum.branch().orElseThrow())).word() + ")");
         }
         ProofText.assumptions(page, 2, atEnd ? shown(answer) : shownFor(answer), described.strains());
         described.stopped().filter(any -> atEnd || !answer.exposed())
@@ -65,10 +63,10 @@ final class DescribeEvidence {
             .orElse("");
     }
 
-    private static Standing outcome(Transition change, CaptureHistory cluster, Branch branch) {
+    private static Standing outcome(Transition change, Watermarks watermarks) {
         boolean isRecord = change.appended().kind() == Cause.Kind.RECORD && change.status() != Status.LOST;
         if (isRecord && change.change() instanceof Transition.Voters voters) {
-            return Standing.of(new ChangeVerdicts(cluster, branch).of(change.appended(), voters.after()));
+            return Standing.of(watermarks.verdicts().of(change.appended(), voters.after()));
         }
         return switch (change.status()) {
             case PROVEN -> Standing.COMMITTED;

@@ -327,7 +327,7 @@ public final class Documents {
         return new BranchDocument(branch.isMain(), branch.apart() ? OptionalLong.empty() : branch.forkOffset(),
             branch.held().startOffset(), branch.held().endOffset(), branch.provenEnd(), branch.exposedEnd(),
             Words.inOrder(branch.copies(), cluster), branch.proofs().stream().map(Documents::proof).toList(),
-            new Watermarks(cluster, branch).table().rows(at).stream()
+            Watermarks.withoutLineage(cluster, branch).table().rows(at).stream()
                 .map(span -> span(span, Words.inOrder(span.copies(), cluster))).toList());
     }
 

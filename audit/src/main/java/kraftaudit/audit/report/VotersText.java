@@ -62,7 +62,7 @@ public final class VotersText {
         }
         for (Branch branch : cluster.branches()) {
             OptionalLong at = onBranch.apply(branch);
-            List<VoterSpan> spans = new Watermarks(cluster, branch).table().rows(at);
+            List<VoterSpan> spans = Watermarks.withoutLineage(cluster, branch).table().rows(at);
             if (branch.isMain()) {
                 page.heading(heading(branch, at));
             } else if (!spans.isEmpty()) {
@@ -91,7 +91,7 @@ public final class VotersText {
             }
             return List.of();
         }
-        page.table(2, rows(new Watermarks(cluster, branch), spans));
+        page.table(2, rows(Watermarks.withoutLineage(cluster, branch), spans));
         List<List<String>> voters = voters(spans);
         if (voters.size() > 1) {
             page.blank();

@@ -81,7 +81,7 @@ final class VoterLanes {
 
     private List<Item> sets(Branch branch) {
         List<Item> sets = new ArrayList<>();
-        Watermarks watermarks = new Watermarks(history, branch);
+        Watermarks watermarks = Watermarks.withoutLineage(history, branch);
         // Each side of a split is drawn like the main branch: proven voters, with a label that says how far the proof reaches.
         List<VoterSpan> spans = Split.of(history, branch).isPresent() ? history.spansOf(branch) : watermarks.table().spans();
         for (int i = 0; i < spans.size(); i++) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.watermarks.ChangeVerdict.State;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
@@ -76,12 +77,21 @@ public final class ChangeVerdicts {
         possible = ongoing.map(Stall::highWatermark).orElse(byStoppedVoters);
     }
 
-    /** The verdicts of the main branch; empty if no copy has a log. */
+    /** The verdicts of the main branch, which are worked out once; empty if no copy has a log. */
+    public static Optional<ChangeVerdicts> ofMain(Analysis analysis) {
+        return analysis.cluster().main().map(main -> Watermarks.of(analysis, main).verdicts());
+    }
+
+    /** The same for a history that has no analysis. */
     public static Optional<ChangeVerdicts> ofMain(CaptureHistory cluster) {
         return cluster.main().map(main -> new ChangeVerdicts(cluster, main));
     }
 
     /** The change that keeps the present high watermark of a cluster from moving. */
+    public static Optional<Stall> ongoingStall(Analysis analysis) {
+        return ofMain(analysis).flatMap(ChangeVerdicts::ongoingStall);
+    }
+
     public static Optional<Stall> ongoingStall(CaptureHistory cluster) {
         return ofMain(cluster).flatMap(ChangeVerdicts::ongoingStall);
     }

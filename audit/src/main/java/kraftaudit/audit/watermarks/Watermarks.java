@@ -43,11 +43,6 @@ public final class Watermarks {
     private final long firstVoters;
     private final ChangeVerdicts verdicts;
 
-    /** Without the lineage, any two logs that contradict each other count as a split. */
-    public Watermarks(CaptureHistory cluster, Branch branch) {
-        this(cluster, branch, Rivalry.SPLIT);
-    }
-
     private Watermarks(CaptureHistory cluster, Branch branch, Rivalry rivalry) {
         this.rivalry = rivalry;
         this.cluster = cluster;
@@ -74,6 +69,14 @@ public final class Watermarks {
             .computeIfAbsent(branch, first -> new Watermarks(cluster, branch, isSuccession ? successor : Rivalry.SPLIT));
     }
 
+    /**
+     * For released methods that are given no analysis, and for what the analysis itself is built from. Any two logs that
+     * contradict each other count as a split here, so never take a certainty or a standing from these answers.
+     */
+    public static Watermarks withoutLineage(CaptureHistory cluster, Branch branch) {
+        return new Watermarks(cluster, branch, Rivalry.SPLIT);
+    }
+
     /** The lowest offset at which two branches differ. */
     public static long firstFork(CaptureHistory cluster) {
         return cluster.branches().stream().flatMapToLong(other -> other.forkOffset().stream()).min().orElse(Long.MAX_VALUE);
@@ -89,11 +92,6 @@ public final class Watermarks {
     /** Empty beyond the end of the branch, up to its fork, and above a lost record, where there never was a high watermark. */
     public Optional<VoterAnswer> at(long highWatermark) {
         return evenIfLost(highWatermark).filter(answer -> !isLost(answer));
-    }
-
-    /** Up to its fork, a branch has the answers of the main one. */
-    public Optional<VoterAnswer> atOrOnMain(long highWatermark) {
-        return at(highWatermark).or(() -> new Watermarks(cluster, cluster.main().orElseThrow()).at(highWatermark));
     }
 
     /** What the records below an offset say, whether or not they were lost later. Views of the log itself need this. */

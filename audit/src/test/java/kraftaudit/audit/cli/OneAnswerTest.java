@@ -157,7 +157,7 @@ class OneAnswerTest {
     /** The status of the records, which is PROVEN too if they can only no longer be lost. */
     private static Status below(CaptureHistory cluster, QuorumSpan span) {
         return cluster.branches().stream().filter(branch -> BranchName.of(branch).equals(span.branch())).findFirst()
-            .flatMap(branch -> new Watermarks(cluster, branch).at(span.last())).orElseThrow().below();
+            .flatMap(branch -> Watermarks.withoutLineage(cluster, branch).at(span.last())).orElseThrow().below();
     }
 
     private static void assertDescribeAgrees(CaptureHistory cluster, QuorumSpan span, long h) {

@@ -58,7 +58,7 @@ public record QuorumMoment(long highWatermark, List<OnBranch> branches) {
     /** The state at a high watermark, without branches that do not reach it. */
     public static QuorumMoment of(CaptureHistory history, long highWatermark) {
         return new QuorumMoment(highWatermark, history.branches().stream()
-            .flatMap(branch -> new Watermarks(history, branch).evenIfLost(highWatermark).stream())
+            .flatMap(branch -> Watermarks.withoutLineage(history, branch).evenIfLost(highWatermark).stream())
             .map(answer -> of(history, answer, highWatermark)).toList());
     }
 
