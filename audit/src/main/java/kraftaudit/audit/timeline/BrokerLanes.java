@@ -72,6 +72,7 @@ public final class BrokerLanes {
                     items.add(new Item(Kind.FENCED, gone.offsetFrom(), gone.offsetTo(), from, until, Optional.empty(),
                         "down, but not fenced yet", Locator.offset("", -1)));
                     rest = part(rest, until, rest.timestampTo(), clock);
+                    rest = down.from() > bar.timestampFrom() ? restarted(rest) : rest;
                 }
             }
             if (rest == bar || rest.timestampFrom() < rest.timestampTo()) {
@@ -79,6 +80,12 @@ public final class BrokerLanes {
             }
         }
         return items;
+    }
+
+    /** A new process is only online after a registration of its own, which ends the bar. */
+    private static Item restarted(Item bar) {
+        return new Item(Kind.STARTING_OR_STOPPING, bar.offsetFrom(), bar.offsetTo(), bar.timestampFrom(), bar.timestampTo(),
+            Optional.empty(), "started again, but not registered yet", Locator.offset("", -1));
     }
 
     private static Item part(Item bar, long from, long until, Clock clock) {
