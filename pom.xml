@@ -129,6 +129,12 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>kraftaudit</groupId>
+        <artifactId>audit</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>

@@ -81,6 +81,22 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
+      <!-- The tests of the window play histories on Kafka's Raft client too. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>kraftaudit/audit/raft/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The commit, which the version option prints; a source archive without a repository has none. Plugins for this name
            the commit of another checkout when they run in a linked worktree, or complain about a detached one. -->
       <plugin>

@@ -49,6 +49,8 @@
           <!-- They wait for the window half of the time, so it takes four processes to keep two cores busy. -->
           <forkCount>4</forkCount>
           <systemPropertyVariables>
+            <slf4j.provider>kraftaudit.audit.raft.KafkaLogging</slf4j.provider>
+            <slf4j.internal.verbosity>WARN</slf4j.internal.verbosity>
             <glass.platform>Monocle</glass.platform>
             <monocle.platform>Headless</monocle.platform>
             <headless.geometry>1600x900-32</headless.geometry>
@@ -110,6 +112,12 @@
         <dependency>
           <groupId>kraftaudit</groupId>
           <artifactId>reader</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>kraftaudit</groupId>
+          <artifactId>audit</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -3,7 +3,6 @@ package kraftaudit.audit.quorum;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** At every second, the auditor's table, the report and the lane of the committed voters agree with the answer for that time. */
+/** At every second, the auditor's table, the report and the pictures agree with the answer for that time. */
 class OneStoryTest {
     private static final int HISTORIES = Integer.getInteger("histories", 20);
     private static final Pattern REPORT_ROW = Pattern.compile(
@@ -49,7 +48,8 @@ class OneStoryTest {
     void inARealStall(String name, String copies) throws Exception {
         compare(Captures.unpacked(Path.of("src/test/voters", name + ".tar.xz")).resolve(name).resolve(copies), false);
         assertEquals(List.of(), contradictions);
-        assertTrue(compared.keySet().containsAll(List.of("table", "report", "lane")), compared::toString);
+        assertTrue(compared.keySet().containsAll(List.of("table", "report", "lane", "picture of the report")),
+            compared::toString);
     }
 
     @Sampled
@@ -86,19 +86,21 @@ class OneStoryTest {
             }
             List<CSVRecord> table = Ran.onLoaded("check", "--history", "--format=csv", capture.toString(),
                 stopped ? "--stopped" : "--color=never").csv();
-            JsonNode lane = Ran.onLoaded("timeline", "--format=json", capture.toString(), stopped ? "--stopped" : "--color=never")
-                .json().at("/clusters/0/lanes").valueStream()
-                .filter(one -> one.get("lane").asText().equals("voters")).findFirst().orElseThrow();
+            List<DrawnVoters> lane = DrawnVoters.in(Ran.onLoaded("timeline", "--format=svg", capture.toString(),
+                stopped ? "--stopped" : "--color=never").out());
+            String page = Files.readString(report.resolve("report.html"));
+            List<DrawnVoters> onPageOne = DrawnVoters.in(page);
             LogClock clock = new LogClock(cluster, cluster.main().get());
             long end = clock.end().orElseThrow() + 60_000;
             for (long time = Extents.startOfSecond(clock.start().orElseThrow()) + 1000; time < end; time += 1000) {
                 Instant then = Instant.ofEpochMilli(time);
                 for (QuorumAt answer : library.quorumAt(cluster, then).stream().filter(QuorumAt::main).toList()) {
                     table.forEach(row -> compareRow(row, then, answer));
-                    lane.get("items").forEach(bar -> compareBar(bar, then, answer));
+                    lane.forEach(bar -> compareBar("lane", bar, then, answer));
+                    onPageOne.forEach(bar -> compareBar("picture of the report", bar, then, answer));
                 }
             }
-            compareReport(Files.readString(report.resolve("report.html")), table);
+            compareReport(page, table);
         }
     }
 
@@ -115,16 +117,13 @@ class OneStoryTest {
     }
 
     /** A bar begins with the voters that it draws. A dotted one only says that they are the last known ones. */
-    private void compareBar(JsonNode bar, Instant time, QuorumAt answer) {
-        String label = bar.get("label").asText();
-        if (!label.startsWith("{") || !covers(bar.get("timestampFrom").asText(""), bar.get("timestampTo").asText(""), time)) {
+    private void compareBar(String view, DrawnVoters bar, Instant time, QuorumAt answer) {
+        if (!bar.covers(time)) {
             return;
         }
-        List<Integer> drawn = ids(label.substring(1, label.indexOf('}')));
-        boolean isDotted = !bar.get("status").asText().equals("PROVEN");
-        boolean fits = answer.committedIds().map(drawn::equals).orElseGet(() -> isDotted
-            && answer.candidates().stream().limit(1).allMatch(drawn::equals));
-        expect("lane", fits, "at " + time + ", the answer is " + answer.summary() + ", and the lane has " + bar);
+        boolean fits = answer.committedIds().map(bar.ids()::equals).orElseGet(() -> bar.isDotted()
+            && answer.candidates().stream().limit(1).allMatch(bar.ids()::equals));
+        expect(view, fits, "at " + time + ", the answer is " + answer.summary() + ", and the " + view + " has " + bar);
     }
 
     /** The report prints whole seconds. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import kraftaudit.audit.cli.Ran;
 import kraftaudit.written.Captures;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -115,6 +117,32 @@ class StallCasesTest {
             .map(row -> row.get("kind")).toList();
         assertEquals("NO_QUORUM_LEADER", kinds.get(0));
         assertFalse(kinds.contains("FULL_SHUTDOWN"), kinds::toString);
+    }
+
+    /** The copies were taken after 21:16:44, but only their text logs say so. */
+    @Test
+    void theTimeAfterTheLastRecordNamesWhatItAssumes(@TempDir Path folder) throws Exception {
+        Captures.unpack(Path.of("src/test/voters/removal-stalls.tar.xz"), folder);
+        Path copies = folder.resolve("removal-stalls/stopped");
+        Ran shown = Ran.run("voters", "--at=21:16:20", "--stopped", copies.toString());
+        assertTrue(shown.flat().matches("Committed voters at that time: 1, 2, 3 .* has had no leader since.*"), shown::flat);
+        assertEquals("", shown.err());
+
+        Files.delete(copies.resolve("node2/logs/server.log"));
+        String assumed = Ran.run("voters", "--at=21:16:20", "--stopped", copies.toString()).flat();
+        assertTrue(assumed.contains("this assumes that the stopped controllers were not started again"), assumed);
+    }
+
+    @Test
+    void pageOneNamesAStallAndCountsWhatARestoreUndid(@TempDir Path folder) throws Exception {
+        run("period-ends-in-stall/copies", "check", "--until=17:28:33", "--output=" + folder.resolve("stall"));
+        String stall = Files.readString(folder.resolve("stall/report.html"));
+        assertTrue(stall.contains("At the end of the period, the removal of controller 2 had stalled."));
+
+        run("changes-before-restore/", "check", "--output=" + folder.resolve("restore"));
+        String restore = Files.readString(folder.resolve("restore/report.html"));
+        int summary = restore.indexOf("with 2 committed voter changes");
+        assertTrue(0 < summary && summary < restore.indexOf("added controller 4; removed controller 3"));
     }
 
     private static long highestOffset(List<CSVRecord> rows) {
