@@ -1,0 +1,132 @@
+package kraftaudit.audit.diagnosis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.audit.PackedCaptures;
+import kraftaudit.audit.cli.Ran;
+import kraftaudit.written.Samples;
+import kraftaudit.written.Slow;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real Kafka wrote these captures. The note in each says what was done to the cluster, and what brought it back. */
+class DecidingFactTest {
+
+    @Slow
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        controller-unregistered | AT RISK Controller 100 has never registered > Restart > has no leader | No problem
+        registration-refused | AT RISK Controller 1 has never registered > 127.0.0.1:27251 > can now connect > Restart | [H10]
+        restored-voter-absent | What to do > On controller 2: Do not start Kafka > controller 2 does not answer | node is running
+        addresses-swapped | DOWN Node 1 > answers at kafka3:23093 > running, but fenced > What to do > Restart node 1 | Start node
+        broker-has-leaders-id | node12/data has the node.id of controller 3 > unused node.id > Controller 3 leading | 3 failed
+        broker-has-leaders-id | DOWN The broker in | Start controller
+        broker-given-own-id | OVER Broker 12 failed to start > No action is needed > Controller 3 leading | Start controller
+        controller-change-not-shown | Not examined > the earlier settings of controller 1 | changed:
+        override-is-no-change | DOWN Broker 2 failed to start > not formatted | changed:
+        sidecar-stops-first | 3 full shutdowns | killed
+        epoch-file-garbage | leader-epoch-checkpoint > [H10 I03] > What to do > Move > Start node 1 | no longer show
+        added-as-localhost | localhost:23093 in the voters record > add-controller > What to do | advertised.listeners, and
+        added-as-localhost | remove controller 101 > the file for add-controller > add controller 101 | correct the settings
+        three-files-only | UNCERTAIN The metadata log is not among the copied files > kraft-audit collect | format
+        id-last-letter | DOWN > NzQ1YjNlMDk4ZmMxNGQ2Yz > NzQ1YjNlMDk4ZmMxNGQ2Yw | No problem
+        grown-one-to-three | has split > Stop Kafka now > stop kafka-0 > recover | kafka-0..2
+        grown-one-to-three | has split | froze
+        grown-one-to-three | has split | server.properties of every controller
+        roles-merged | DOWN > node id 100 instead of 1 > back to node 100 | out of later audits
+        roles-merged | Stored node id 100 > process.roles gained controller | Start
+        names-unresolved | Usual reason > cannot reach node 1 at kafka-1.kafka-headless.shop.svc.cluster.local | No problem
+        port-blocked | node 0 timed out > kafka-0.kafka-headless.shop.svc.cluster.local:23093 > firewall | kraft-audit logs
+        bad-endpoints-leader-lost | cannot reach node 2 at kafka-2.edge > --bootstrap-controller kafka-1:22093 | =kafka-1.edge
+        password-changed | listener.name.controller.plain.sasl.jaas.config is not the same as on nodes 0 and 1 | LoginModule
+        static-list-dropped | voters was 0@kafka-0 > is now not set > to controller.quorum.voters=0@kafka-0 | No problem
+        voter-scaled-away | Node 3 was shut down > controller.log > one of 4 voters > --voters 0,1,2 | do not show the cause
+        no-level-on-4 | Kafka was 3.9.1, and is now 4.1.1; the metadata log has no metadata.version | (hidden)
+        stale-bootstrap-latent | AT RISK Controller 7 > is 127.0.0.1:29205,127.0.0.1:29206, but > OVER | No problem
+        newer-bootstrap-2 | Move bootstrap.checkpoint aside > Start broker 2 | Run a release
+        started-twice-2 | Two Kafka processes wrote > Stop every Kafka process | another port
+        leader-frozen-briefly | controller 2, froze or was cut off | kept running
+        broker-port-mistyped | DOWN Broker 3 looks > Restart broker 3 > On broker 2: Restart > Let broker 3 | Controller 1 is
+        broker-jaas-mistyped | DOWN Broker 3 failed to start > On broker 3: Give all > Let broker 3 | Broker 2's listener
+        broker-unit-added | 1. On broker 3: Correct log.retention.hours | has no leader
+        broker-address-copied | Node 3 changed: advertised.listeners > 1. On broker 3: Give each broker | 2 and 3: Give
+        broker-password-wrong | Node 3 differs: listener.name.internal.plain.sasl.jaas.config is not the same | LoginModule
+        controller-tls-on-one | Nodes 1 and 2 ended with: OutOfMemoryError > on node 3, stop it first | Node 2 changed
+        edited-on-3.3 | Node 3 changed: log.cleaner.dedupe.buffer.size was 2000000, and is now -1 | No problem
+        """)
+    void showsTheFact(String name, String inOrder, String never) {
+        String said = Ran.run("audit", PackedCaptures.ofScreens(name).toString()).flat();
+        int from = 0;
+        for (String part : inOrder.split(" > ")) {
+            from = said.indexOf(part, from);
+            assertTrue(from >= 0, part + " is missing or out of order in: " + said);
+        }
+        assertFalse(said.contains(never), said);
+    }
+
+    @Test
+    void logsCallsNoShutdownAKill() {
+        String said = Ran.run("logs", PackedCaptures.ofScreens("sidecar-stops-first").toString()).flat();
+        assertTrue(said.startsWith("No fatal error"), said);
+    }
+
+    @Test
+    void logsShowsTheTimeoutsBeforeAStartGaveUp() {
+        String said = Ran.run("logs", PackedCaptures.ofScreens("port-blocked").toString()).flat();
+        assertTrue(said.contains("a request to node 0 timed out") && !said.contains("kraft-audit logs"), said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSilenceOfAnIdleControllerIsNoGapButAMissingFileIs(boolean numbered, @TempDir Path folder) throws IOException {
+        Samples.copy(PackedCaptures.ofScreens("idle-hours-are-no-gaps"), folder);
+        List<Path> ofOneHour = new ArrayList<>();
+        for (int node = 1; node <= 3; node++) {
+            for (int hour = 19; hour <= 23; hour++) {
+                Path file = folder.resolve("input/node" + node + "/logs/server.log.2027-01-01-" + hour);
+                Path named = numbered ? Files.move(file, file.resolveSibling("server.log.2027-01-01." + (hour - 18))) : file;
+                if (hour == 21) {
+                    ofOneHour.add(named);
+                }
+            }
+        }
+        assertEquals(0, Ran.run("check", "--strict", folder.toString()).code());
+        assertFalse(Ran.run("voters", "--changes", folder.toString()).flat().contains("gap"));
+        for (Path file : ofOneHour) {
+            Files.delete(file);
+        }
+        Audits.assertHas(Ran.run("voters", "--changes", folder.toString()).flat(), "gap");
+    }
+
+    @Test
+    void nothingIsFormattedIfTheTextLogsAreMissingToo(@TempDir Path folder) throws IOException {
+        Samples.copy(PackedCaptures.ofScreens("three-files-only"), folder);
+        for (int node = 0; node < 3; node++) {
+            Files.delete(folder.resolve("node" + node + "/logs/server.log"));
+        }
+        String said = Ran.run("audit", folder.toString()).flat();
+        assertTrue(said.startsWith("UNCERTAIN") && !said.contains("format"), said);
+    }
+
+    @Test
+    void aFailedFormatAfterAKillIsAFailedStart(@TempDir Path folder) throws IOException {
+        Samples.copy(PackedCaptures.ofScreens("id-last-letter"), folder);
+        Path log = folder.resolve("node0/logs/server.log");
+        String shutdown = "(?s)[^\\n]*Terminating process.*?(?=Exception in thread)";
+        Files.writeString(log, Files.readString(log).replaceFirst(shutdown, ""));
+        for (String other : List.of("controller.log", "state-change.log", "log-cleaner.log")) {
+            Files.deleteIfExists(log.resolveSibling(other));
+        }
+        Audits.assertHas(Ran.run("audit", folder.toString()).flat(), "failed to start", "NzQ1YjNlMDk4ZmMxNGQ2Yz");
+    }
+}
