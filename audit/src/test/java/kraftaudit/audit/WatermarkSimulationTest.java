@@ -136,7 +136,8 @@ class WatermarkSimulationTest {
     @Test
     void aCheckpointDoesNotContinueALostBranch() {
         Map.of(173146, 4L, 210940, 14L).forEach((seed, end) ->
-            assertIsTrue(seed, cluster -> assertEquals(end, Watermarks.withoutLineage(cluster, cluster.branches().get(1)).end())));
+            assertIsTrue(seed,
+                cluster -> assertEquals(end, Watermarks.withoutLineage(cluster, cluster.branches().get(1)).end())));
     }
 
     /** Node 5 had got a list with only itself. After the capture it committed the record that voters 1, 2 and 3 had replaced. */

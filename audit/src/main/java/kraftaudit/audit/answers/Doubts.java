@@ -51,7 +51,8 @@ final class Doubts {
         List<Assessment> doubts = new ArrayList<>();
         Unread.sentence(findings).ifPresent(unread -> doubts.add(
             Assessment.of(Urgency.AT_RISK, RuleId.F01.rootCause(), unread).as(Assessment.Role.CAUSE)));
-        ChangeVerdicts.ongoingStall(report.analysis()).map(Doubts::stalled).or(() -> openChange(report.analysis())).ifPresent(doubts::add);
+        ChangeVerdicts.ongoingStall(report.analysis()).map(Doubts::stalled).or(() -> openChange(report.analysis()))
+            .ifPresent(doubts::add);
         doubts.addAll(PastStalls.of(report.analysis()));
         BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, BeyondCopies.class,
             IncidentWords.sentence(Nodes.of(report.analysis()).name(List.of(leader.id())) + " led epoch " + leader.epoch()
