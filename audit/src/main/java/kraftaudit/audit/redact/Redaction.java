@@ -90,9 +90,12 @@ public final class Redaction {
         // Each is read, and its copy is read back.
         progress.total(2 * all(kind -> Reader.SCANNED.contains(kind) || kind == FileKind.TEXT_LOG && withTextLogs).stream()
             .mapToLong(CapturedFile::length).sum());
-        copyMetadataLogs();
+        Set<String> clusterIds = all(FileKind.META_PROPERTIES::equals).stream()
+            .flatMap(file -> IdentityFiles.metaProperties(file).value().flatMap(MetaProperties::clusterId).stream())
+            .collect(Collectors.toSet());
+        copyMetadataLogs(clusterIds);
         SettingsCopies settingsFiles = new SettingsCopies(copy, removals);
-        settingsFiles.copyAll(capture, files);
+        settingsFiles.copyAll(capture, files, clusterIds);
         listPartitionFolders();
         for (CapturedFile file : files) {
             standIn(file);
@@ -122,10 +125,7 @@ public final class Redaction {
         return files.stream().filter(file -> kinds.test(file.kind())).toList();
     }
 
-    private void copyMetadataLogs() throws IOException, OutputRefused {
-        Set<String> clusterIds = all(FileKind.META_PROPERTIES::equals).stream()
-            .flatMap(file -> IdentityFiles.metaProperties(file).value().flatMap(MetaProperties::clusterId).stream())
-            .collect(Collectors.toSet());
+    private void copyMetadataLogs(Set<String> clusterIds) throws IOException, OutputRefused {
         BatchFiles batches = new BatchFiles(new RecordRedactor(settings.schemas(), settings.profile(), clusterIds, removals),
             progress::read);
         for (CapturedFile file : all(Reader.SCANNED::contains)) {

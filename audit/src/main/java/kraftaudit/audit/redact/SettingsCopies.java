@@ -1,12 +1,17 @@
 package kraftaudit.audit.redact;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -17,19 +22,18 @@ import kraftaudit.audit.redact.Removals.Subject;
 import kraftaudit.reader.capture.ByteOrderMark;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
-import kraftaudit.reader.capture.FileNames;
+import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.ServerSettings;
-import kraftaudit.reader.node.NodeCopies;
-import kraftaudit.reader.settings.Caveats;
 import kraftaudit.reader.settings.ComparableSettings;
-import kraftaudit.reader.settings.Launch;
+import kraftaudit.reader.settings.RedactedNodes;
 import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.stored.RedactionMarks;
 
 /**
- * Writes the settings of each node as a properties file. Harmless keys keep their values, Kafka's other keys get placeholders,
- * and the rest is left out. Of a Compose file, a manifest or an env file, only the harmless keys remain.
+ * Copies the files with settings. In a properties file, harmless keys keep their values, Kafka's other keys get placeholders,
+ * and the rest is left out. A Compose file, a manifest or an env file becomes {@link RedactedNodes}.
  */
 final class SettingsCopies {
     /** Tells the reader that only the harmless keys were copied. */
@@ -50,18 +54,26 @@ final class SettingsCopies {
     }
 
     /** @param files all of the capture's, because settings can refer to each other */
-    void copyAll(Capture capture, List<CapturedFile> files) throws IOException, OutputRefused {
-        for (FileReading<ServerSettings> reading : NodeCopies.settingsAmong(files)) {
-            CapturedFile file = reading.file();
-            if (reading.value().isEmpty()) {
-                markAsNotCopied(file, reading.oddities().get(0).found());
-                continue;
+    void copyAll(Capture capture, List<CapturedFile> files, Set<String> clusterIds) throws IOException, OutputRefused {
+        List<FileReading<ServerSettings>> readings = IdentityFiles.settingsOfNodes(files.stream()
+            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !file.onlyLooksLikeSettings()).toList(), files);
+        RedactedNodes writer = new RedactedNodes(readings.stream().flatMap(reading -> reading.value().stream())
+            .flatMap(settings -> settings.values().values().stream()).toList(), clusterIds);
+        for (List<FileReading<ServerSettings>> ofFile : readings.stream()
+                .collect(Collectors.groupingBy(FileReading::file, LinkedHashMap::new, Collectors.toList())).values()) {
+            CapturedFile file = ofFile.get(0).file();
+            List<ServerSettings> nodes = ofFile.stream().flatMap(reading -> reading.value().stream()).toList();
+            byte[] text;
+            if (nodes.isEmpty()) {
+                // Reports then name the file among what they did not examine.
+                text = (RedactionMarks.NO_SETTINGS + ofFile.get(0).oddities().get(0).found() + "\n").getBytes(UTF_8);
+            } else if (nodes.get(0).launch().isPresent()) {
+                text = (RedactionMarks.NODES + "\n" + writer.write(nodes.stream().map(SettingsCopies::node).toList()))
+                    .getBytes(UTF_8);
+            } else {
+                text = properties(file, nodes.get(0)).getBytes(ISO_8859_1);
             }
-            ServerSettings settings = reading.value().get();
-            copy.write(file.path(), name(file, settings), text(file, settings));
-            if (settings.launch().filter(Launch::isContainer).isPresent()) {
-                markAsNotCopied(file, "a redacted copy has only Kafka's settings from it, and nothing about its containers");
-            }
+            copy.write(file, (out, positions) -> out.write(text));
         }
         // A text log can quote a password from any file, such as a JAAS file. These are guesses, so ordinary words do not count.
         Masker.settingsOf(capture).forEach((name, text) -> Masker.secretsIn(text).stream()
@@ -69,37 +81,17 @@ final class SettingsCopies {
             .forEach(value -> removals.remove(value, new Subject(Kind.IN_FILE, name), name)));
     }
 
-    /** Reports then name the file among what they did not examine. */
-    private void markAsNotCopied(CapturedFile file, String reason) throws OutputRefused {
-        if (!copy.has(file.name())) {
-            copy.add(file.name(), RedactionMarks.NO_SETTINGS + reason + "\n");
-        }
+    /** The values of other keys become unknown, so that they are not taken for defaults. */
+    private static RedactedNodes.Node node(ServerSettings settings) {
+        Map<String, String> values = new HashMap<>(settings.values());
+        settings.comparable().values().keySet().forEach(key -> values.putIfAbsent(key, Shape.UNKNOWN));
+        return new RedactedNodes.Node(values, settings.form() == ServerSettings.Form.FILE, settings.launch().orElseThrow());
     }
 
-    /** A name by which the file is still recognised when it is no PATH of its own. */
-    private String name(CapturedFile file, ServerSettings settings) {
-        if (settings.launch().isEmpty() && FileNames.isSettings(file.ownName()) && file.name().endsWith(".properties")) {
-            return file.name();
-        }
-        String stem = file.name().substring(0, file.name().lastIndexOf('/') + 1) + "node-" + settings.nodeId().orElse(0);
-        String name = stem + ".properties";
-        for (int number = 2; copy.has(name) || Files.exists(file.path().resolveSibling(copy.path(name).getFileName()));
-                number++) {
-            name = stem + "-" + number + ".properties";
-        }
-        return name;
-    }
-
-    private String text(CapturedFile file, ServerSettings settings) throws IOException {
+    private String properties(CapturedFile file, ServerSettings settings) throws IOException {
         SortedMap<String, String> values = new TreeMap<>(settings.values());
-        String head = settings.form() == ServerSettings.Form.COLLECTED || !settings.overriddenIn().isEmpty() ? HARMLESS_KEYS : "";
-        if (settings.launch().isPresent()) {
-            Launch launch = settings.launch().get();
-            head = launch.whole() && launch.caveats().equals(Caveats.NONE) ? HARMLESS_KEYS : RedactionMarks.SOME_SETTINGS + "\n";
-            launch.caveats().assumed().forEach(key -> values.replace(key, Shape.UNKNOWN));
-        } else {
-            written(file).forEach((key, value) -> add(file, key, value.trim(), values));
-        }
+        written(file).forEach((key, value) -> add(file, key, value.trim(), values));
+        String head = settings.form() == ServerSettings.Form.COLLECTED ? HARMLESS_KEYS : RedactionMarks.SETTINGS + "settings\n";
         return head + values.entrySet().stream().map(one -> escaped(one.getKey()) + "=" + escaped(one.getValue()) + "\n")
             .collect(Collectors.joining());
     }

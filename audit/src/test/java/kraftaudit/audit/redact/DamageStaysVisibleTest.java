@@ -122,27 +122,6 @@ class DamageStaysVisibleTest {
     }
 
     @Test
-    @Slow
-    void whatAContainerWouldDoIsNamedAsNotExamined() throws IOException {
-        Path original = PlantedNode.empty().segment(0, PlantedNode.noOp(0)).write(folder.resolve("original/data")).getParent();
-        Files.writeString(original.resolve("compose.yaml"), """
-            services:
-              kafka:
-                image: apache/kafka:4.1.0
-                environment:
-                  KAFKA_NODE_ID: 1
-                  KAFKA_PROCESS_ROLES: controller
-                  KAFKA_SSL_KEY_PASSWORD: Hazel42-compose
-            """);
-        Run.redact(original, folder.resolve("copy"));
-
-        assertFalse(Run.contents(folder.resolve("copy")).toString().contains("Hazel42"));
-        assertTrue(Files.readString(folder.resolve("copy/node-1.properties")).contains("process.roles=controller"));
-        Run audit = Run.of("audit", "--details", folder.resolve("copy"));
-        assertTrue(audit.words().contains("compose.yaml, which could not be read (a redacted copy"), audit.out());
-    }
-
-    @Test
     void aCompressedLogThatIsCutStaysCut() throws IOException {
         byte[] whole = PlantedNode.gzip(String.join("", Stream.iterate(0, i -> i + 1).limit(20_000)
             .map(number -> PlantedNode.line("line " + number)).toList()));

@@ -1,16 +1,21 @@
 package kraftaudit.audit.redact;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
+import kraftaudit.written.Sweep;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,19 +24,34 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 class SameAnswersTest {
     /** Byte positions move, as the manual says. */
-    private static final Set<String> MAY_DIFFER = Set.of("position", "length");
+    private static final Set<String> MAY_DIFFER = Set.of("position", "length", "redactionNotice");
 
     @TempDir
     private Path folder;
 
-    static Stream<String> captures() {
-        return Captures.names().stream();
+    static Stream<String> captures() throws IOException {
+        return Captures.archives()
+            .filter(name -> Sweep.isCampaign() || name.matches(".*/(packed/|image-|static-in-container).*"));
     }
 
     @ParameterizedTest
     @MethodSource("captures")
     void theCopyGivesTheSameAnswers(String name) throws IOException {
-        Path original = Captures.folder(name);
+        assertSameAnswers(Captures.unpacked(Samples.all().resolveSibling(name)));
+    }
+
+    @Test
+    void aContainerThatLacksAVariableIsStillDown(@TempDir Path original) throws IOException {
+        Captures.unpack(Path.of("src/test/members/static-in-container.tar.xz"), original);
+        Path compose = original.resolve("compose.yaml");
+        Files.writeString(compose, Files.readString(compose).replace("KAFKA_CONTROLLER_QUORUM_VOTERS: ",
+            "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS: ").replace("1@", ""));
+
+        assertTrue(diagnoses(original).get(0).matches(".*DOWN.*N13.*"), diagnoses(original).toString());
+        assertSameAnswers(original);
+    }
+
+    private void assertSameAnswers(Path original) throws IOException {
         Path copy = folder.resolve(original.getFileName());
         Run.redact(original, copy);
 

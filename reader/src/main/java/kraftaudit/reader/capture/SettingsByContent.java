@@ -69,7 +69,7 @@ final class SettingsByContent {
             return file;
         }
         boolean isValues = name.contains("values") && OF_CHART.matcher(text).find();
-        if (isStructured && (isValues || IN_STRUCTURE.areIn(text)) || text.startsWith(RedactionMarks.NO_SETTINGS)) {
+        if (isStructured && (isValues || IN_STRUCTURE.areIn(text)) || text.startsWith(RedactionMarks.SETTINGS)) {
             return file.as(FileKind.SERVER_SETTINGS, STRUCTURED);
         }
         if (!isStructured && IN_TEXT.matcher(text).find()) {

@@ -23,6 +23,7 @@ import kraftaudit.reader.deployment.NotReadable;
 import kraftaudit.reader.identity.ServerSettings.Form;
 import kraftaudit.reader.settings.ComparableSettings;
 import kraftaudit.reader.settings.Launch;
+import kraftaudit.reader.settings.RedactedNodes;
 import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.reader.stored.StoredFiles;
@@ -37,8 +38,10 @@ final class SettingsReadings {
 
     /** One reading for each node, and one for each file that cannot be read. */
     static List<FileReading<ServerSettings>> of(List<CapturedFile> files, List<CapturedFile> around) {
-        Deployments deployments = new Deployments(files, new InputFiles(Stream.concat(around.stream(), files.stream()).toList(),
-            SettingsReadings::bytes));
+        List<CapturedFile> originals = files.stream()
+            .filter(file -> !RedactionMarks.firstLine(file.path()).startsWith(RedactionMarks.SETTINGS)).toList();
+        Deployments deployments = new Deployments(originals,
+            new InputFiles(Stream.concat(around.stream(), files.stream()).toList(), SettingsReadings::bytes));
         return files.stream().filter(file -> !deployments.isPartOfAnother(file.name()))
             .flatMap(file -> of(file, deployments).stream()).toList();
     }
@@ -64,12 +67,26 @@ final class SettingsReadings {
         if (firstLine.startsWith(RedactionMarks.NO_SETTINGS)) {
             return List.of(refused(file, firstLine.substring(RedactionMarks.NO_SETTINGS.length())));
         }
+        if (firstLine.equals(RedactionMarks.NODES)) {
+            return redacted(file);
+        }
         try {
             return deployments.nodes(file.name()).map(nodes -> nodes.stream().map(node -> described(file, node)).toList())
                 .orElseGet(() -> List.of(SmallFile.read(file, small -> properties(file, small))));
         } catch (NotReadable why) {
             return List.of(refused(file, why.getMessage()));
         }
+    }
+
+    private static List<FileReading<ServerSettings>> redacted(CapturedFile file) {
+        Optional<List<RedactedNodes.Node>> nodes = bytes(file).map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+            .flatMap(text -> RedactedNodes.read(text.substring(text.indexOf('\n') + 1)));
+        if (nodes.isEmpty()) {
+            return List.of(refused(file, "a damaged file of a redacted copy"));
+        }
+        return nodes.get().stream().map(node -> SmallFile.read(file, new byte[0], small -> new ServerSettings(kept(node.values()),
+            node.hasFile() ? Form.FILE : Form.VARIABLES, Collections.emptySortedMap(), Optional.of(node.launch()),
+            comparable(node.values())))).toList();
     }
 
     static FileReading<ServerSettings> refused(CapturedFile file, String found) {
@@ -89,9 +106,7 @@ final class SettingsReadings {
             form = Form.COLLECTED_EARLIER;
         }
         Map<String, String> written = SettingsText.read(text, small);
-        Optional<Launch> launch = text.startsWith(RedactionMarks.SOME_SETTINGS) ? Optional.of(Launch.ofFile("", false, List.of()))
-            : Optional.empty();
-        return new ServerSettings(kept(written), form, Collections.emptySortedMap(), launch, comparable(written));
+        return new ServerSettings(kept(written), form, Collections.emptySortedMap(), Optional.empty(), comparable(written));
     }
 
     /** Kafka never reads the file itself, so its encoding does not matter. */

@@ -20,10 +20,12 @@ public final class RedactionMarks {
     public static final String UNREAD = ".kraft-audit-unread";
     /** A file with this ending stands for a symbolic link. */
     public static final String LINK = ".kraft-audit-link";
-    /** Begins a properties file for a node that may have further settings. */
-    public static final String SOME_SETTINGS = "# kraft-audit redact: some settings";
+    /** Begins a file with settings, which is thus recognised under any name. */
+    public static final String SETTINGS = "# kraft-audit redact: ";
+    /** The first line of what stands for a Compose file, a manifest or an env file. */
+    public static final String NODES = SETTINGS + "the nodes that this file described";
     /** Begins a file that stands for settings which the copy does not have. The reason follows on the same line. */
-    public static final String NO_SETTINGS = "# kraft-audit redact: not copied: ";
+    public static final String NO_SETTINGS = SETTINGS + "not copied: ";
     private static final int LONGEST = 1 << 20;
 
     private RedactionMarks() {
