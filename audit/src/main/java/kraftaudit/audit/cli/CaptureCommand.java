@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.casefile.RedactionNotice;
 import kraftaudit.audit.changes.NothingFits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
@@ -49,6 +51,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     private PrintWriter out;
     private PrintWriter err;
     private Loader loader = Loader.FROM_FILES;
+    private UnaryOperator<String> withNotice = UnaryOperator.identity();
 
     InputOptions input() {
         return input;
@@ -104,17 +107,25 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     abstract int answer(CaptureInput capture) throws Exception;
 
     void print(String text) {
-        out.print(text);
+        out.print(withNotice.apply(text));
     }
 
-    /** A text for people begins with the notice. Programs read the other formats, so there it goes to stderr. */
+    /** A table without rows has no room for the notice, so unless the answer is a text, it also goes to stderr. */
     private void tellOfRedaction() {
-        OptionSpec format = spec == null ? null : spec.findOption("--format");
-        if (format == null || format.<Object>getValue().toString().equalsIgnoreCase("text")) {
+        OptionSpec option = spec == null ? null : spec.findOption("--format");
+        String format = option == null ? "text" : option.<Object>getValue().toString().toLowerCase(Locale.ROOT);
+        if (format.equals("text")) {
             print(new Page(output.style()).line(0, 2, RedactedCopy.NOTICE) + "\n");
-        } else {
-            tellOfMissing(List.of(RedactedCopy.NOTICE));
+            return;
         }
+        Failures.problem(err, RedactedCopy.NOTICE);
+        err.flush();
+        withNotice = switch (format) {
+            case "csv" -> new RedactionNotice.Column();
+            // SARIF allows no further field, and has the notice in a place of its own.
+            case "sarif" -> UnaryOperator.identity();
+            default -> RedactionNotice::in;
+        };
     }
 
     /** Prints a line about the work if {@code --verbose} was given. */

@@ -85,7 +85,7 @@ final class ChangesCommand extends CaptureCommand {
     int answer(CaptureInput capture) throws IOException {
         PrintWriter out = spec().commandLine().getOut();
         Rows rows = format.format() == FormatOption.Format.CSV
-            ? Rows.csv(out::print, output().csvRaw(), outages ? OutageRow.HEADER : ChangeRow.HEADER) : Rows.json(out::print);
+            ? Rows.csv(this::print, output().csvRaw(), outages ? OutageRow.HEADER : ChangeRow.HEADER) : Rows.json(this::print);
         for (GenerationPeriod share : period.shares(capture)) {
             CaptureHistory cluster = share.generation().cluster();
             Period part = share.period().withGap(cluster);

@@ -113,7 +113,7 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
             Capture capture = CaptureFinder.findAny(archives.given(given.paths()));
             capture.others().stream().filter(file -> file.kind() == FileKind.UNREADABLE && !output().quiet()).forEach(file ->
                 complain("Not read: " + file.name() + " (" + file.note() + ")."));
-            if (RedactedCopy.is(capture) && !output().quiet()) {
+            if (RedactedCopy.is(capture)) {
                 complain(RedactedCopy.NOTICE);
             }
             Optional<Look> look = look(capture, given.locator());

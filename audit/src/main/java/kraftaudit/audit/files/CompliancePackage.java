@@ -26,6 +26,7 @@ import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.casefile.ClusterCase;
+import kraftaudit.audit.casefile.RedactionNotice;
 import kraftaudit.audit.check.CheckDocument;
 import kraftaudit.audit.check.Checked;
 import kraftaudit.audit.compliance.ClusterVerdict;
@@ -57,6 +58,7 @@ import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.TimelineSvg;
 import kraftaudit.audit.voters.ChangesDocument;
 import kraftaudit.audit.voters.QuorumDocument;
+import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.replay.access.Authorizer;
 
 /** An audit in every format, as a folder that can be attached to a case. */
@@ -239,7 +241,8 @@ public final class CompliancePackage {
         outputs.put("timeline.csv", TimelineCsv.render(timelines, csvRaw));
         outputs.put("report.json", Json.write(Documents.audit(report, caseFile.options())));
         outputs.put("report.sarif", Sarif.render(report, caseFile.options()));
-        outputs.put("timeline.svg", TimelineSvg.svg(timelines, Axis.OFFSET, TIMELINE_WIDTH, Palette.LIGHT));
+        String picture = TimelineSvg.svg(timelines, Axis.OFFSET, TIMELINE_WIDTH, Palette.LIGHT);
+        outputs.put("timeline.svg", RedactedCopy.is(report.capture()) ? RedactionNotice.in(picture) : picture);
         outputs.put("columns.html", AuditHtml.columns(Stream.concat(outputs.keySet().stream(), otherFiles.stream())
             .collect(Collectors.toSet())));
         Set<String> files = Stream.concat(outputs.keySet().stream(), otherFiles.stream()).collect(Collectors.toSet());

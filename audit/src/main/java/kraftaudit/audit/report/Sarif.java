@@ -24,6 +24,7 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.reader.event.Place;
 import kraftaudit.replay.copy.CopyHistory;
 
@@ -118,6 +119,9 @@ public final class Sarif {
     private ObjectNode invocation() {
         ObjectNode invocation = object().put("executionSuccessful", !report.hasDefect());
         ArrayNode notifications = NODES.arrayNode();
+        if (RedactedCopy.is(report.capture())) {
+            notifications.addObject().put("level", "warning").set("message", text(RedactedCopy.NOTICE));
+        }
         for (RuleOutcome outcome : report.outcomes()) {
             if (!outcome.undecided().isEmpty()) {
                 ObjectNode notification = notifications.addObject();

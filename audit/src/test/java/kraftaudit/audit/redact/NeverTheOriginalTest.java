@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,10 +41,41 @@ class NeverTheOriginalTest {
     @ParameterizedTest
     @ValueSource(strings = {"audit", "check", "voters", "describe", "logs", "plan", "partitions", "compare", "incidents",
         "changes", "state", "timeline", "disk", "access"})
-    void everyReportSaysSo(String command) {
+    void everyReportSaysSo(String command) throws IOException {
         assertTrue(Run.of(command, copy).words().contains(RedactedCopy.NOTICE));
-        assertTrue(Run.of(command, "--format", "json", copy).err().contains(RedactedCopy.NOTICE));
+        Run json = Run.of(command, "--quiet", "--format", "json", copy);
+        assertTrue(json.err().contains(RedactedCopy.NOTICE));
+        json.json().forEach(document -> assertTrue(document.path("redactionNotice").asText().contains("redacted copy")));
         assertFalse(Run.of(command, original).words().contains(RedactedCopy.NOTICE));
+    }
+
+    @Test
+    void soDoSarifAndSvg() throws IOException {
+        assertEquals(RedactedCopy.NOTICE, Run.of("audit", "--format", "sarif", copy).json().get(0)
+            .at("/runs/0/invocations/0/toolExecutionNotifications/0/message/text").asText());
+        assertTrue(Run.of("timeline", "--format", "svg", copy).out().endsWith(RedactedCopy.NOTICE + "</text>\n</svg>\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"audit", "check", "voters", "describe", "logs", "plan", "partitions", "compare", "incidents",
+        "changes", "state", "timeline", "disk", "access"})
+    void aTableGetsALastColumn(String command) throws IOException {
+        List<CSVRecord> rows = table(command, copy);
+        List<String> header = new ArrayList<>(table(command, original).get(0).toList());
+        header.add("redaction_notice");
+
+        assertEquals(header, rows.get(0).toList());
+        rows.stream().skip(1).forEach(row -> assertEquals(List.of("redacted copy"),
+            row.toList().subList(header.size() - 1, row.size())));
+    }
+
+    private static List<CSVRecord> table(String command, Path capture) throws IOException {
+        return CSVFormat.RFC4180.parse(new StringReader(Run.of(command, "--format", "csv", capture).out())).getRecords();
+    }
+
+    @Test
+    void besideADumpTheNoticeCannotBeSilenced() {
+        assertTrue(Run.of("dump", "--quiet", "--format", "csv", copy).err().contains(RedactedCopy.NOTICE));
     }
 
     @ParameterizedTest
