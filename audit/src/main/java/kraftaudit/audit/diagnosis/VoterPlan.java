@@ -27,8 +27,13 @@ import kraftaudit.replay.members.Ids;
 public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep> steps) {
     @SuppressWarnings("exports")
     public static VoterPlan of(AuditReport report, ClusterReport cluster, VoterRequest request) {
+        Optional<Group> first = request.obstacle().isPresent() ? Optional.empty() : comesFirst(report, request.actions());
+        Optional<Action> ofBreak = first.flatMap(group -> holdAfterBreak(cluster.analysis(), group));
+        if (ofBreak.isPresent()) {
+            return refusal(cluster, request, ofBreak.get());
+        }
         Optional<String> obstacle = request.obstacle().map(IncidentWords::sentence)
-            .or(() -> comesFirst(report, request.actions()));
+            .or(() -> first.map(group -> "Another problem has to be fixed first: " + group.lead().summary()));
         if (obstacle.isPresent()) {
             return refusal(cluster, request,
                 hold(request, obstacle.get() + " This command gives the steps for any present problem.").tool("plan", ""));
@@ -75,7 +80,7 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
     }
 
     /** Another diagnosis that forbids a start, or that needs the files of a node repaired. */
-    private static Optional<String> comesFirst(AuditReport report, List<Action> steps) {
+    private static Optional<Group> comesFirst(AuditReport report, List<Action> steps) {
         RoutePlaces route = new RoutePlaces(steps);
         // A recovery repairs the partitions itself, and without a quorum nothing else can.
         boolean recovers = steps.stream().anyMatch(step -> step.type() == Action.Type.RECOVER_QUORUM);
@@ -84,7 +89,14 @@ public record VoterPlan(boolean isPossible, List<String> outlook, List<PlanStep>
             .filter(group -> group.lead().urgency() == Urgency.ACT_NOW || group.actions().stream()
                 .filter(action -> !route.answers(action))
                 .anyMatch(action -> action.type().holdsBack() || action.type() == Action.Type.KEEP_DOWN))
-            .findFirst().map(group -> "Another problem has to be fixed first: " + group.lead().summary());
+            .findFirst();
+    }
+
+    /** The plain plan refers to this one for the voters that have missed a restore, so this one must not refer back. */
+    private static Optional<Action> holdAfterBreak(Analysis analysis, Group group) {
+        return group.actions().stream().filter(action -> action.type() == Action.Type.HOLD && !action.nodes().isEmpty())
+            .filter(any -> StaleNodes.of(analysis).isPresent()).findFirst()
+            .map(hold -> hold.saying(hold.text() + " Change no voter until then. " + group.lead().summary()));
     }
 
     private static Action hold(VoterRequest request, String reason) {
