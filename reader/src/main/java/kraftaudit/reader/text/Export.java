@@ -23,10 +23,14 @@ final class Export {
     private final boolean newestFirst;
     private final Optional<Layout> layout;
 
-    private Export(Unpacking unpacking, boolean newestFirst, Optional<Layout> layout) {
+    private Export(Unpacking unpacking, List<Line> sample, Optional<Layout> layout) {
         this.unpacking = unpacking;
-        this.newestFirst = newestFirst;
         this.layout = layout;
+        newestFirst = NewestFirst.isOrderOf(sample, this::stamp);
+    }
+
+    private Stamp stamp(Line line) {
+        return layout.map(learnt -> learnt.parse(line.text())).map(Head::stamp).orElseGet(line::stamp);
     }
 
     /** Empty for a log that can be read line by line, in a usual layout and at most with a container runtime's wrapper. */
@@ -47,15 +51,35 @@ final class Export {
         List<Line> unpacked = lines(unpacking, sample);
         if (!hasRecords && Layout.isCutBy(raw.stream().map(Export::withoutColours).toList(), unpacked)) {
             Unpacking whole = in -> raw(in).unwrapped(line -> withoutColours(Line.raw(0, line)).wrapped());
-            Optional<Layout> layout = Layout.learn(lines(whole, sample));
+            List<Line> lines = lines(whole, sample);
+            Optional<Layout> layout = Layout.learn(lines);
             if (layout.isPresent()) {
-                return Optional.of(new Export(whole, false, layout));
+                return Optional.of(new Export(whole, lines, layout));
             }
         }
-        Optional<Layout> layout = Layout.learn(unpacked);
-        boolean newestFirst = NewestFirst.isOrderOf(unpacked);
-        boolean isPlain = special.isEmpty() && !newestFirst && layout.isEmpty();
-        return isPlain ? Optional.empty() : Optional.of(new Export(unpacking, newestFirst, layout));
+        Optional<Export> inField = hasRecords || !isJson(unpacked) ? Optional.empty() : withLayoutInField(sample);
+        if (inField.isPresent()) {
+            return inField;
+        }
+        Export export = new Export(unpacking, unpacked, Layout.learn(unpacked));
+        boolean isPlain = special.isEmpty() && !export.newestFirst && export.layout.isEmpty();
+        return isPlain ? Optional.empty() : Optional.of(export);
+    }
+
+    private static boolean isJson(List<Line> lines) {
+        return lines.stream().limit(2).anyMatch(line -> line.text().stripLeading().startsWith("{")
+            || line.text().startsWith("[{"));
+    }
+
+    /** A shipper's JSON around lines in a layout that has to be learnt. Most messages must have it, so no client can fake it. */
+    private static Optional<Export> withLayoutInField(byte[] sample) throws IOException {
+        Optional<String> field = JsonRecords.field(Lines.reader(new ByteArrayInputStream(sample)), Layout::surroundsMessage);
+        if (field.isEmpty()) {
+            return Optional.empty();
+        }
+        Unpacking records = in -> new JsonRecords(Lines.reader(in), field.get());
+        List<Line> lines = lines(records, sample);
+        return Layout.learn(lines).map(layout -> new Export(records, lines, Optional.of(layout)));
     }
 
     private static Line withoutColours(Line line) {
@@ -72,7 +96,7 @@ final class Export {
         if (PageRecords.isLog(text.toString())) {
             return Optional.of(in -> new PageRecords(Lines.reader(in)));
         }
-        Optional<String> field = JsonRecords.field(new StringReader(text.toString()));
+        Optional<String> field = JsonRecords.field(new StringReader(text.toString()), Records::beginsEntry);
         if (field.isPresent()) {
             return Optional.of(in -> new JsonRecords(Lines.reader(in), field.get()));
         }
@@ -150,6 +174,6 @@ final class Export {
 
     /** Kafka's lines, oldest first. */
     Line.Source open(InputStream in) throws IOException {
-        return newestFirst ? new NewestFirst(unpacking.open(in)) : unpacking.open(in);
+        return newestFirst ? new NewestFirst(unpacking.open(in), this::stamp) : unpacking.open(in);
     }
 }

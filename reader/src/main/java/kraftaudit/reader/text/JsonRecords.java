@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** An export in JSON, as one document or as one on each line. Kafka's text can be in any field or array, at any depth. */
 final class JsonRecords extends Records {
@@ -30,11 +31,12 @@ final class JsonRecords extends Records {
         this.field = field;
     }
 
-    /** The first place that holds an entry. */
-    static Optional<String> field(Reader sample) {
+    /** The first place whose text begins an entry. */
+    static Optional<String> field(Reader sample, Predicate<String> beginsEntry) {
         try (JsonParser parser = new JsonFactory().createParser(sample)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.VALUE_STRING && !parser.getParsingContext().inRoot() && beginsEntry(parser.getText())) {
+                boolean isText = token == JsonToken.VALUE_STRING && !parser.getParsingContext().inRoot();
+                if (isText && beginsEntry.test(parser.getText())) {
                     return Optional.of(place(parser.getParsingContext()));
                 }
             }

@@ -218,6 +218,11 @@ final class Layout {
             .filter(part -> part.kind() != Kind.KEY && !part.text().matches("main|[A-Z][a-z]+")).map(Part::kind).toList();
     }
 
+    /** Whether a text has one of Kafka's messages, and a time and a level besides. */
+    static boolean surroundsMessage(String text) {
+        return Example.of(text).isPresent() && hasTimeAndLevel(text);
+    }
+
     /** Whether a line in any layout begins an entry. */
     static boolean hasTimeAndLevel(String line) {
         return Part.of(line.substring(0, Math.min(line.length(), LONGEST_SIDE))).stream().map(Part::kind).toList()

@@ -7,16 +7,20 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Turns a log around that has its newest entry first. That needs all of it in memory, so a huge one loses its oldest part. */
 final class NewestFirst implements Line.Source {
     private static final int MOST_BYTES = 64 << 20;
     private static final int BYTES_PER_LINE = 128;
 
+    private final Function<Line, Stamp> stamps;
     private final Iterator<Line> lines;
     private IOException failure;
 
-    NewestFirst(Line.Source source) {
+    /** @param stamps give the time of the entry that begins in a line */
+    NewestFirst(Line.Source source, Function<Line, Stamp> stamps) {
+        this.stamps = stamps;
         List<Line> all = new ArrayList<>();
         try {
             long bytes = 0;
@@ -34,12 +38,12 @@ final class NewestFirst implements Line.Source {
     }
 
     /** Whether the time goes back from most entries to the next. */
-    static boolean isOrderOf(List<Line> sample) {
+    static boolean isOrderOf(List<Line> sample, Function<Line, Stamp> stamps) {
         Map<Writer, Long> latest = new HashMap<>();
         int back = 0;
         int forward = 0;
         for (Line line : sample) {
-            Stamp stamp = line.stamp();
+            Stamp stamp = stamps.apply(line);
             Long before = stamp.isKnown() ? latest.put(line.wrapped().writer(), stamp.written()) : null;
             back += before != null && stamp.written() < before ? 1 : 0;
             forward += before != null && stamp.written() > before ? 1 : 0;
@@ -48,15 +52,15 @@ final class NewestFirst implements Line.Source {
     }
 
     /** Some systems reverse the lines, and others the entries, each of which keeps its stack trace below it. */
-    private static List<Line> turned(List<Line> all) {
+    private List<Line> turned(List<Line> all) {
         List<List<Line>> entries = new ArrayList<>();
         for (Line line : all) {
-            if (entries.isEmpty() || line.stamp().isKnown()) {
+            if (entries.isEmpty() || stamps.apply(line).isKnown()) {
                 entries.add(new ArrayList<>());
             }
             entries.get(entries.size() - 1).add(line);
         }
-        if (entries.stream().mapToInt(NewestFirst::upsideDown).sum() > 0) {
+        if (entries.stream().mapToInt(this::upsideDown).sum() > 0) {
             entries.forEach(Collections::reverse);
         }
         Collections.reverse(entries);
@@ -64,8 +68,8 @@ final class NewestFirst implements Line.Source {
     }
 
     /** Positive if the lines below a time are the reversed end of another entry, and negative if they are its own. */
-    private static int upsideDown(List<Line> entry) {
-        if (!entry.get(0).stamp().isKnown()) {
+    private int upsideDown(List<Line> entry) {
+        if (!stamps.apply(entry.get(0)).isKnown()) {
             return 1;
         }
         if (entry.size() == 1) {

@@ -3,6 +3,7 @@ package kraftaudit.reader.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +29,7 @@ import org.apache.logging.log4j.message.SimpleMessage;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -87,6 +89,29 @@ class LayoutTest {
             .setEventTemplateUri("classpath:" + template + ".json").build();
 
         assertReadBack(template, layout::toSerializable, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"@timestamp":"2026-12-01T02:13:07.120Z","host":{"name":"kafka-2"},"message":LINE} | false
+        {"level":"info","@timestamp":"2026-12-01T02:13:07.120Z","message":LINE}            | false
+        {"_index":"logs","_source":{"line":LINE}}                                          | true
+        """)
+    void aLayoutIsAlsoLearntInsideTheJsonOfAShipper(String record, boolean isNewestFirst) {
+        Function<LogEvent, String> layout = text("%-5p|%d{yyyy/MM/dd HH:mm:ss.SSS}{UTC}|%t|%c|%m%n");
+        Random random = new Random(1);
+        List<String> records = ENTRIES.stream().map(entry -> layout.apply(event(entry, random)))
+            .map(line -> record.replace("LINE", TextNode.valueOf(line).toString())).collect(Collectors.toList());
+        if (isNewestFirst) {
+            Collections.reverse(records);
+        }
+        List<Entry> read = new ArrayList<>();
+        EntryReader.Tally tally =
+            EntryReader.read(new ByteArrayInputStream(String.join("\n", records).getBytes(StandardCharsets.UTF_8)), read::add);
+
+        assertEquals(ENTRIES.stream().map(entry -> parts(entry, true)).toList(),
+            read.stream().map(entry -> parts(entry, true)).toList());
+        assertEquals(0, tally.notUnderstood());
     }
 
     static LongStream seeds() {
