@@ -20,8 +20,9 @@ public record Entry(Writer writer, Origin origin, long line, Stamp stamp, Level 
 
     /** Whether a message has the context of a coordinator, which prints ids that clients choose. */
     public static boolean isOfCoordinator(String message) {
-        return message.startsWith("[Group") || message.startsWith("[Transaction")
-            || message.startsWith("[Share") && !message.startsWith("[SharedServer");
+        char initial = message.length() > 1 ? message.charAt(1) : ' ';
+        return initial == 'G' && message.startsWith("[Group") || initial == 'T' && message.startsWith("[Transaction")
+            || initial == 'S' && message.startsWith("[Share") && !message.startsWith("[SharedServer");
     }
 
     /** Whether its logger belongs to Kafka Connect or another program that a node never runs. */

@@ -24,6 +24,7 @@ public final class EntryReader {
 
     private final Peeked in;
     private final int fullLoad;
+    private final UsualHeads usualHeads = new UsualHeads();
     /** Empty as long as all lines are plain. */
     private final Map<Writer, Stream> streams = new LinkedHashMap<>();
     private Stream current = new Stream(Writer.PLAIN);
@@ -143,6 +144,16 @@ public final class EntryReader {
     }
 
     private boolean readPlain(Lines lines) throws IOException {
+        int start = lines.position();
+        Head usual = current.takesUsualHead() ? lines.nextUsual(usualHeads) : null;
+        if (usual != null) {
+            number = lines.number();
+            weight += lines.position() - start;
+            clientText -= clientText > 0 ? lines.position() - start : 0;
+            current.begin(usual, Stamp.NONE);
+            acceptIndented(lines);
+            return true;
+        }
         String line = lines.next();
         if (line == null) {
             return false;
@@ -279,9 +290,17 @@ public final class EntryReader {
                 notUnderstood += text.isBlank() || ScriptLines.isRoutine(text) ? 0 : 1;
                 head = open == null ? null : Heads.errorWithin(" " + text);
             }
-            if (head == null) {
-                return;
+            if (head != null) {
+                begin(head, wrapper);
             }
+        }
+
+        /** Whether nothing before the next line changes how it is read. */
+        boolean takesUsualHead() {
+            return writer == Writer.PLAIN && margin == 0 && parts.length() == 0 && (open == null || !open.isInClientText());
+        }
+
+        void begin(Head head, Stamp wrapper) {
             if (writer == Writer.PLAIN && head.isOfCoordinator()) {
                 clientText = Entry.LONGEST_CLIENT_TEXT;
             }

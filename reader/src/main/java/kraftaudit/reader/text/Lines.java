@@ -24,6 +24,8 @@ final class Lines {
     private final byte[] bytes;
     private int carried;
     private String block = "";
+    /** Whether each character of the block is still at the same position in the bytes. */
+    private boolean isAscii;
     private int position;
     private long number;
     private long shortened;
@@ -81,6 +83,17 @@ final class Lines {
         return trimmed(line);
     }
 
+    /** The next line if it has Kafka's own layout. Otherwise null, and the line is left for {@link #next}. */
+    Head nextUsual(UsualHeads heads) {
+        int end = isAscii ? block.indexOf('\n', position) : -1;
+        Head head = end < 0 ? null : heads.parse(bytes, position, end);
+        if (head != null) {
+            position = end + 1;
+            number++;
+        }
+        return head;
+    }
+
     /**
      * The next lines that begin with a tab, as one text, or null. Frames and settings are most of the lines in many logs,
      * and this saves making a string of each.
@@ -98,6 +111,11 @@ final class Lines {
         String lines = end == position ? null : block.substring(position, end);
         position = end;
         return lines;
+    }
+
+    /** Where the next line begins in the current block. */
+    int position() {
+        return position;
     }
 
     /** The number of the last line that was read, from 1. */
@@ -169,6 +187,7 @@ final class Lines {
         int whole = wholeCharacters(length);
         block = new String(bytes, 0, whole, StandardCharsets.UTF_8);
         carried = length - whole;
+        isAscii = carried == 0 && block.length() == whole && block.indexOf('\ufffd') < 0;
         System.arraycopy(bytes, whole, bytes, 0, carried);
         return true;
     }
