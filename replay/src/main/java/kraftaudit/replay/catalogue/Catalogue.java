@@ -78,6 +78,11 @@ public final class Catalogue {
         return listings;
     }
 
+    /** How the messages begin that are also recognised below WARN. */
+    public List<String> openings() {
+        return byStart.stream().flatMap(List::stream).map(candidate -> candidate.template().start()).toList();
+    }
+
     /**
      * What a log message is, or null. It has to begin with a template, so that a name which a client chose cannot pass for a
      * message.

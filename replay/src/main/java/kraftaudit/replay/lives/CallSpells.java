@@ -29,6 +29,7 @@ final class CallSpells {
     private static final String GREETING = "Cancelled in-flight API_VERSIONS ";
     private static final Pattern WAITED = Pattern.compile("due to node ([0-9]{1,9}) .{1,100}?" + Standstills.WAITED);
     private static final String VOTE_LOST = "Insufficient remaining votes to become ";
+    static final List<String> OPENINGS = List.of(GREETING, VOTE_LOST);
     /** Kafka 3 lists the voters that said no, and Kafka 4 the state of each. */
     private static final Pattern REJECTED = Pattern.compile("rejected by \\[([0-9, ]{1,200})]"
         + "|([0-9]{1,9})=VoterState\\([^=]{0,20}=ReplicaKey\\([^)]{0,80}\\), state=REJECTED");

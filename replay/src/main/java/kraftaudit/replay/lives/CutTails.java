@@ -1,6 +1,7 @@
 package kraftaudit.replay.lives;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -12,6 +13,7 @@ import java.util.regex.Matcher;
 final class CutTails {
     private static final String FOLLOWS = "Added fetcher to broker ";
     private static final String TRUNCATING = "Truncating to offset ";
+    static final List<String> OPENINGS = List.of(FOLLOWS, TRUNCATING);
     /** It follows the name of a partition. */
     private static final String STATE = " -> InitialFetchState(";
     private static final int LONGEST_STATE = 432;

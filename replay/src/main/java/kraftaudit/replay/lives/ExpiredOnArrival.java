@@ -1,6 +1,7 @@
 package kraftaudit.replay.lives;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,6 +14,8 @@ final class ExpiredOnArrival {
         + "(?:Some\\()?([0-9]{1,18})\\)+ due to (?:log )?retention time ([0-9]{1,18})ms");
     /** With a short retention, a replica that catches up or a roll of the segment writes to it this much too late. */
     private static final long MARGIN_MS = Duration.ofHours(1).toMillis();
+    private static final String DELETING = "Deleting segment LogSegment(";
+    static final List<String> OPENINGS = List.of(DELETING);
 
     private ExpiredOnArrival() {
     }
@@ -23,7 +26,7 @@ final class ExpiredOnArrival {
      * @param from where its text begins, after the context
      */
     static Optional<String> of(String entry, int from) {
-        if (!entry.startsWith("Deleting segment LogSegment(", from)) {
+        if (!entry.startsWith(DELETING, from)) {
             return Optional.empty();
         }
         Matcher deletion = DELETION.matcher(entry);

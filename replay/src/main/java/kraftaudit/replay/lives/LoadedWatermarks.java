@@ -1,6 +1,7 @@
 package kraftaudit.replay.lives;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
 final class LoadedWatermarks {
     private static final String LOADED = "Log loaded for partition ";
     private static final String TRUNCATING = "Truncating to offset ";
+    static final List<String> OPENINGS = List.of(LOADED, TRUNCATING);
     private static final Pattern WATERMARK = Pattern.compile("(\\S{1,260}) with initial high watermark ([0-9]{1,18})\\s*");
     static final Pattern TRUNCATION = Pattern.compile("\\[(?:Unified)?Log partition=(\\S{1,260}), dir=.*\\] " + TRUNCATING
         + "([0-9]{1,18})\\s*");

@@ -15,6 +15,7 @@ final class LogEnds {
     private static final int MOST = 500;
     private static final String LOADED = "Completed load of Log(";
     private static final String LEADS = "Leader ";
+    static final List<String> OPENINGS = List.of(LOADED, LEADS);
     /** A folder with a suffix, such as that of a future replica, does not match. */
     private static final Pattern LOAD = Pattern.compile("[/\\\\]([\\w.-]{1,249}-[0-9]{1,9}), topicId=([\\w-]{22}), "
         + ".{1,500}? logEndOffset=([0-9]{1,18})\\)");

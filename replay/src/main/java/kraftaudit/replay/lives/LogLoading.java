@@ -1,6 +1,7 @@
 package kraftaudit.replay.lives;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -12,6 +13,10 @@ import kraftaudit.replay.cluster.Startup;
 final class LogLoading {
     private static final int MOST_DIRECTORIES = 1000;
     private static final String LOADED = "Completed load of Log(";
+    private static final String RECOVERING = "Recovering ";
+    private static final String SKIPPING = "Skipping recovery of ";
+    private static final String FINISHED = "Loaded ";
+    static final List<String> OPENINGS = List.of(LOADED, RECOVERING, SKIPPING, FINISHED);
     private static final String IN = " completed in ";
     private static final Pattern BEGINS = Pattern.compile("(Recovering|Skipping recovery of) ([0-9]{1,7}) logs from (.+) since ");
     private static final Pattern PROGRESS = Pattern.compile("\\(([0-9]{1,7})/([0-9]{1,7})" + IN + "([^)]+)\\)");
@@ -36,13 +41,13 @@ final class LogLoading {
             if (progress.find(Math.max(0, text.lastIndexOf('(', text.lastIndexOf(IN))))) {
                 count(progress.group(3), Integer.parseInt(progress.group(1)), progress.group(2), stamp);
             }
-        } else if (text.startsWith("Recovering ", from) || text.startsWith("Skipping recovery of ", from)) {
+        } else if (text.startsWith(RECOVERING, from) || text.startsWith(SKIPPING, from)) {
             Matcher begins = BEGINS.matcher(text).region(from, text.length());
             if (begins.lookingAt()) {
                 recovers |= begins.group(1).equals("Recovering");
                 count(begins.group(3), 0, begins.group(2), stamp);
             }
-        } else if (text.startsWith("Loaded ", from)) {
+        } else if (text.startsWith(FINISHED, from)) {
             finished |= text.contains(" logs in ");
         }
     }

@@ -18,6 +18,7 @@ import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.EntryReader;
 import kraftaudit.reader.text.Level;
 import kraftaudit.reader.text.Stamp;
+import kraftaudit.reader.text.Thrown;
 import kraftaudit.reader.text.Writer;
 import kraftaudit.replay.catalogue.Catalogue;
 import kraftaudit.replay.catalogue.Catalogue.Match;
@@ -32,8 +33,8 @@ public final class LogScanner {
     /** Runs kept of one file. The oldest go first. */
     private static final int MOST_RUNS = 10_000;
     private static final int MOST_RAFT_LINES = 100_000;
-    private static final int MOST_CACHED = 256;
-    private static final int LONGEST_CACHED = 1000;
+    private static final String STARTED = "started";
+    static final List<String> OPENINGS = List.of(STARTED);
     private static final Pattern SEGMENT_TIMES =
         Pattern.compile("lastModifiedTime=([0-9]{1,18}), largestRecordTimestamp=([0-9]{1,18})\\)");
     /** What Kafka 4 allows by default. */
@@ -45,7 +46,10 @@ public final class LogScanner {
     private final Map<Writer, RunFinder> collectors = new HashMap<>();
     private final Deque<Run> runs = new ArrayDeque<>();
     private final SettingsDumps dumps = new SettingsDumps();
-    private final Map<String, String> cleaned = new HashMap<>();
+    private final Repeats<String> cleaned = new Repeats<>();
+    private final Repeats<Optional<Match>> reasons = new Repeats<>();
+    private final Repeats<Optional<RaftMessage>> voterSets = new Repeats<>();
+    private final boolean skipsRoutine;
     private final UnknownComplaints complaints = new UnknownComplaints();
     private final EventBudget budget;
     private final Map<RaftMessage, RaftMessage> raftMessages = new HashMap<>();
@@ -57,7 +61,8 @@ public final class LogScanner {
     private Stamp stamp;
     private final Supplier<Run> fresh = this::newRun;
 
-    private LogScanner(String file, EventBudget budget) {
+    private LogScanner(String file, EventBudget budget, boolean skipsRoutine) {
+        this.skipsRoutine = skipsRoutine;
         this.file = file;
         this.budget = budget;
     }
@@ -69,7 +74,12 @@ public final class LogScanner {
      * @param files how many files share the budget
      */
     public static ScannedFile scan(String name, InputStream in, int files) {
-        LogScanner scanner = new LogScanner(name, new EventBudget(files));
+        return scan(name, in, files, true);
+    }
+
+    /** @param skipsRoutine whether it uses the fast path of {@link Openings} */
+    static ScannedFile scan(String name, InputStream in, int files, boolean skipsRoutine) {
+        LogScanner scanner = new LogScanner(name, new EventBudget(files), skipsRoutine);
         EntryReader.Tally tally = EntryReader.read(in, scanner::accept);
         scanner.runs.forEach(Run::compact);
         scanner.complaints.finish();
@@ -135,32 +145,13 @@ public final class LogScanner {
         int contextEnd = Context.end(text);
         int from = Context.text(text, contextEnd);
         boolean warning = entry.level().isAtLeast(Level.WARN);
-        Match message = catalogue.message(text, from, warning);
-        if (message != null && message.known().role().isFatal() && !warning) {
-            message = null;
-        }
-        if (message == null && !warning) {
-            Optional<String> cut = finder.tails.cut(text, from);
-            message = finder.watermarks.warning(text, from).or(() -> cut).or(() -> Standstills.of(text, from))
-                .or(() -> ExpiredOnArrival.of(text, from))
-                .map(same -> catalogue.message(same, 0, true)).orElse(null);
-        }
-        if (message == null && text.startsWith("started", from) && entry.simpleLogger().equals("KafkaServer")) {
-            // This is how a start ends in ZooKeeper mode.
-            message = catalogue.message("Kafka Server started", 0, false);
-        }
+        boolean mayMatter = warning || !skipsRoutine || Openings.haveOneAt(text, from);
+        Match message = mayMatter ? recognised(text, from, warning) : null;
         Run run = runOf(Context.node(text, contextEnd), message);
         run.loggers.accept(entry.level(), text, from);
-        if (message == null && QuietLoggers.endsShutdown(run, text, from)) {
-            message = catalogue.message("App info kafka.server for " + run.node + " unregistered", 0, false);
+        if (mayMatter) {
+            message = readInto(run, text, from, message);
         }
-        run.spells.accept(text, from, stamp, entry.line(), message);
-        run.ends.accept(text, from, stamp, entry.line(), message);
-        run.loading.accept(text, from, stamp);
-        RaftMessages.parse(text, from).ifPresent(said -> acceptRaft(run, said));
-        RaftMessages.listedVoters(text, from).ifPresent(said -> acceptRaft(run, said));
-        RaftMessages.stateLeft(text, from).ifPresent(said -> acceptRaft(run, said));
-        message = message == null ? null : inCampaign(run, message);
         if (stamp.hasOffset()) {
             run.noteOffset(stamp);
         }
@@ -181,12 +172,58 @@ public final class LogScanner {
             acceptLife(run, message);
         } else if (message == null ? warning : !isSlightlyAhead(message, text)) {
             boolean hasReason = !entry.thrown().isEmpty() && !catalogue.isAboutRequest(message);
-            burst = record(run, from, message, hasReason ? catalogue.reason(entry.thrown()) : null);
+            burst = record(run, from, message, hasReason ? reason(entry.thrown()) : null);
         }
-        if (message == null && entry.thrown().isEmpty() && UnknownComplaints.isOne(entry, from)) {
+        if (mayMatter && message == null && entry.thrown().isEmpty() && UnknownComplaints.isOne(entry, from)) {
             finder.clientText.watch(complaints.count(run, entry, from, stamp)::doubt);
         }
         finder.clientText.accept(entry, from, burst);
+    }
+
+    /** Null if the catalogue has nothing for the entry. */
+    private Match recognised(String text, int from, boolean warning) {
+        Match message = catalogue.message(text, from, warning);
+        if (message != null && message.known().role().isFatal() && !warning) {
+            message = null;
+        }
+        if (message == null && !warning) {
+            Optional<String> cut = finder.tails.cut(text, from);
+            message = finder.watermarks.warning(text, from).or(() -> cut).or(() -> Standstills.of(text, from))
+                .or(() -> ExpiredOnArrival.of(text, from))
+                .map(same -> catalogue.message(same, 0, true)).orElse(null);
+        }
+        if (message == null && text.startsWith(STARTED, from) && entry.simpleLogger().equals("KafkaServer")) {
+            // This is how a start ends in ZooKeeper mode.
+            return catalogue.message("Kafka Server started", 0, false);
+        }
+        return message;
+    }
+
+    /** Passes the entry to all that follow a run, and returns the message under which it counts. */
+    private Match readInto(Run run, String text, int from, Match recognised) {
+        Match message = recognised;
+        if (message == null && QuietLoggers.endsShutdown(run, text, from)) {
+            message = catalogue.message("App info kafka.server for " + run.node + " unregistered", 0, false);
+        }
+        run.spells.accept(text, from, stamp, entry.line(), message);
+        run.ends.accept(text, from, stamp, entry.line(), message);
+        run.loading.accept(text, from, stamp);
+        boolean isRepeatable = text.startsWith(RaftMessages.LATEST_VOTERS, from);
+        Optional<RaftMessage> parsed = isRepeatable ? voterSets.get(text, same -> RaftMessages.parse(text, from))
+            : RaftMessages.parse(text, from);
+        parsed.ifPresent(said -> acceptRaft(run, said));
+        if (RaftMessages.isTransition(text, from)) {
+            RaftMessages.listedVoters(text, from).ifPresent(said -> acceptRaft(run, said));
+            RaftMessages.stateLeft(text, from).ifPresent(said -> acceptRaft(run, said));
+        }
+        return message == null ? null : inCampaign(run, message);
+    }
+
+    private Match reason(List<Thrown> trace) {
+        StringBuilder key = new StringBuilder();
+        trace.forEach(one -> key.append(one.type()).append('\n').append(one.thrownIn()).append('\n').append(one.message())
+            .append('\n'));
+        return reasons.get(key.toString(), same -> Optional.ofNullable(catalogue.reason(trace))).orElse(null);
     }
 
     /** Every start logs the same sets of voters again, and they are kept once. */
@@ -294,15 +331,8 @@ public final class LogScanner {
         return burst;
     }
 
-    /** Every process of a node tends to meet the same exceptions, and cleaning their messages is slow. */
     private String clean(String raw) {
-        if (raw.length() > LONGEST_CACHED) {
-            return Cleaner.clean(raw);
-        }
-        if (cleaned.size() == MOST_CACHED) {
-            cleaned.clear();
-        }
-        return cleaned.computeIfAbsent(raw, Cleaner::clean);
+        return cleaned.get(raw, Cleaner::clean);
     }
 
     private RunFinder finder(Map<Writer, RunFinder> known) {

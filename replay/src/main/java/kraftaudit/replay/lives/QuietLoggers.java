@@ -10,6 +10,8 @@ import kraftaudit.reader.text.Level;
  */
 final class QuietLoggers {
     private static final String RAFT = "[RaftManager ";
+    private static final String STOPPING = "Stopping SharedServer";
+    static final List<String> OPENINGS = List.of(STOPPING);
     /** An excerpt can consist of a few warnings. */
     private static final int MANY_WARNINGS = 10;
 
@@ -29,7 +31,7 @@ final class QuietLoggers {
 
     /** Whether an entry is the last one of a shutdown whose signal and end are not logged. */
     static boolean endsShutdown(Run run, String text, int from) {
-        return text.startsWith("Stopping SharedServer", from) && !run.loggers.hasRaftInfo && run.fatalBursts == 0
+        return text.startsWith(STOPPING, from) && !run.loggers.hasRaftInfo && run.fatalBursts == 0
             && !run.has(Life.SIGNAL);
     }
 

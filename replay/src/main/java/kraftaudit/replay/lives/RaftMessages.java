@@ -18,11 +18,12 @@ import kraftaudit.replay.traces.RaftMessage;
 
 /** Parses the lines of Kafka's Raft client that {@link RaftMessage} describes. They are the same from Kafka 3.9 to 4.4. */
 final class RaftMessages {
+    static final String LATEST_VOTERS = "Latest set of voters is ";
     private static final String NUMBER = "([0-9]{1,18})";
     private static final String TRANSITION = "Completed transition";
     private static final String INT = "([0-9]{1,10})";
     private static final String KEY = "ReplicaKey\\(id=" + INT + ", directoryId=(?:Optional\\[)?([\\w-]{22})\\]?\\)";
-    private static final Pattern VOTERS = Pattern.compile("Latest set of voters is VoterSet\\(voters=\\{(.+)\\}\\) at offset "
+    private static final Pattern VOTERS = Pattern.compile(LATEST_VOTERS + "VoterSet\\(voters=\\{(.+)\\}\\) at offset "
         + NUMBER);
     private static final Pattern VOTER = Pattern.compile("\\G[0-9]+=VoterNode\\(voterKey=" + KEY
         + ", listeners=Endpoints\\(endpoints=\\{([^}]*)\\}\\), supportedKRaftVersion=\\w+\\[min_version:" + INT + ", max_version:"
@@ -62,8 +63,8 @@ final class RaftMessages {
     private static final String METADATA_LOADER = "[LogLoader partition=__cluster_metadata-0,";
     private static final Pattern LOADS = Pattern.compile("Loading producer state till offset " + NUMBER);
 
-    /** Each of the patterns begins with this many characters of plain text. */
-    private static final int PLAIN_BEGINNING = 8;
+    /** The plain text with which a pattern begins. */
+    private static final Pattern OPENING = Pattern.compile("[\\w ]{8,}+(?![?*{])");
     private static final Map<Pattern, Function<Matcher, RaftMessage>> PARSERS = Map.ofEntries(
         Map.entry(Pattern.compile("Reading KRaft snapshot and log as part"), line -> RaftMessage.Break.START),
         Map.entry(VOTERS, RaftMessages::voters),
@@ -78,6 +79,10 @@ final class RaftMessages {
         Map.entry(LOADS, line -> new RaftMessage.Loads(Long.parseLong(line.group(1)))),
         Map.entry(LACKS_MAJORITY, line -> new RaftMessage.LacksMajority(Long.parseLong(line.group(1)), ids(line.group(2)))),
         Map.entry(WENT_BACK, line -> new RaftMessage.WentBack(Integer.parseInt(line.group(1)))));
+    private static final List<Pattern> PATTERNS = List.copyOf(PARSERS.keySet());
+    /** In the order of the patterns. A pattern without eight plain characters at its beginning fails here. */
+    static final List<String> OPENINGS = PATTERNS.stream().map(pattern -> OPENING.matcher(pattern.pattern()).results()
+        .findFirst().filter(plain -> plain.start() == 0).orElseThrow().group()).toList();
 
     private RaftMessages() {
     }
@@ -111,21 +116,22 @@ final class RaftMessages {
         if (from == entry.length() || !isAboutMetadataLog) {
             return Optional.empty();
         }
-        for (Map.Entry<Pattern, Function<Matcher, RaftMessage>> parser : PARSERS.entrySet()) {
-            if (!entry.regionMatches(from, parser.getKey().pattern(), 0, PLAIN_BEGINNING)) {
+        char initial = entry.charAt(from);
+        for (int i = 0; i < PATTERNS.size(); i++) {
+            if (OPENINGS.get(i).charAt(0) != initial || !entry.startsWith(OPENINGS.get(i), from)) {
                 continue;
             }
-            Matcher line = parser.getKey().matcher(entry).region(from, entry.length());
+            Matcher line = PATTERNS.get(i).matcher(entry).region(from, entry.length());
             try {
                 if (line.lookingAt()) {
-                    return Optional.of(parser.getValue().apply(line));
+                    return Optional.of(PARSERS.get(PATTERNS.get(i)).apply(line));
                 }
             } catch (NumberFormatException tooLarge) {
                 return Optional.of(RaftMessage.Break.UNREADABLE);
             }
         }
         // A voters record may be missing, as where a collector has cut long lines. Only a zero checkpoint has offset -1.
-        boolean unread = entry.startsWith("Latest set of voters is ", from) && !entry.contains(" at offset -1");
+        boolean unread = entry.startsWith(LATEST_VOTERS, from) && !entry.contains(" at offset -1");
         return unread ? Optional.of(RaftMessage.Break.UNREADABLE) : Optional.empty();
     }
 
@@ -184,7 +190,7 @@ final class RaftMessages {
             Integer.parseInt(epoch.group(1)), state.group(1).equals("Leader"), Long.parseLong(reached.group(1))));
     }
 
-    private static boolean isTransition(String entry, int from) {
+    static boolean isTransition(String entry, int from) {
         return entry.startsWith(TRANSITION + " to ", from) && entry.startsWith("[RaftManager ");
     }
 

@@ -1,5 +1,6 @@
 package kraftaudit.replay.lives;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +19,8 @@ final class Standstills {
         Pattern.compile("since send: ([0-9]{1,12})ms, (?:throttle time: [0-9]+ms, )?request timeout: ([0-9]{1,12})ms");
     /** The thread can sleep for a second timeout before it looks. */
     private static final long MARGIN_MS = 3_000;
+    private static final String CANCELLED = "Cancelled in-flight ";
+    static final List<String> OPENINGS = List.of(CANCELLED);
 
     private Standstills() {
     }
@@ -28,7 +31,7 @@ final class Standstills {
      * @param from where its text begins, after the context
      */
     static Optional<String> of(String entry, int from) {
-        if (!entry.startsWith("Cancelled in-flight ", from) || !entry.startsWith("[RaftManager ")) {
+        if (!entry.startsWith(CANCELLED, from) || !entry.startsWith("[RaftManager ")) {
             return Optional.empty();
         }
         Matcher waited = WAITED.matcher(entry);

@@ -16,7 +16,7 @@ import kraftaudit.replay.catalogue.Cleaner;
 final class UnknownComplaints {
 
     private static final int MOST = 64;
-    private static final List<String> OPENINGS = List.of("Unable to ", "Failed ", "Cannot ", "Can't ", "Could not ", "Error ",
+    static final List<String> OPENINGS = List.of("Unable to ", "Failed ", "Cannot ", "Can't ", "Could not ", "Error ",
         "Timed out ");
 
     private final Map<Kind, Tally> latest = new LinkedHashMap<>(MOST, 1, true);
