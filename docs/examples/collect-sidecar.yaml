@@ -20,7 +20,13 @@
   volumeMounts:
     - {name: data, mountPath: /var/lib/kafka, readOnly: true}
     - {name: evidence, mountPath: /evidence}
-  securityContext: {runAsUser: 1001, readOnlyRootFilesystem: true, allowPrivilegeEscalation: false}
+  securityContext:   # meets the restricted Pod Security Standard
+    runAsUser: 1001
+    runAsNonRoot: true
+    readOnlyRootFilesystem: true
+    allowPrivilegeEscalation: false
+    capabilities: {drop: [ALL]}
+    seccompProfile: {type: RuntimeDefault}
   resources:
     requests: {cpu: 10m, memory: 128Mi}
     limits: {memory: 256Mi}

@@ -12,11 +12,12 @@ metadata: {name: kraft-copy}
 spec:
   nodeName: NODE                       # kubectl get pod POD -o wide
   restartPolicy: Never
-  securityContext: {runAsUser: 1001}   # as in the Kafka pod
+  securityContext: {runAsUser: 1001, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}   # the user of the Kafka pod
   containers:
     - name: copy
       image: busybox
       command: [sleep, "3600"]
+      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
       volumeMounts: [{name: data, mountPath: /data, readOnly: true}]
   volumes:
     - name: data

@@ -21,12 +21,13 @@ spec:
         spec:
           serviceAccountName: kraft-collect
           restartPolicy: Never
-          securityContext: {runAsUser: 1001, fsGroup: 1001}
+          securityContext: {runAsUser: 1001, fsGroup: 1001, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
           containers:
             - name: collect
               image: IMAGE
               command: [sh, /scripts/daily.sh, /data, controller-0, controller-1, controller-2]
               env: [{name: VIA, value: kubectl}, {name: LOGS, value: --logs /opt/kafka/logs /var/lib/kafka}]
+              securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
               volumeMounts: [{name: scripts, mountPath: /scripts}, {name: data, mountPath: /data}]
           volumes:
             - {name: scripts, configMap: {name: kraft-collect}}
