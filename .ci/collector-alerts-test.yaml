@@ -27,6 +27,16 @@ tests:
         eval_time: 50m
         exp_samples: [{labels: '{alertname="KRaftCollectorIsMissing", node_id="2"}', value: 1}]
 
+  - name: the status had no node id before the first round (1), and while a volume was not mounted (2)
+    interval: 1m
+    input_series:
+      - {series: 'kraft_audit_collector_up{folder="/one"}', values: 0 stale}
+      - {series: 'kraft_audit_collector_up{folder="/one",node_id="1"}', values: _ 1+0x120}
+      - {series: 'kraft_audit_collector_up{folder="/two"}', values: _x30 0 stale}
+      - {series: 'kraft_audit_collector_up{folder="/two",node_id="2"}', values: 1+0x29 stale 1+0x90}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 2h, exp_samples: []}
+
   - name: no host has ever exported
     interval: 1m
     input_series: []

@@ -8,9 +8,11 @@ groups:
         for: 5m
         annotations:
           summary: "Collecting fails for node {{ $labels.node_id }}. Run: kraft-audit collect --status {{ $labels.folder }}"
-      # After you retire a controller, silence this for a week.
+      # After you retire a controller, silence this for a week. A folder has no node id until its first round.
       - alert: KRaftCollectorIsMissing
-        expr: (last_over_time(kraft_audit_collector_up[7d]) unless kraft_audit_collector_up) or absent(kraft_audit_collector_up)
+        expr: >
+          (last_over_time(kraft_audit_collector_up{node_id!=""}[7d]) unless kraft_audit_collector_up)
+          or absent(kraft_audit_collector_up)
         for: 5m
         annotations:
           summary: The status of a collector is no longer exported.
