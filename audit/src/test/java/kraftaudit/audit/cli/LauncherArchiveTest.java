@@ -27,6 +27,13 @@ class LauncherArchiveTest extends LauncherProject {
         assertFalse(run(project, Map.of(), "./kraft-audit").out().contains("SharedArchiveFile"));
     }
 
+    /** Java ignores the archive without them, and would warn if they were asked for beside a heap of more than 32 GiB. */
+    @Test
+    void keepsCompressedPointersUnlessTheUserSizesTheHeap() throws Exception {
+        assertTrue(run(project, Map.of(), "./kraft-audit", "audit").out().contains("[-XX:+UseCompressedOops]"));
+        assertFalse(run(project, Map.of("JDK_JAVA_OPTIONS", "-Xmx40g"), "./kraft-audit", "audit").out().contains("Oops"));
+    }
+
     /** Java ignores an archive of other jars, so that without a new one every later start would be slow. */
     @Test
     void anUpgradeInTheSamePlaceHasAnArchiveOfItsOwn() throws Exception {
