@@ -213,7 +213,7 @@ final class MainWindow extends StackPane {
 
     /** Opens dropped files and folders in one tab, or a dropped session file. Returns whether anything was dropped. */
     boolean dropped(List<File> files) {
-        if (files.size() == 1 && files.get(0).getName().endsWith(".json")) {
+        if (files.size() == 1 && Session.isSession(files.get(0).toPath())) {
             openSession(files.get(0).toPath());
         } else if (!files.isEmpty()) {
             open(files.stream().map(File::toPath).toList(), Optional.empty(), Optional.empty());

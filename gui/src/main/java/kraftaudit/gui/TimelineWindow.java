@@ -20,6 +20,7 @@ import kraftaudit.audit.recover.Request;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.gui.launch.KraftAuditWindow;
 import kraftaudit.gui.model.Remembered;
+import kraftaudit.gui.model.Session;
 
 /** Opens the window for the command {@code gui}. */
 public final class TimelineWindow implements Window {
@@ -110,6 +111,8 @@ public final class TimelineWindow implements Window {
     static void begin(MainWindow window, Request request) {
         if (request.session().isPresent() && request.paths().isEmpty()) {
             window.openSession(request.session().get());
+        } else if (request.paths().size() == 1 && Session.isSession(request.paths().get(0))) {
+            window.openSession(request.paths().get(0));
         } else if (!request.paths().isEmpty()) {
             window.open(request.paths(), request.at(), window.session(request.session()), request.verdict());
         }

@@ -160,6 +160,10 @@ class WorkTest {
         begin(new Window.Request(List.of(), Pipe.Settings.defaults(), ArchiveLimits.DEFAULT, Optional.empty(),
             Optional.of(session)));
         assertEquals(44, opened.model().cursor().get());
+        opened.run(() -> opened.window().tabs().getTabs().clear());
+        begin(new Window.Request(List.of(session), Pipe.Settings.defaults(), ArchiveLimits.DEFAULT, Optional.empty(),
+            Optional.empty()));
+        assertEquals(44, opened.model().cursor().get());
     }
 
     private void begin(Window.Request request) {

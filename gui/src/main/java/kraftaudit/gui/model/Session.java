@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -110,6 +111,18 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
         ArrayNode written = json.putArray("notes");
         notes.forEach(note -> written.addObject().put("offset", note.offset()).put("text", note.text()));
         return (json.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Whether a file begins like a session, of any version. A text log can be in JSON too. */
+    public static boolean isSession(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(100), StandardCharsets.UTF_8).contains('"' + KIND + '"');
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /**
