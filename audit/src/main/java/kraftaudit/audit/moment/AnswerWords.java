@@ -200,7 +200,7 @@ public final class AnswerWords {
         }
         return Optional.of(switch (answer.certainty()) {
             case PROVEN -> "These records can no longer be lost, but no file shows that the high watermark reached " + asked;
-            case COMMITTED -> "The records below " + asked + " were committed, but the copies have no proof that they are final";
+            case COMMITTED -> "The files show the commit, but do not prove that the high watermark reached " + asked;
             default -> "The files do not prove that the high watermark reached " + asked;
         } + ".");
     }
