@@ -22,7 +22,7 @@ import kraftaudit.replay.state.Kind;
 public final class MissingLog {
     private static final int SHOWN = 3;
 
-    /** People give the end of the log in whole seconds. */
+    /** People give the beginning and the end of the log in whole seconds. */
     private static final long SECOND = 1000;
 
     private MissingLog() {
@@ -92,7 +92,7 @@ public final class MissingLog {
             long ends = clock.end().orElse(Long.MAX_VALUE);
             if (to.isPresent() && from.orElse(0) >= to.getAsLong()) {
                 sentences.add("This period ends before it begins.");
-            } else if (to.isPresent() && to.getAsLong() <= begins) {
+            } else if (to.isPresent() && to.getAsLong() <= begins - Math.floorMod(begins, SECOND)) {
                 sentences.add("The log begins at " + OutageText.time(begins) + ", which is later.");
                 sentences.add(LogSpan.covered(cluster));
             } else if (to.orElse(0) - SECOND > ends && to.getAsLong() < Long.MAX_VALUE || from.orElse(0) > ends) {

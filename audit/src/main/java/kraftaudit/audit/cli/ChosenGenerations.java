@@ -1,6 +1,7 @@
 package kraftaudit.audit.cli;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,10 +10,13 @@ import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Describe;
+import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.answers.When;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.nodes.Interval;
 
@@ -31,6 +35,11 @@ record ChosenGenerations(CaptureInput capture, Moment moment, List<String> notes
         for (Analysis present : capture.analyses()) {
             if (present.lineage().breaks().isEmpty()) {
                 chosen.add(present);
+                OptionalLong start = startWithin(moment, present.cluster());
+                if (start.isPresent() && capture.analyses().size() == 1) {
+                    fixed = new Moment.Time(Instant.ofEpochMilli(start.getAsLong()), Duration.ofSeconds(1));
+                    notes.add("The log begins within that minute, so this answer is for " + When.text(start.getAsLong()) + ".");
+                }
                 continue;
             }
             OptionalLong time = moment.time(present.cluster());
@@ -46,6 +55,17 @@ record ChosenGenerations(CaptureInput capture, Moment moment, List<String> notes
             }
         }
         return new ChosenGenerations(Generations.only(capture, chosen), fixed, notes);
+    }
+
+    /** The second in which the log begins, if that is after the start of the minute that was asked for, and within it. */
+    private static OptionalLong startWithin(Moment moment, CaptureHistory cluster) throws IOException {
+        OptionalLong minute = moment.time(cluster);
+        if (minute.isEmpty() || moment instanceof Moment.Before || !moment.unit().equals(Duration.ofMinutes(1))) {
+            return OptionalLong.empty();
+        }
+        long start = LogSpan.of(cluster).orElseThrow().start().toEpochMilli();
+        boolean isWithin = minute.getAsLong() < start && start < minute.getAsLong() + moment.unit().toMillis();
+        return isWithin ? OptionalLong.of(start - Math.floorMod(start, 1000)) : OptionalLong.empty();
     }
 
     /** The past that a restored log shares with the lost one occurred only once. */

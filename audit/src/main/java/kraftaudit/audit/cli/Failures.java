@@ -34,7 +34,7 @@ final class Failures {
 
     static int thrown(PrintWriter err, Exception thrown, boolean verbose) {
         if (thrown instanceof NothingFound nothing) {
-            nothing.lines().forEach(line -> problem(err, line));
+            nothing.lines().forEach(line -> problem(err, MissingPaths.withHint(line)));
             return ExitCode.INPUT;
         }
         if (thrown instanceof OutputFailed failed) {
@@ -42,7 +42,7 @@ final class Failures {
             return ExitCode.INPUT;
         }
         if (thrown instanceof ArchiveRefused refused) {
-            problem(err, refused.getMessage());
+            problem(err, MissingPaths.withHint(refused.getMessage()));
             return ExitCode.INPUT;
         }
         if (thrown instanceof OutputRefused refused) {

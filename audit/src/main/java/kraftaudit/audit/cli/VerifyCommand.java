@@ -61,11 +61,13 @@ final class VerifyCommand extends PrintingCommand implements Formats.Has {
         for (Path path : paths) {
             InputOptions.named("PATH", path.toString());
             if (!Files.exists(path) && !path.toString().equals("-")) {
-                return refuse(path + ": no such file or folder");
+                return refuse(MissingPaths.withHint(path + ": no such file or folder"));
             }
         }
         if (!Verification.isCaseFolder(folder)) {
-            return refuse(folder + ": " + whyNoCaseFolder());
+            String order = paths.stream().filter(Verification::isCaseFolder).findFirst()
+                .map(meant -> "; the case folder comes first, as in: verify " + meant + " " + folder).orElse("");
+            return refuse(folder + ": " + whyNoCaseFolder() + order);
         }
         Verification result;
         try (Archives archives = new Archives(archiveOptions.limits())) {

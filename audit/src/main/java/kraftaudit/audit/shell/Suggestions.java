@@ -19,7 +19,7 @@ public final class Suggestions {
     }
 
     /** The closest known words, all at the same distance; empty if more than half of the word would have to change. */
-    static List<String> near(String word, Collection<String> known) {
+    public static List<String> near(String word, Collection<String> known) {
         String meant = word.toLowerCase(Locale.ROOT);
         int letters = meant.replace("-", "").length();
         int least = Math.min(MOST, letters / 2);
