@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.ByteOrderMark;
 import kraftaudit.reader.capture.Capture;
@@ -45,8 +46,8 @@ public final class Masker {
         new Lookalike("()\\beyJ[\\w-]{8,}+\\.[\\w.-]++", "eyJ"),
         new Lookalike("()\\b(?:AKIA|ASIA)[A-Z0-9]{16}\\b", "AKIA", "ASIA"),
         // The tokens of GitHub, GitLab, Slack and Vault.
-        new Lookalike("()\\b(?:gh[oprsu]_|github_pat_|glpat-|xox[abprs]-|hv[bs]\\.)[\\w-]{20,}+", "gh", "github_pat_", "glpat-",
-            "xox", "hv"),
+        new Lookalike("()\\b(?:gh[oprsu]_|github_pat_|glpat-|xox[abprs]-|hv[bs]\\.)[\\w-]{20,}+", "ghp_", "gho_", "ghr_",
+            "ghs_", "ghu_", "github_pat_", "glpat-", "xox", "hvb.", "hvs."),
         new Lookalike("(-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----).+", "-----BEGIN "),
         // Kafka's own ids are shorter, apart from the one in the name of a partition folder that is set aside.
         new Lookalike("()(?<![\\w+/.-])(?!/)(?=[A-Za-z+/]*+[0-9])[A-Za-z0-9+/]{32,}+={0,2}+(?!-(?:delete|stray|future))",
@@ -63,6 +64,9 @@ public final class Masker {
         "(?i)" + NAME + IS + "(?=\\\\?\"([^\"\\n]+?)\\\\?\"|'([^'\\n]++)'|([^\\n]++))");
     private static final Pattern HAS_SETTINGS = Pattern.compile("(?i).*(?:jaas.*|\\.(?:properties|conf|env))");
     private static final long LARGEST_SETTINGS = 1 << 20;
+    /** 1 or 0 for each character of ASCII. */
+    private static final int[] IN_BASE64 = IntStream.range(0, 0x80)
+        .map(next -> Character.isLetterOrDigit(next) || next == '+' || next == '/' ? 1 : 0).toArray();
 
     private final ValueFinder secrets;
 
@@ -156,11 +160,12 @@ public final class Masker {
         return false;
     }
 
-    /** Whether there are 32 characters in a row that are neither a space nor a full stop. */
+    /** Whether there are 32 characters in a row that Base64 uses. */
     private static boolean hasLongWord(String line) {
         int length = 0;
         for (int i = 0; i < line.length() && length < 32; i++) {
-            length = line.charAt(i) == ' ' || line.charAt(i) == '.' ? 0 : length + 1;
+            char next = line.charAt(i);
+            length = next < IN_BASE64.length ? (length + 1) * IN_BASE64[next] : 0;
         }
         return length == 32;
     }

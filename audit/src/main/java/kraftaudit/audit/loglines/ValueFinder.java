@@ -1,7 +1,6 @@
 package kraftaudit.audit.loglines;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,44 +18,68 @@ public final class ValueFinder {
     /** From this length on, a value is also found inside a word. */
     public static final int DISTINCT = 8;
     static final int SHORTEST = 3;
-    private static final int SLOT_BITS = 22;
     private static final int LONGEST_STEP = 16;
+    private static final long SPREAD = 0x9e3779b97f4a7c15L;
     private static final Comparator<Match> IN_ORDER =
         Comparator.comparingInt(Match::position).thenComparingInt(match -> -match.value().length());
 
     private final List<Group> groups;
 
-    /** In a {@link Group}, the position is that of three characters within the value. */
+    /** In a {@link Group}, the position is that of a sample within the value. */
     private record Match(int position, String value) {
     }
 
     /**
-     * Values of similar length. A text is only looked at after each step, because a value that is two characters longer than a
-     * step has three characters at one of those places.
+     * Values of similar length. A text is only sampled after each step, because a value that is long enough covers one of those
+     * samples. A Bloom filter rules out most of them.
      */
     private static final class Group {
+        /** The position of the last character in a sample, which has three or four. */
+        private final int last;
         private final int step;
-        private final BitSet used = new BitSet(1 << SLOT_BITS);
-        private final Map<Integer, List<Match>> bySlot = new HashMap<>();
+        private final long[] filter;
+        private final Map<Integer, List<Match>> bySample = new HashMap<>();
 
         Group(List<String> values) {
-            step = Math.min(LONGEST_STEP, values.stream().mapToInt(String::length).min().orElseThrow() - SHORTEST + 1);
+            int shortest = values.stream().mapToInt(String::length).min().orElseThrow();
+            last = shortest < DISTINCT ? SHORTEST - 1 : SHORTEST;
+            step = Math.min(LONGEST_STEP, shortest - last);
+            filter = new long[Math.max(Long.SIZE, Integer.highestOneBit(values.size() * step) / 2)];
             for (String value : values) {
                 for (int at = 0; at < step; at++) {
-                    used.set(slot(value, at));
-                    bySlot.computeIfAbsent(slot(value, at), any -> new ArrayList<>()).add(new Match(at, value));
+                    int sample = sample(value, at);
+                    filter[word(sample)] |= bits(sample);
+                    bySample.computeIfAbsent(sample, any -> new ArrayList<>(1)).add(new Match(at, value));
                 }
             }
         }
 
+        private int sample(String text, int at) {
+            return text.charAt(at) << 24 ^ text.charAt(at + 1) << 16 ^ text.charAt(at + 2) << 8 ^ text.charAt(at + last);
+        }
+
+        private int word(int sample) {
+            return (int) (sample * SPREAD >>> 24) & filter.length - 1;
+        }
+
+        private static long bits(int sample) {
+            long hash = sample * SPREAD;
+            return 1L << (hash >>> 58) | 1L << (hash >>> 52) | 1L << (hash >>> 46);
+        }
+
         void addMatches(String text, List<Match> matches) {
-            for (int at = 0; at <= text.length() - SHORTEST; at += step) {
-                if (used.get(slot(text, at))) {
-                    for (Match part : bySlot.get(slot(text, at))) {
-                        if (isAt(text, at - part.position(), part.value())) {
-                            matches.add(new Match(at - part.position(), part.value()));
-                        }
-                    }
+            for (int at = 0; at < text.length() - last; at += step) {
+                int sample = sample(text, at);
+                if ((bits(sample) & ~filter[word(sample)]) == 0) {
+                    addMatchesAt(text, at, matches);
+                }
+            }
+        }
+
+        private void addMatchesAt(String text, int at, List<Match> matches) {
+            for (Match part : bySample.getOrDefault(sample(text, at), List.of())) {
+                if (isAt(text, at - part.position(), part.value())) {
+                    matches.add(new Match(at - part.position(), part.value()));
                 }
             }
         }
@@ -66,10 +89,6 @@ public final class ValueFinder {
         groups = values.stream().filter(value -> value.length() >= SHORTEST).distinct()
             .collect(Collectors.groupingBy(value -> Math.min(2, value.length() / DISTINCT))).values().stream().map(Group::new)
             .toList();
-    }
-
-    private static int slot(String text, int at) {
-        return (text.charAt(at) << 16 ^ text.charAt(at + 1) << 8 ^ text.charAt(at + 2)) * 0x9e3779b1 >>> Integer.SIZE - SLOT_BITS;
     }
 
     public String replaceAll(String text, UnaryOperator<String> replacement) {

@@ -32,7 +32,7 @@ final class LeakSearch {
 
     /** Returns the name of the first file in which each value was found. */
     static Map<String, String> in(Path folder, List<String> names, Collection<String> spellings, LongConsumer progress) {
-        LeakSearch search = new LeakSearch(spellings);
+        LeakSearch search = new LeakSearch(names.isEmpty() ? List.of() : spellings);
         List<Set<String>> byFile = names.parallelStream().map(name -> {
             Set<String> values = spellings.isEmpty() ? Set.of() : search.in(folder.resolve(name), name);
             progress.accept(folder.resolve(name).toFile().length());

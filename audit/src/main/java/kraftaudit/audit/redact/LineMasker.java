@@ -86,7 +86,7 @@ final class LineMasker {
             return OF_KEY.matcher(line).replaceFirst(Masker.MASK);
         }
         isInKey = Masker.beginsKey(line);
-        int tab = line.lastIndexOf('\t');
+        int tab = line.indexOf('\t') < 0 ? -1 : line.lastIndexOf('\t');
         String setting = tab < 0 ? null : values.dumpLines().get(line.substring(tab + 1));
         if (setting != null) {
             return plain(line.substring(0, tab + 1)) + setting;
@@ -94,7 +94,8 @@ final class LineMasker {
         int loggerAt = line.lastIndexOf(" (");
         boolean hasLogger = loggerAt >= 0 && LOGGER.matcher(line).region(loggerAt, line.length()).matches();
         String message = hasLogger ? line.substring(0, loggerAt) : line;
-        return withoutValues(withoutLengths(masker.masked(message), line) + line.substring(message.length()));
+        String masked = withoutLengths(masker.masked(message), line);
+        return withoutValues(masked.equals(message) ? line : masked + line.substring(message.length()));
     }
 
     private String withoutValues(String text) {
