@@ -20,6 +20,7 @@ import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.voters.LinesText;
+import kraftaudit.reader.collect.RedactedCopy;
 
 /** The text of {@code check}: the verdict, and below it the controls or the history. */
 public final class CheckText {
@@ -105,8 +106,10 @@ public final class CheckText {
             Compliance result = cluster.compliance();
             Stream<String> reason = result.verdict() == Result.PASS ? Stream.empty()
                 : Stream.of(result.summary(), result.nextSteps().get(0));
-            rows.add(List.of(result.verdict().name(), cluster.capture().orElse(""),
-                Stream.concat(reason, cluster.decision().statements().stream()).collect(Collectors.joining(" "))));
+            Stream<String> notice = Stream.of(RedactedCopy.NOTICE)
+                .filter(sentence -> result.controls().stream().anyMatch(control -> control.details().contains(sentence)));
+            rows.add(List.of(result.verdict().name(), cluster.capture().orElse(""), Stream.of(reason,
+                cluster.decision().statements().stream(), notice).flatMap(some -> some).collect(Collectors.joining(" "))));
         }
         return page.blank().table(0, rows).toString();
     }

@@ -47,6 +47,7 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.collect.RedactedCopy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -259,6 +260,9 @@ final class AuditCommand extends CaptureCommand {
         remark(() -> "found " + captures.size() + " captures");
         if (!caseFolder.isGiven()) {
             List<CaptureSummary> summaries = summaries(captures, settings, Optional.empty());
+            summaries.stream().filter(summary -> format == Format.CSV && summary.clusters().stream()
+                .anyMatch(cluster -> cluster.headline().contains(RedactedCopy.NOTICE)))
+                .forEach(summary -> warnAlways(summary.capture() + ": " + RedactedCopy.NOTICE));
             print(switch (format) {
                 case TEXT, SARIF -> CapturesReport.text(summaries, output().style());
                 case CSV -> CapturesReport.outcomes(summaries);

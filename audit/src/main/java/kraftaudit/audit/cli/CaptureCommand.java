@@ -118,14 +118,19 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
             print(new Page(output.style()).line(0, 2, RedactedCopy.NOTICE) + "\n");
             return;
         }
-        Failures.problem(err, RedactedCopy.NOTICE);
-        err.flush();
+        warnAlways(RedactedCopy.NOTICE);
         withNotice = switch (format) {
             case "csv" -> new RedactionNotice.Column();
             // SARIF allows no further field, and has the notice in a place of its own.
             case "sarif" -> UnaryOperator.identity();
             default -> RedactionNotice::in;
         };
+    }
+
+    /** Warns on stderr, even with {@code --quiet}. */
+    void warnAlways(String sentence) {
+        Failures.problem(err, sentence);
+        err.flush();
     }
 
     /** Prints a line about the work if {@code --verbose} was given. */

@@ -50,6 +50,15 @@ class NeverTheOriginalTest {
     }
 
     @Test
+    void soDoesAnOverviewOfManyCaptures() {
+        Path captures = folder.resolve("copy");
+
+        assertTrue(Run.of("check", "--each", captures).words().contains(RedactedCopy.NOTICE));
+        assertTrue(Run.of("audit", "--each", captures).words().contains(RedactedCopy.NOTICE));
+        assertTrue(Run.of("audit", "--each", "--quiet", "--format", "csv", captures).err().contains(RedactedCopy.NOTICE));
+    }
+
+    @Test
     void soDoSarifAndSvg() throws IOException {
         assertEquals(RedactedCopy.NOTICE, Run.of("audit", "--format", "sarif", copy).json().get(0)
             .at("/runs/0/invocations/0/toolExecutionNotifications/0/message/text").asText());
