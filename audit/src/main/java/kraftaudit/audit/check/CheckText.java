@@ -2,9 +2,8 @@ package kraftaudit.audit.check;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -59,13 +58,10 @@ public final class CheckText {
 
     private static List<List<String>> rows(Decision decision) {
         List<List<String>> rows = new ArrayList<>();
-        Optional<Judgement> above = Optional.empty();
-        for (Map.Entry<Control, Judgement> control : decision.controls().entrySet()) {
-            Judgement own = control.getValue();
-            rows.add(List.of(ComplianceWords.word(own.result()), control.getKey().title(),
-                above.equals(Optional.of(own)) ? "For the same reason." : own.details()));
-            above = Optional.of(own);
-        }
+        Iterator<String> reasons = ComplianceWords
+            .withoutRepeats(decision.controls().values().stream().map(Judgement::details).toList()).iterator();
+        decision.controls().forEach((control, own) ->
+            rows.add(List.of(ComplianceWords.word(own.result()), control.title(), reasons.next())));
         return rows;
     }
 

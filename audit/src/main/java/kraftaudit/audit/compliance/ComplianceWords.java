@@ -1,5 +1,6 @@
 package kraftaudit.audit.compliance;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,5 +31,20 @@ public final class ComplianceWords {
             .collect(Collectors.groupingBy(Compliance::verdict, TreeMap::new, Collectors.counting()));
         return Names.count(clusters.size(), "cluster") + ": "
             + English.list(counts.entrySet().stream().map(count -> count.getValue() + " " + count.getKey()).toList()) + ".";
+    }
+
+    /** The reasons of consecutive controls, in which a reason that was just given is not spelt out again. */
+    public static List<String> withoutRepeats(List<String> reasons) {
+        List<String> shown = new ArrayList<>();
+        String given = "";
+        for (String reason : reasons) {
+            if (!given.isEmpty() && reason.startsWith(given)) {
+                shown.add("For the same reason." + reason.substring(given.length()));
+            } else {
+                shown.add(reason);
+                given = reason;
+            }
+        }
+        return shown;
     }
 }

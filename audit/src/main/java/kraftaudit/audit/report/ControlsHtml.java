@@ -1,5 +1,6 @@
 package kraftaudit.audit.report;
 
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import kraftaudit.audit.answers.Compliance;
@@ -22,13 +23,13 @@ final class ControlsHtml {
 
     /** For page one. */
     static void brief(HtmlPage page, Compliance compliance, LineBudget room) {
-        String above = "";
+        Iterator<String> reasons = ComplianceWords
+            .withoutRepeats(compliance.controls().stream().map(Compliance.Control::details).toList()).iterator();
         page.open("table", "controls").open("thead").open("tr");
         List.of("result", "control and id", "reason").forEach(name -> page.raw("<th scope=\"col\">" + name + "</th>"));
         page.close("tr").close("thead").open("tbody");
         for (Compliance.Control control : compliance.controls()) {
-            String details = control.details().equals(above) ? "For the same reason." : control.details();
-            above = control.details();
+            String details = reasons.next();
             page.open("tr", style(control.result())).inline("td", signed(control.result()));
             page.open("td").text(control.title() + " ").inline("small", control.id()).close("td");
             page.open("td").clamped("div", room.linesFor(details, 2, 65)).text(details).close("div")
