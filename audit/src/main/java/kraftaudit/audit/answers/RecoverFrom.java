@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.English;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
@@ -55,7 +56,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         }
         Recovery.Ranked best = recovery.best().get();
         List<String> others = new ArrayList<>();
-        lacking(recovery, best, history.series()).ifPresent(others::add);
+        lacking(recovery, best, history).ifPresent(others::add);
         recovery.badCheckpoints().stream().filter(copy -> !copy.equals(best.copy()) && history.series().isCurrent(copy))
             .limit(NAMED).forEach(copy -> others.add(copy + " has a bad checkpoint"));
         List<String> reasons = new ArrayList<>();
@@ -124,7 +125,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
     }
 
     /** What the other copies lack; empty if there are none. */
-    private static Optional<String> lacking(Recovery recovery, Recovery.Ranked best, Series series) {
+    private static Optional<String> lacking(Recovery recovery, Recovery.Ranked best, CaptureHistory history) {
+        Series series = history.series();
         List<Recovery.Ranked> others = recovery.ranking().stream()
             .filter(copy -> !copy.copy().equals(best.copy()) && series.isCurrent(copy.copy())).toList();
         if (others.isEmpty()) {
@@ -139,13 +141,14 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
                 : Optional.of((recovery.equals().size() == 1 ? "so does " : "so do ") + English.and(recovery.equals()));
         }
         long lacking = byNumber.values().stream().mapToLong(List::size).sum();
+        String record = StallWords.provenRecord(history);
         if (lacking > NAMED) {
-            return Optional.of(lacking + " other copies lack some committed records");
+            return Optional.of(lacking + " other copies lack some " + record + "s");
         }
         List<String> parts = new ArrayList<>();
         byNumber.forEach((number, copies) -> parts.add(English.and(copies.stream().sorted().toList())
             + Names.verb(copies.size(), "lacks ", "lack ")
-            + (parts.isEmpty() ? English.count(number, "committed record") : number)));
+            + (parts.isEmpty() ? English.count(number, record) : number)));
         return Optional.of(String.join(", ", parts));
     }
 

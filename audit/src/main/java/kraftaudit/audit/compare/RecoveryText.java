@@ -3,6 +3,7 @@ package kraftaudit.audit.compare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Recovery;
@@ -32,8 +33,8 @@ final class RecoveryText {
         Recovery.Ranked best = recovery.best().get();
         page.line(best.holdsProven() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 4,
             recommended(recovery, best, comparison.cluster().series()));
-        proven(page, recovery, best, comparison.cluster().conflict());
-        voters(page, recovery, ChangeVerdicts.ongoingStall(comparison.cluster()).filter(Stall::isFinal));
+        proven(page, recovery, best, comparison.cluster());
+        voters(page, recovery, comparison.cluster());
         if (comparison.cluster().conflict()) {
             page.line(Page.Mark.BAD, "CONFLICT", 2, 4, ": Both branches have committed records, so every choice loses some "
                 + "of them. The quorum was split, or files were edited or formatted again.");
@@ -80,21 +81,24 @@ final class RecoveryText {
             : " are") + " equally good.";
     }
 
-    private static void proven(Page page, Recovery recovery, Recovery.Ranked best, boolean conflict) {
+    private static void proven(Page page, Recovery recovery, Recovery.Ranked best, CaptureHistory cluster) {
         if (recovery.provenEnd() == 0) {
             page.line(2, 4, "The files do not show which records were committed, so every copy may lack some.");
         } else if (best.holdsProven()) {
             String ofRestore = recovery.undone().isEmpty() ? "" : " in the restored log";
-            page.line(2, 4, "It holds every record known to be committed" + (conflict ? " on the main branch" : ofRestore)
-                + ", up to high watermark " + recovery.provenEnd() + "."
+            OptionalLong waiting = ChangeVerdicts.waitingFrom(cluster);
+            String extent = waiting.isEmpty() ? ", up to high watermark " + recovery.provenEnd() + "."
+                : ", and those from offset " + waiting.getAsLong() + " on, which wait behind a voter change.";
+            page.line(2, 4, "It holds every record known to be committed"
+                + (cluster.conflict() ? " on the main branch" : ofRestore) + extent
                 + (best.dead() > 0 ? " It diverges from the main branch at offset " + best.deadFrom().orElse(0) + "." : ""));
         } else {
             page.line(Page.Mark.BAD, "INCOMPLETE", 2, 4, ": No copy holds every record known to be committed. This one lacks "
-                + lacks(best) + ".");
+                + lacks(best, cluster) + ".");
         }
     }
 
-    private static void voters(Page page, Recovery recovery, Optional<Stall> stall) {
+    private static void voters(Page page, Recovery recovery, CaptureHistory cluster) {
         Optional<VoterSet> set = recovery.lastProven().flatMap(VoterSpan::voters);
         if (set.isEmpty()) {
             page.line(2, 4, "The voters are not proven, so it is not known whether a majority of them was copied.");
@@ -103,9 +107,10 @@ final class RecoveryText {
         String here = recovery.missing().isEmpty() ? "Each has a copy here."
             : "There are copies of " + recovery.present().size() + " of the " + set.get().voters().size() + " (missing: "
                 + ids(recovery.missing()) + "), and a majority is " + set.get().majority() + ".";
-        stall.ifPresent(stalled -> page.line(2, 4, StallWords.sentences(stalled)));
-        page.line(2, 4, (stall.isPresent() ? "Voters after that change: " : "Last committed voters: ") + Words.ids(set.get())
-            + ". " + here
+        ChangeVerdicts.ongoingStall(cluster).filter(Stall::isFinal)
+            .ifPresent(stalled -> page.line(2, 4, StallWords.sentences(stalled)));
+        boolean waits = ChangeVerdicts.waitingFrom(cluster).isPresent();
+        page.line(2, 4, (waits ? "Voters after that change: " : "Last committed voters: ") + Words.ids(set.get()) + ". " + here
             + (recovery.majorityHere() ? "" : " A voter that was not copied may hold committed records that no copy has."));
     }
 
@@ -157,7 +162,7 @@ final class RecoveryText {
         rows.add(List.of("copy", "role", "last epoch", "log end", "recovering from it would lose"));
         recovery.ranking().stream().filter(copy -> all || cluster.series().isCurrent(copy.copy())).forEach(copy -> rows.add(
             List.of(copy.copy(), role(copy.role()), copy.lastEpoch() < 0 ? "none" : Integer.toString(copy.lastEpoch()),
-            Long.toString(copy.endOffset()), loss(copy, recovery, cluster.conflict()))));
+            Long.toString(copy.endOffset()), loss(copy, recovery, cluster))));
         page.table(2, rows);
         Words.earlierCopies(cluster).filter(earlier -> !all)
             .ifPresent(earlier -> page.line(2, 4, "Not listed: " + earlier + ". --format csv ranks all."));
@@ -172,15 +177,15 @@ final class RecoveryText {
         };
     }
 
-    private static String loss(Recovery.Ranked copy, Recovery recovery, boolean conflict) {
+    private static String loss(Recovery.Ranked copy, Recovery recovery, CaptureHistory cluster) {
         List<String> parts = new ArrayList<>();
         if (!copy.holdsProven()) {
-            parts.add(lacks(copy));
+            parts.add(lacks(copy, cluster));
         }
         if (copy.lacksUnproven() > 0) {
             parts.add(English.count(copy.lacksUnproven(), "possibly committed record"));
         }
-        if (conflict && copy.dead() == 0) {
+        if (cluster.conflict() && copy.dead() == 0) {
             parts.add("what the other branch committed");
         }
         if (!recovery.holdersOfUndone(copy.copy()).isEmpty()) {
@@ -199,10 +204,10 @@ final class RecoveryText {
         return English.and(parts) + remarks + (remarks.isEmpty() ? "" : ".");
     }
 
-    private static String lacks(Recovery.Ranked copy) {
+    private static String lacks(Recovery.Ranked copy, CaptureHistory cluster) {
         List<String> parts = new ArrayList<>();
         if (copy.lacksProven() > 0) {
-            parts.add((copy.atLeast() ? "at least " : "") + English.count(copy.lacksProven(), "committed record")
+            parts.add((copy.atLeast() ? "at least " : "") + English.count(copy.lacksProven(), StallWords.provenRecord(cluster))
                 + " from offset " + copy.provenFrom().orElse(0) + " on");
         }
         if (copy.missingStart().isPresent()) {

@@ -2,6 +2,7 @@ package kraftaudit.audit.recover;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.cluster.TextLogs;
 
@@ -24,10 +25,11 @@ import kraftaudit.replay.cluster.TextLogs;
  * @param isrs     number of partitions that keep their leader, but go back to other in-sync replicas
  * @param stale    ids of the nodes that may still have committed records which a restore or a wipe undid
  * @param unread   the text logs that could not be read, and could show a restore or a wipe
+ * @param waiting  the offset from which proven records wait behind a voter change, and so are not known to be committed
  */
 public record Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
     List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,
-    long isrs, List<Integer> stale, List<TextLogs.FileRead> unread) {
+    long isrs, List<Integer> stale, List<TextLogs.FileRead> unread, OptionalLong waiting) {
     /** How many changes are listed. */
     public static final int KEPT = 1000;
 
@@ -39,12 +41,12 @@ public record Loss(boolean none, boolean conflict, long proven, long beyond, lon
         unread = List.copyOf(unread);
     }
 
-    /** A loss in a capture whose text logs were all read. */
+    /** A loss in a capture whose text logs were all read, and in which no record waits behind a voter change. */
     public Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
         List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,
         long isrs, List<Integer> stale) {
         this(none, conflict, proven, beyond, unproven, unseen, changes, more, replicas, minority, topics, leaders, isrs, stale,
-            List.of());
+            List.of(), OptionalLong.empty());
     }
 
     /** A loss in a cluster that was not restored or wiped. */

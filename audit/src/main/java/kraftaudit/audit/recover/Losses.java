@@ -14,6 +14,7 @@ import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.diagnosis.StaleNodes;
 import kraftaudit.audit.logs.trouble.UnreadLog;
 import kraftaudit.audit.repair.KeptLog;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
@@ -93,7 +94,8 @@ final class Losses {
             ranked.lacksUnproven() + cut - provenCut,
             List.copyOf(unseen.values()), lost.changes(), lost.more(), lost.replicas(), minority, lost.topics(),
             lost.partitions(change -> change.has(Partitions.LEADER)),
-            lost.partitions(change -> change.has(Partitions.ISR) && !change.has(Partitions.LEADER)), stale, unread);
+            lost.partitions(change -> change.has(Partitions.ISR) && !change.has(Partitions.LEADER)), stale, unread,
+            ChangeVerdicts.waitingFrom(cluster));
     }
 
     /** Whether a later leader is none of the voters known here: then the log went on, and changed them. */

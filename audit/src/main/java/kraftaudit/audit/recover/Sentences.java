@@ -131,7 +131,12 @@ public final class Sentences {
         loss.minority().ifPresent(leader -> lines.add("""
             MAY BE LOST: %s, whose log this is. The other voters may have elected another leader and continued without what it
             wrote. Copy them all and run `recover` again before you decide.""".formatted(leader)));
-        if (loss.proven() > 0) {
+        if (loss.proven() > 0 && loss.waiting().isPresent()) {
+            lines.add("""
+                LOST: %s does not have %s that the quorum would have kept.
+                The records from offset %s on were still waiting behind a voter change.%s"""
+                .formatted(copy, English.count(loss.proven(), "record"), loss.waiting().getAsLong(), harmless));
+        } else if (loss.proven() > 0) {
             lines.add("LOST: %s does not have %s that had been committed.%s".formatted(copy,
                 English.count(loss.proven(), "record"), harmless));
         }
@@ -210,13 +215,20 @@ public final class Sentences {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("offset", "time", "committed", "lost change"));
         loss.changes().stream().limit(most).forEach(change -> rows.add(List.of(Long.toString(change.offset()),
-            Times.local(change.timestamp()).orElse(""), change.status() == Status.PROVEN ? "yes" : "unknown", change.what())));
+            Times.local(change.timestamp()).orElse(""), committed(change, loss), change.what())));
         long left = loss.changes().size() + loss.more() - rows.size() + 1;
         if (left > 0) {
             rows.add(List.of("", "", "", "and " + left + " more; kraft-audit changes --since " + loss.changes().get(0).offset()
                 + " lists them"));
         }
         return rows;
+    }
+
+    private static String committed(LostChange change, Loss loss) {
+        if (change.offset() >= loss.waiting().orElse(Long.MAX_VALUE)) {
+            return "waiting";
+        }
+        return change.status() == Status.PROVEN ? "yes" : "unknown";
     }
 
     /** Such as {@code 1, 2 and 3}. */

@@ -83,7 +83,9 @@ final class DescribeEvidence {
         } else if (answer.exposed()) {
             page.line(2, 6, "The files prove that the high watermark reached " + h + ".");
         } else if (quorum.asked() == QuorumAnswer.Asked.PRESENT && answer.highWatermark() <= quorum.highWatermark().atLeast()) {
-            page.line(2, 6, "The files show that the high watermark reached " + h + ", but no proof covers that.");
+            boolean isFinal = answer.status().equals(Optional.of(Status.PROVEN));
+            page.line(2, 6, "The files show that the high watermark reached " + h
+                + (isFinal ? ", and prove that the records below it can no longer be lost." : ", but no proof covers that."));
         } else if (answer.status().equals(Optional.of(Status.PROVEN))) {
             page.line(2, 6, "The records below " + h + " can no longer be lost, but no file shows that a leader knew it.");
         } else {

@@ -2,10 +2,12 @@ package kraftaudit.audit.stalls;
 
 import java.util.List;
 import kraftaudit.audit.English;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.VoterChange;
 
 /** Turns a {@link Stall} into words. Every view takes them from here. */
@@ -125,5 +127,10 @@ public final class StallWords {
 
     private static String names(List<Voter> voters) {
         return Names.nodes("controller", voters.stream().map(Voter::id).toList());
+    }
+
+    /** What to call a proven record of a cluster. Those that wait behind a voter change are final, but not committed. */
+    public static String provenRecord(CaptureHistory cluster) {
+        return ChangeVerdicts.waitingFrom(cluster).isPresent() ? "final record" : "committed record";
     }
 }

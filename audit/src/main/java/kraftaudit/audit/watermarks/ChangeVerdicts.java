@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
@@ -94,6 +95,12 @@ public final class ChangeVerdicts {
 
     public static Optional<Stall> ongoingStall(CaptureHistory cluster) {
         return ofMain(cluster).flatMap(ChangeVerdicts::ongoingStall);
+    }
+
+    /** The first final record that is not known to be committed; empty if no final record waits behind a voter change. */
+    public static OptionalLong waitingFrom(CaptureHistory cluster) {
+        return ofMain(cluster).filter(verdicts -> verdicts.firstUncommitted() < verdicts.finalEnd).stream()
+            .mapToLong(ChangeVerdicts::firstUncommitted).findFirst();
     }
 
     // ---- one change ----

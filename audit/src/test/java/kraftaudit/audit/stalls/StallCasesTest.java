@@ -1,5 +1,6 @@
 package kraftaudit.audit.stalls;
 
+import static kraftaudit.audit.diagnosis.Audits.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -84,6 +85,17 @@ class StallCasesTest {
         assertEquals(45, highestOffset(dumped));
         assertTrue(highestOffset(run("removal-stalls/stopped", "state", "--format=csv", "--stopped").csv()) < 46);
         assertTrue(highestOffset(run("removal-stalls/afterwards", "state", "--format=csv", "--at=21:16:00").csv()) < 46);
+    }
+
+    /** Controller 1 has the offsets below 32, and the others those below 77. The high watermark stayed at 46. */
+    @Test
+    void aRecoveryDoesNotCallTheRecordsBehindAStallCommitted() {
+        String compared = run("removal-stalls/stopped", "compare", "--stopped").flat();
+        String recovered = run("removal-stalls/stopped", "recover", "--voters=1", "--from=node1", "--plan", "--stopped").flat();
+
+        assertHas(compared, "node1 lacks 45 final records", "and those from offset 46 on, which wait behind a voter change.",
+            "45 final records from offset 32 on");
+        assertHas(recovered, "does not have 45 records that the quorum would have kept. The records from offset 46 on were");
     }
 
     @ParameterizedTest
