@@ -2,14 +2,17 @@ package kraftaudit.audit.timing;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
+import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.EpochSpan;
 
 /**
  * Finds the leaders whose clocks disagree with those of other nodes. That shows in two ways: most text logs are shifted against
@@ -19,6 +22,8 @@ final class LeaderClocks {
     private static final long TOLERANCE_MS = Witness.TOLERANCE_MS;
 
     private final List<Term> terms;
+    /** The nodes that voted for the leader, for each epoch whose election is copied. */
+    private final Map<Integer, List<Integer>> electors = new HashMap<>();
     private final List<Witness> witnesses;
     private final Function<Integer, OptionalInt> leaders;
 
@@ -30,10 +35,15 @@ final class LeaderClocks {
         this.witnesses = witnesses;
         this.leaders = leaders;
         Map<Integer, Term> byEpoch = new TreeMap<>();
-        branch.copies().stream().flatMap(name -> cluster.copy(name).stream()).flatMap(copy -> copy.epochs().stream())
-            .filter(span -> span.firstTimestamp() >= 0)
+        List<EpochSpan> spans = branch.copies().stream().flatMap(name -> cluster.copy(name).stream())
+            .flatMap(copy -> copy.epochs().stream()).toList();
+        spans.stream().filter(span -> span.firstTimestamp() >= 0)
             .forEach(span -> byEpoch.merge(span.epoch(), new Term(span.epoch(), span.firstTimestamp(), span.lastTimestamp()),
                 (one, other) -> new Term(one.epoch(), Math.min(one.first(), other.first()), Math.max(one.last(), other.last()))));
+        for (EpochSpan span : spans) {
+            span.leaderChange().ifPresent(election ->
+                electors.put(span.epoch(), election.grantingVoters().stream().map(VoterKey::id).toList()));
+        }
         terms = List.copyOf(byEpoch.values());
     }
 
@@ -81,7 +91,8 @@ final class LeaderClocks {
                 withLeader++;
             } else {
                 late.add(lag.getAsLong());
-                if (witness.keptUp(epoch)) {
+                boolean mayHaveVoted = !electors.containsKey(epoch) || electors.get(epoch).contains(witness.node());
+                if (witness.keptUp(epoch, mayHaveVoted)) {
                     clockAhead = Math.min(clockAhead, lag.getAsLong());
                 }
             }

@@ -17,11 +17,13 @@ final class PromptLines {
     }
 
     /**
-     * @param echoes   those of the node's lines that follow a record of the epoch
-     * @param recorded the time of that record
+     * @param mayHaveVoted false if the leader was elected without this node, which can then have heard of it much later
+     * @param echoes       those of the node's lines that follow a record of the epoch
+     * @param recorded     the time of that record
      */
-    static boolean areIn(List<RaftLine> lines, int epoch, List<RaftLine> echoes, Function<RaftLine, OptionalLong> recorded) {
-        return sawElection(lines, epoch) || haveConstantDelay(echoes, recorded);
+    static boolean areIn(List<RaftLine> lines, int epoch, boolean mayHaveVoted, List<RaftLine> echoes,
+        Function<RaftLine, OptionalLong> recorded) {
+        return mayHaveVoted && sawElection(lines, epoch) || haveConstantDelay(echoes, recorded);
     }
 
     /** Whether a process that was in an earlier epoch went on to this one. */

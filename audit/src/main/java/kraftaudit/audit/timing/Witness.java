@@ -151,8 +151,9 @@ final class Witness {
     }
 
     /** Whether its lines show that it kept up with the leader of an epoch, so that a long delay must come from a clock. */
-    boolean keptUp(int epoch) {
-        return PromptLines.areIn(lines, epoch, echoes.getOrDefault(epoch, List.of()), line -> timeOfSubject(line, epoch));
+    boolean keptUp(int epoch, boolean mayHaveVoted) {
+        return PromptLines.areIn(lines, epoch, mayHaveVoted, echoes.getOrDefault(epoch, List.of()),
+            line -> timeOfSubject(line, epoch));
     }
 
     /** When the record that a line is about was written, if that was in this epoch. */

@@ -241,12 +241,18 @@ public final class ChangeVerdicts {
         }
         LoggedProgress.HeldUp line = logged.get();
         Optional<RecordAt> election = line.steppedDown() && !isOngoing ? nextElection(record.epoch()) : Optional.empty();
-        long until = Math.max(line.time(), isOngoing ? lastRecordTime() : election.map(RecordAt::timestamp).orElse(-1L));
+        long until = isOngoing ? Math.max(line.time(), lastRecordTime()) : endOfWait(line, record);
         List<Integer> stopped = isOngoing ? ceiling.lacking(record, change.voters()) : List.of();
         return Optional.of(new Stall(record, before(record).get(), change.voters(), line.highWatermark(),
             blocks(stopped, change.voters()) ? stopped : line.waitsFor(), branch.isProven(record.offset()),
             line.steppedDown() ? Stall.Sign.STEPPED_DOWN : Stall.Sign.LEADER_WAITED, Optional.of(line.line()), until, isOngoing,
             election));
+    }
+
+    /** A leader that is cut off goes on waiting after its successor has been elected, and may have committed the change. */
+    private long endOfWait(LoggedProgress.HeldUp line, Cause record) {
+        long elected = nextElection(record.epoch()).map(RecordAt::timestamp).filter(time -> time >= 0).orElse(line.time());
+        return Math.max(record.timestamp(), line.steppedDown() ? elected : Math.min(elected, line.time()));
     }
 
     /** A proof that the leader had committed the record overrules a text log. */
