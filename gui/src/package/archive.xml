@@ -76,6 +76,8 @@
       <includes>
         <include>LICENSE</include>
         <include>docs/**</include>
+        <include>SECURITY.md</include>
+        <include>CONTRIBUTING.md</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The limits of each kind of proof, by the rules in docs/proofs.md. A row has {@link WrittenCopies}, and what holds for the
+ * The limits of each kind of proof, by the rules in docs/evidence.md. A row has {@link WrittenCopies}, and what holds for the
  * longest proof of its kind on the main branch: its end offset or "none", its epoch, its evidence, and assumptions that it has
  * or, after "!", lacks. D is a dynamic quorum with offsets 0 to 3. S and OLD are static ones with offsets 0 and 1.
  */

@@ -58,7 +58,8 @@ final class VotersCommand extends CaptureCommand {
     @Option(names = "--changes", description = "list every change of the voters: committed, lost, aborted or undecided")
     private boolean changes;
 
-    @Option(names = "--branches", description = "csv with --table: also the rows of other branches, as with --at")
+    @Option(names = "--branches",
+        description = "with --table in CSV: add the rows of lost branches, and of both sides of a split")
     private boolean branches;
     @Mixin
     private FailOnOption failOn = new FailOnOption();

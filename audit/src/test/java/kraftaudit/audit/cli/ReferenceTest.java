@@ -22,7 +22,6 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The help and the reference in the manual show every command and option. */
 class ReferenceTest {
     private static final List<OptionGroup> COMMON = List.of(OptionGroup.INPUT, OptionGroup.OUTPUT);
-    private static final int EXAMPLES = 2;
     private static final String USUAL = "[options] PATH...";
     private static final String TABLE = "\n| argument | meaning |\n|---|---|\n";
 
@@ -51,7 +50,7 @@ class ReferenceTest {
 
             <!-- ReferenceTest writes this page from the definitions of the commands. -->
 
-            `kraft-audit COMMAND --help` has more examples. [Commands](commands.md) has the exit codes and the forms of a moment.
+            `kraft-audit COMMAND --help` has examples. [Commands](commands.md) has the exit codes and the forms of a moment.
             [Formats](formats.md) has the columns.
 
             | group | commands |
@@ -82,13 +81,11 @@ class ReferenceTest {
 
     private void command(String name, CommandSpec command) {
         page.append("\n## ").append(name).append("\n\n");
-        page.append(GeneratedPage.cell(String.join("\n", command.usageMessage().description()).strip())).append("\n\n```\n");
+        page.append(GeneratedPage.cell(String.join("\n", command.usageMessage().description()).strip())).append("\n");
         String synopsis = String.join("\n", command.usageMessage().customSynopsis());
         if (!synopsis.equals("kraft-audit " + name + " " + USUAL)) {
-            page.append(synopsis).append("\n\n");
+            page.append("\n```\n").append(synopsis).append("\n```\n");
         }
-        HelpLayout.examples(command).stream().limit(EXAMPLES).forEach(example -> page.append(example.strip()).append('\n'));
-        page.append("```\n");
         Set<String> shared = shared();
         List<String> rows = new ArrayList<>();
         command.positionalParameters().stream().filter(parameter -> !parameter.hidden())

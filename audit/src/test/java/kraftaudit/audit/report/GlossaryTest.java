@@ -22,22 +22,28 @@ import org.junit.jupiter.api.Test;
 
 class GlossaryTest {
     private static final List<Elsewhere> ELSEWHERE = List.of(
+        new Elsewhere("[Concepts](concepts.md)", List.of("record", "high watermark", "committed", "committed voters", "final",
+            "proof", "PROVEN", "UNPROVEN", "if it was reached", "aborted", "stalled", "copy", "capture", "break", "generation",
+            "branch", "tail", "CONFLICT")),
         new Elsewhere("[Compliance reports](compliance.md)", List.of("control", "verdict", "accept", "PASS", "FAIL",
             "case folder")),
-        new Elsewhere("[Voters and the cluster id](proofs.md)", List.of("cluster id check", "cluster id record", "proof",
-            "UNPROVEN", "aborted", "stalled", "as formatted", "KIP-1204", "KIP-1262", "PROVEN", "STATIC", "by the settings",
-            "stated by the operator", "by the text logs", "provisional")),
+        new Elsewhere("[Voters and the cluster id](proofs.md)", List.of("cluster id check", "cluster id record", "changing",
+            "KIP-1204", "KIP-1262", "provisional")),
+        new Elsewhere("[Evidence](evidence.md)", List.of("STATIC", "by the settings", "stated by the operator",
+            "by the text logs")),
+        new Elsewhere("[Collecting a quarter](collecting.md)", List.of("seal")),
         new Elsewhere("[Reading a report](diagnoses.md)", List.of("urgency", "plan", "changes", "examined", "incident")),
-        new Elsewhere("[Taking copies](copies.md)", List.of("hidden")),
+        new Elsewhere("[Security](../SECURITY.md)", List.of("hidden")),
         new Elsewhere("[The repair](repair.md)", List.of("OLD", "short replica")),
         new Elsewhere("[Text logs](text-logs.md)", List.of("text log")),
         new Elsewhere("[Limits](limits.md)", List.of("undecided")),
-        new Elsewhere("[Rules](rules.md)", List.of("rule", "severity", "held", "BROKEN", "VIOLATION", "IRREGULAR", "NOTE")),
-        new Elsewhere("Kafka's documentation", List.of("KRaft", "KIP", "node", "controller", "broker", "leader", "batch",
-            "segment", "offset", "log directory", "partition", "replica", "topic id", "min ISR", "acknowledged", "heartbeat",
-            "controlled shutdown", "retention", "compaction", "ACL", "principal", "SCRAM", "quorum", "voter", "observer",
-            "static quorum", "dynamic quorum", "auto-join", "metadata log", "end offset", "epoch", "cluster id", "directory id",
-            "formatted", "metadata.version", "kraft.version", "ELR", "unclean election", "offline", "fenced", "unfenced")));
+        new Elsewhere("[Rules](rules.md)", List.of("rule", "severity", "held", "BROKEN", "VIOLATION", "IRREGULAR", "NOTE")));
+    /** Terms that Kafka's own documentation explains. */
+    private static final List<String> OF_KAFKA = List.of("KRaft", "KIP", "node", "controller", "broker", "leader",
+        "batch", "segment", "offset", "log directory", "partition", "replica", "topic id", "min ISR", "acknowledged",
+        "heartbeat", "controlled shutdown", "retention", "compaction", "ACL", "principal", "SCRAM", "quorum", "voter", "observer",
+        "static quorum", "dynamic quorum", "auto-join", "metadata log", "end offset", "epoch", "cluster id", "directory id",
+        "formatted", "metadata.version", "kraft.version", "ELR", "unclean election", "offline", "fenced", "unfenced");
     /** Words in capitals, the labels on the left of the first screen, and Kafka's jargon. */
     private static final Pattern TERM = Pattern.compile("ACT NOW|AT RISK|\\b[A-Z][A-Z_]{2,}\\b"
         + "|(?m:(?<=^  )[A-Z][a-z]+(?: [a-z]+)*(?=  ))|min ISR|high watermark|unclean(?: leader)? election"
@@ -90,7 +96,8 @@ class GlossaryTest {
 
             `kraft-audit explain ISR` prints one of these entries.
             """);
-        List<String> onlyNamed = ELSEWHERE.stream().flatMap(place -> place.terms().stream()).toList();
+        List<String> onlyNamed = Stream.concat(OF_KAFKA.stream(), ELSEWHERE.stream().flatMap(place -> place.terms().stream()))
+            .toList();
         assertTrue(Glossary.words().containsAll(onlyNamed), onlyNamed::toString);
         String section = "";
         for (Glossary.Term term : Glossary.terms()) {
@@ -104,7 +111,8 @@ class GlossaryTest {
             page.append("| ").append(String.join(", ", term.names())).append(" | ").append(GeneratedPage.cell(term.meaning()))
                 .append(" |\n");
         }
-        page.append("\n## Explained elsewhere\n\n`explain` knows these terms too.\n\n| terms | see |\n|---|---|\n");
+        page.append("\n## Explained elsewhere\n\n`explain` also knows Kafka's own terms, and these:\n\n"
+            + "| terms | see |\n|---|---|\n");
         ELSEWHERE.forEach(place -> page.append("| %s | %s |\n".formatted(String.join(", ", place.terms()), place.page())));
         GeneratedPage.check("glossary.md", page.toString());
     }
