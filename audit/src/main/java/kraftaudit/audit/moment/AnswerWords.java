@@ -198,11 +198,12 @@ public final class AnswerWords {
         if (answer.stall().filter(stall -> stall.isExact() && stall.highWatermark() == range.atMost()).isPresent()) {
             return Optional.of("The leader logged that its high watermark was " + asked + ".");
         }
-        return Optional.of(switch (answer.certainty()) {
+        String unproven = switch (answer.certainty()) {
             case PROVEN -> "These records can no longer be lost, but no file shows that the high watermark reached " + asked;
             case COMMITTED -> "The files show the commit, but do not prove that the high watermark reached " + asked;
             default -> "The files do not prove that the high watermark reached " + asked;
-        } + ".");
+        };
+        return Optional.of(unproven + ".");
     }
 
     /** A sentence on the cluster id check at that moment. */
