@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
@@ -260,9 +262,6 @@ final class AuditCommand extends CaptureCommand {
         remark(() -> "found " + captures.size() + " captures");
         if (!caseFolder.isGiven()) {
             List<CaptureSummary> summaries = summaries(captures, settings, Optional.empty());
-            summaries.stream().filter(summary -> format == Format.CSV && summary.clusters().stream()
-                .anyMatch(cluster -> cluster.headline().contains(RedactedCopy.NOTICE)))
-                .forEach(summary -> warnAlways(summary.capture() + ": " + RedactedCopy.NOTICE));
             print(switch (format) {
                 case TEXT, SARIF -> CapturesReport.text(summaries, output().style());
                 case CSV -> CapturesReport.outcomes(summaries);
@@ -288,11 +287,16 @@ final class AuditCommand extends CaptureCommand {
     private List<CaptureSummary> summaries(List<EachCapture.Named> captures, Pipe.Settings settings,
         Optional<OutputFolder> writing) throws Exception {
         Pipe.Settings alone = new Pipe.Settings(settings.profile(), settings.schemas(), settings.options(), 1);
+        Set<String> redacted = new ConcurrentSkipListSet<>();
+        List<CaptureSummary> summaries;
         try (ProgressLine line = new ProgressLine(spec().commandLine().getErr(), System::nanoTime)) {
-            return EachCapture.audit(captures, settings.threads(), output().csvRaw(), capture -> {
+            summaries = EachCapture.audit(captures, settings.threads(), output().csvRaw(), capture -> {
                 try (Archives archives = input().archives()) {
                     String prefix = "captures/" + capture.name() + "/";
                     Audited audited = audited(List.of(capture.path()), archives, alone, writing, prefix);
+                    if (RedactedCopy.is(audited.report().capture())) {
+                        redacted.add(capture.name());
+                    }
                     return CaptureSummary.of(capture.name(), audited.report(), audited.code(), output().csvRaw());
                 }
             }, done -> {
@@ -301,6 +305,11 @@ final class AuditCommand extends CaptureCommand {
                 }
             });
         }
+        if (format == Format.CSV) {
+            // The other formats have the notice in each capture's headline.
+            redacted.forEach(name -> warnAlways(name + ": " + RedactedCopy.NOTICE));
+        }
+        return summaries;
     }
 
     /** Text logs alone have only the text, and settings alone also JSON. */
