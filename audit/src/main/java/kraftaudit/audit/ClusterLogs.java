@@ -9,10 +9,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
-import kraftaudit.audit.history.BorrowedId;
-import kraftaudit.audit.replicas.CapturedNodes;
+import kraftaudit.audit.replicas.BorrowedId;
+import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.NodeCopies;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -32,10 +35,11 @@ final class ClusterLogs {
      * of the folder that it is in, or else to the only cluster.
      */
     static TextLogs of(TextLogs logs, List<CaptureHistory> all, CaptureHistory cluster, List<CapturedFile> others) {
-        List<BorrowedId> borrowed = borrowedIds(all, cluster, others);
-        NodeFolders folders = NodeFolders.of(all.stream().flatMap(one -> Stream.concat(
+        List<DirectoryScan> scans = all.stream().flatMap(one -> Stream.concat(
             one.copies().stream().map(CopyHistory::scan), one.others().stream().map(CaptureHistory.OtherDirectory::scan)))
-            .toList());
+            .toList();
+        List<BorrowedId> borrowed = logs.nodes().isEmpty() ? List.of() : borrowedIds(scans, others);
+        NodeFolders folders = NodeFolders.of(scans);
         List<NodeLog> nodes = new ArrayList<>();
         // A file that no cluster uses is kept with each, so that it is named as not examined.
         Set<String> ofOthers = new HashSet<>();
@@ -53,11 +57,12 @@ final class ClusterLogs {
         return new TextLogs(nodes, logs.files().stream().filter(file -> !ofOthers.contains(file.name())).toList());
     }
 
-    /** Such a broker's log must not be taken for the controller's. The settings are only read if a copy has no record. */
-    private static List<BorrowedId> borrowedIds(List<CaptureHistory> all, CaptureHistory cluster, List<CapturedFile> others) {
-        boolean isPossible = cluster.copies().stream().anyMatch(copy -> copy.held().isEmpty()
-            && cluster.series().of(copy.id().nodeId().orElse(-1)).size() > 1);
-        return isPossible ? BorrowedId.among(new CapturedNodes(all, others).all(cluster)) : List.of();
+    /** Such a broker's log must not be taken for the owner's. The settings are only read if two disks have one node id. */
+    static List<BorrowedId> borrowedIds(List<DirectoryScan> scans, List<CapturedFile> others) {
+        List<MetaProperties> ids = scans.stream().flatMap(scan -> scan.metaProperties().flatMap(FileReading::value).stream())
+            .toList();
+        boolean isPossible = ids.stream().map(MetaProperties::nodeId).distinct().count() < ids.size();
+        return isPossible ? BorrowedId.among(NodeCopies.of(scans, others).nodes()) : List.of();
     }
 
     /**

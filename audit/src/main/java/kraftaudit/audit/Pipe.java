@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.BorrowedId;
 import kraftaudit.audit.replicas.CapturedNodes;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.Hashes;
@@ -140,8 +141,10 @@ public final class Pipe {
             throw failed;
         }
         RecordedTimes records = new RecordedTimes(textFiles.isEmpty() ? List.of() : scans);
+        List<BorrowedId> borrowed = textFiles.isEmpty() ? List.of() : ClusterLogs.borrowedIds(scans, capture.others());
+        NodeFolders folders = NodeFolders.of(scans, file -> borrowed.stream().anyMatch(broker -> broker.holds(file)));
         TextLogs textLogs = textFiles.isEmpty() ? TextLogs.NONE
-            : TextLogReading.read(textFiles, records, NodeFolders.of(scans), settings, progress::read);
+            : TextLogReading.read(textFiles, records, folders, settings, progress::read);
         Witnessed files = look.again(taking, progress::read);
         progress.read(0);
         SortedCopies sorted = new SortedCopies(scans, reading, settings.options());

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.history.BorrowedId;
+import kraftaudit.audit.replicas.BorrowedId;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
@@ -70,7 +70,8 @@ public final class UnusedSettings {
     private UnusedSettings(Analysis analysis) {
         use = analysis.settingsUse();
         notOwn = analysis.settingsOfOthers();
-        diagnosed = BorrowedId.in(analysis).stream().map(one -> one.broker().settingsFile().orElseThrow().file().name()).toList();
+        diagnosed = BorrowedId.among(analysis.copiesOfNodes()).stream()
+            .map(one -> one.broker().settingsFile().orElseThrow().file().name()).toList();
         seen = use.files().stream().filter(UnusedSettings::maySetSomething).toList();
         readings = IdentityFiles.settingsOfNodes(seen.stream().filter(file -> !file.onlyLooksLikeSettings())
             .filter(file -> file.kind() == FileKind.SERVER_SETTINGS || file.kind() == FileKind.FOREIGN).toList(),

@@ -21,7 +21,6 @@ import kraftaudit.audit.advice.FirstSentences;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.history.BorrowedId;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogTrouble.Kind;
@@ -38,6 +37,7 @@ import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.quorum.BreakFindings;
+import kraftaudit.audit.replicas.BorrowedId;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.catalogue.Catalogue;
 import kraftaudit.replay.catalogue.Listing;
@@ -124,7 +124,8 @@ final class LoggedTrouble {
 
     private void report(LogTrouble trouble, Verdict verdict) {
         boolean outdated = LogTrouble.isOutdated(input.cluster(), trouble.node());
-        Optional<Assessment> borrowed = BorrowedId.in(input.analysis()).stream().filter(one -> one.wrote(trouble.node()))
+        Optional<Assessment> borrowed = BorrowedId.among(input.analysis().copiesOfNodes()).stream()
+            .filter(one -> one.wrote(trouble.node()))
             .findFirst().map(BorrowedIds::assess);
         if (borrowed.isPresent()) {
             broken(verdict, trouble.severity(), trouble, List.of(borrowed.get()));

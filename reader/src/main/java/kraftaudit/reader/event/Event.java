@@ -69,12 +69,20 @@ public sealed interface Event {
     record AbortTransaction(RecordAt at, Optional<String> reason) implements Event {
     }
 
+    /** @param directories empty before metadata.version 3.7-IV2 */
     record RegisterBroker(RecordAt at, int version, int brokerId, long brokerEpoch, DirectoryId incarnationId,
                           List<Endpoint> endpoints, Map<String, VersionRange> features, boolean fenced,
-                          boolean migratingZkBroker) implements Event {
+                          boolean migratingZkBroker, List<DirectoryId> directories) implements Event {
         public RegisterBroker {
             endpoints = List.copyOf(endpoints);
             features = Map.copyOf(features);
+            directories = List.copyOf(directories);
+        }
+
+        /** Without log directories. */
+        public RegisterBroker(RecordAt at, int version, int brokerId, long brokerEpoch, DirectoryId incarnationId,
+            List<Endpoint> endpoints, Map<String, VersionRange> features, boolean fenced, boolean migratingZkBroker) {
+            this(at, version, brokerId, brokerEpoch, incarnationId, endpoints, features, fenced, migratingZkBroker, List.of());
         }
     }
 

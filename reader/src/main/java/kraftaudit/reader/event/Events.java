@@ -1,10 +1,12 @@
 package kraftaudit.reader.event;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.DecodedRecord;
 
 /**
@@ -34,6 +36,7 @@ final class Events {
      */
     private final Map<Integer, Known<List<Endpoint>>> endpoints = new HashMap<>();
     private final Map<Integer, Known<Map<String, VersionRange>>> features = new HashMap<>();
+    private final Map<Integer, Known<List<DirectoryId>>> directories = new HashMap<>();
     /** Nodes of one release have the same features. */
     private final Map<Object, Object> distinct = new HashMap<>();
 
@@ -67,7 +70,7 @@ final class Events {
             case 0 -> new Event.RegisterBroker(at, version, brokerId(), brokerEpoch(), in.uuid(field("incarnationId")),
                     registered("endPoints", brokerId(), endpoints, this::endpoints),
                     registered("features", brokerId(), features, this::features), in.bool(field("fenced")),
-                    in.bool(field("isMigratingZkBroker")));
+                    in.bool(field("isMigratingZkBroker")), registered("logDirs", brokerId(), directories, this::directories));
             case 1 -> new Event.UnregisterBroker(at, brokerId(), brokerEpoch());
             case 7 -> new Event.FenceBroker(at, int32("id"), int64("epoch"));
             case 8 -> new Event.UnfenceBroker(at, int32("id"), int64("epoch"));
@@ -192,5 +195,13 @@ final class Events {
     private <T> T distinct(T value) {
         Object first = distinct.size() < MOST_REGISTERED ? distinct.putIfAbsent(value, value) : distinct.get(value);
         return first == null ? value : (T) first;
+    }
+
+    private List<DirectoryId> directories(int array) {
+        List<DirectoryId> ids = new ArrayList<>();
+        for (int id = in.first(array); id < in.end(array); id = in.end(id)) {
+            ids.add(in.uuid(id));
+        }
+        return List.copyOf(ids);
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.identity.FileReading;
@@ -20,16 +21,23 @@ public final class NodeFolders {
 
     /** The nodes whose log directories are in each folder, at any depth. */
     private final Map<String, Set<Node>> below = new HashMap<>();
+    private final Predicate<String> ofSecondMachine;
 
     /** What meta.properties says. */
     public record Node(int id, Optional<String> clusterId) {
     }
 
-    private NodeFolders() {
+    private NodeFolders(Predicate<String> ofSecondMachine) {
+        this.ofSecondMachine = ofSecondMachine;
     }
 
     public static NodeFolders of(List<DirectoryScan> scans) {
-        NodeFolders folders = new NodeFolders();
+        return of(scans, file -> false);
+    }
+
+    /** @param ofSecondMachine accepts the files of a machine that runs with the id of another */
+    public static NodeFolders of(List<DirectoryScan> scans, Predicate<String> ofSecondMachine) {
+        NodeFolders folders = new NodeFolders(ofSecondMachine);
         for (FileReading<MetaProperties> file : scans.stream().flatMap(scan -> scan.metaProperties().stream()).toList()) {
             file.value().filter(meta -> meta.nodeId().isPresent())
                 .ifPresent(meta -> folders.add(file.file().name(), new Node(meta.nodeId().getAsInt(), meta.clusterId())));
@@ -43,6 +51,10 @@ public final class NodeFolders {
             folder = parent(folder);
             below.computeIfAbsent(folder, any -> new HashSet<>()).add(node);
         }
+    }
+
+    boolean isOfSecondMachine(String file) {
+        return ofSecondMachine.test(file);
     }
 
     Set<Node> all() {

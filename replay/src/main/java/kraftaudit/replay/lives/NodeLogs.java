@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -34,12 +35,13 @@ public final class NodeLogs {
 
     /** @param place keeps runs apart that nothing shows to be of the same node */
     private record Owner(int node, String cluster, String place) {
-        static Owner of(Run run) {
+        static Owner of(Run run, NodeFolders folders) {
             if (run.node == Context.NO_NODE) {
                 String kind = run.origin == Entry.Origin.SYSTEM ? "system" : run.writer.name();
                 return new Owner(run.node, "", Owners.place(run) + " " + run.writer.host() + " " + kind);
             }
-            return run.cluster == null ? new Owner(run.node, "", Owners.folder(run)) : new Owner(run.node, run.cluster, "");
+            boolean isApart = run.cluster == null || folders.isOfSecondMachine(run.line.file());
+            return new Owner(run.node, Objects.requireNonNullElse(run.cluster, ""), isApart ? Owners.folder(run) : "");
         }
 
         OptionalInt id() {
@@ -59,7 +61,7 @@ public final class NodeLogs {
         Owners.assign(runs, folders);
         Continuations continuations = new Continuations(runs);
         Map<Owner, List<Run>> byOwner = new TreeMap<>(OWNERS);
-        runs.forEach(run -> byOwner.computeIfAbsent(Owner.of(run), owner -> new ArrayList<>()).add(run));
+        runs.forEach(run -> byOwner.computeIfAbsent(Owner.of(run, folders), owner -> new ArrayList<>()).add(run));
         Map<Owner, NodeLog> parts = new TreeMap<>(OWNERS);
         Comparator<Mark> order = order(files);
         ShortLogs shortLogs = new ShortLogs();
@@ -76,7 +78,7 @@ public final class NodeLogs {
         parts.replaceAll((owner, part) -> shortLogs.addTo(part));
         List<NodeLog> nodes = new ArrayList<>();
         parts.forEach((owner, part) -> nodes.add(continuations.after(byOwner.get(owner))
-            .map(end -> continued(part, parts.get(Owner.of(end)))).orElse(part)));
+            .map(end -> continued(part, parts.get(Owner.of(end, folders)))).orElse(part)));
         return new TextLogs(nodes, files.stream().map(file -> file.read).map(read -> new TextLogs.FileRead(read.name(),
             read.lines(), read.notUnderstood(), read.shortened(), read.overLimit(), read.failure(), read.unreadOfQuorum(),
             Optional.ofNullable(quietLoggers.get(read.name())))).toList());
