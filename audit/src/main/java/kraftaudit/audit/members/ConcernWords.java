@@ -337,8 +337,10 @@ final class ConcernWords {
             return new Told(Urgency.DOWN, CauseKind.DISK_REPLACED, members.name(ids) + " cannot start, because the directory of "
                 + "the metadata log is empty and not formatted", "The partitions in the other directories are kept.", danger);
         }
+        boolean wasCopied = ids.stream().allMatch(id -> machine(id).log().filter(log -> !log.scan().segments().isEmpty())
+            .isPresent());
         return new Told(Urgency.AT_RISK, CauseKind.DISK_REPLACED, verb(ids, "has", "have")
-            + " no metadata log: it was not copied, or the disk was emptied", danger);
+            + (wasCopied ? " an empty metadata log" : " no metadata log: it was not copied, or the disk was emptied"), danger);
     }
 
     private Told staleBootstrap(List<Integer> ids) {

@@ -42,7 +42,7 @@ public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadat
         boolean replaced = broker.directories().isEmpty()
             ? registration.isPresent() && whole && node.disks().stream().allMatch(disk -> disk.meta().isPresent())
             : ids.size() >= expected && Collections.disjoint(ids, broker.directories());
-        boolean blank = replaced && log.isEmpty() && node.disks().stream().noneMatch(Disk::servedBroker);
+        boolean blank = replaced && log.isEmpty() && node.disks().stream().noneMatch(Disk::hadPartitions);
         long metadataEnd = log.map(own -> sharedEnd(own, cluster)).orElse(0L);
         BrokerCopy still = new BrokerCopy(node, id, broker.phase(), metadataEnd, false, whole || blank, blank);
         boolean changing = CopySigns.of(still, cluster, registration, TextLogs.NONE, any -> false).mayHaveChanged();

@@ -18,12 +18,14 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.Members;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.BorrowedDirectory;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
@@ -128,9 +130,9 @@ final class IdentityChecks {
         } else if (disk.clusterId().isPresent() && !disk.clusterId().equals(cluster)) {
             String where = disks.stream().filter(other -> other.clusterId().equals(cluster)).map(Disk::label).findFirst()
                 .orElse("the quorum");
-            refuses(disk.label() + " has the cluster id " + disk.clusterId().get() + ", but " + where + " has " + cluster.get(),
-                rewrite(disk, true, "Check that " + cluster.get() + " is the cluster's original id, and that this disk does "
-                    + "not belong to another cluster"));
+            otherCluster(disk.label() + " has the cluster id " + disk.clusterId().get() + ", but " + where + " has "
+                + cluster.get(), rewrite(disk, true, "Check that " + cluster.get() + " is the cluster's original id, and that "
+                + "this disk does not belong to another cluster"));
         } else if (disk.nodeId().isPresent() && disk.nodeId().getAsInt() != node.id()) {
             refuses(disk.label() + " has the node id " + disk.nodeId().getAsInt(), isRegistered(disk)
                 ? rewrite(disk, true, "Correct the node id, since the broker has registered this disk as its own")
@@ -140,6 +142,20 @@ final class IdentityChecks {
             refuses(disk.label() + " has the directory id of another log directory",
                 rewrite(disk, true, "Replace the file, which is a copy from another directory"));
         }
+    }
+
+    /** Kafka starts if the node's own directories agree. Only the other nodes refuse it then. */
+    private void otherCluster(String what, Action fix) {
+        boolean wasRefused = analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
+            .filter(process -> process.ending().isEmpty()).flatMap(process -> process.reported().stream())
+            .anyMatch(event -> event.is("CLUSTER_ID_REJECTED"));
+        if (!wasRefused || analysis.cluster().options().wasStopped(node.id())) {
+            refuses(what, fix);
+            return;
+        }
+        String summary = IncidentWords.sentence(Nodes.of(analysis).name(List.of(node.id())) + " cannot join: " + what);
+        found.add(Problem.of("N01", Effect.REFUSES, node, what, Action.of(Type.SHUT_DOWN, ""), fix)
+            .assessed(one -> one.saying(summary)));
     }
 
     /** Once the log has the cluster id, KIP-1262 lets a node that is only a broker start without meta.properties. */
@@ -224,7 +240,7 @@ final class IdentityChecks {
             .filter(voter -> disk.hasMetadataLog() && voter.id() == node.id() && !voter.directoryId().isZero())
             .map(voter -> voter.directoryId().toString()).findFirst();
         boolean only = disks.stream().allMatch(other -> other == disk || isRegistered(other));
-        return own.filter(id -> isRegistered(disk) || !disk.servedBroker()).or(() -> ofVoter)
+        return own.filter(id -> isRegistered(disk) || !disk.hadPartitions()).or(() -> ofVoter)
             .or(() -> unclaimed.stream().filter(id -> only && unclaimed.size() == 1).findFirst()).or(() -> own);
     }
 

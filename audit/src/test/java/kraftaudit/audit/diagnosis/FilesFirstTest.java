@@ -18,7 +18,7 @@ class FilesFirstTest {
     @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        one-old-volume              | Controller 0 refuses to start                 | Node 1 has an unresolved problem
+        one-old-volume              | Controller 0 cannot join                 | Node 1 has an unresolved problem
         newer-bootstrap             | bootstrap.checkpoint has metadata.version 27  | Run a release that supports
         newer-bootstrap-unstarted   | bootstrap.checkpoint has metadata.version 27  | No problem found
         empty-principal             | mapped to an empty name                       | Add the principals

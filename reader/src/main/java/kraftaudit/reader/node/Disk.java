@@ -108,6 +108,12 @@ public final class Disk {
         return byKind.containsKey(FileKind.BROKER_CHECKPOINT) || byKind.containsKey(FileKind.TOPIC_DIRECTORY);
     }
 
+    /** A broker creates its offset checkpoints empty, and first writes them once it has a partition. */
+    public boolean hadPartitions() {
+        return byKind.containsKey(FileKind.TOPIC_DIRECTORY)
+            || all(FileKind.BROKER_CHECKPOINT).stream().anyMatch(file -> file.length() != 0);
+    }
+
     /** Whether partition folders were copied or listed. */
     public boolean hasFolders() {
         return byKind.containsKey(FileKind.TOPIC_DIRECTORY) || byKind.containsKey(FileKind.PARTITION_LISTING);
