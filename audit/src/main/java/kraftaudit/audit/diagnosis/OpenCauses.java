@@ -1,8 +1,9 @@
 package kraftaudit.audit.diagnosis;
 
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
@@ -29,14 +30,15 @@ final class OpenCauses {
         }
         List<Group> named = open.stream().limit(MOST_TIMES).toList();
         List<Integer> all = named.stream().flatMap(group -> suspects(group, nodes).stream()).distinct().sorted().toList();
-        List<String> times = new ArrayList<>();
+        Set<String> times = new LinkedHashSet<>();
         for (Group group : named) {
             List<Integer> own = suspects(group, nodes);
             times.add(TimeWords.second(group.incident().orElseThrow().began())
                 + (own.equals(all) || own.isEmpty() ? "" : " (" + nodes.brief(own) + ")"));
         }
         return Optional.of(Action.of(Action.Type.FOLLOW_UP, all, "Check server.log and the system logs around "
-            + English.and(times) + "." + (open.size() > named.size() ? " `kraft-audit incidents` has the other times." : "")));
+            + English.and(List.copyOf(times)) + "."
+            + (open.size() > named.size() ? " `kraft-audit incidents` has the other times." : "")));
     }
 
     static boolean isUnexplained(Group group) {

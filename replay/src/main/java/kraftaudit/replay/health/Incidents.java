@@ -130,7 +130,7 @@ public final class Incidents {
                 boolean stuck = episode.milliseconds(end) > Thresholds.GRACE || notices.isBlocked(episode);
                 put(stuck ? Incident.Type.REPLICAS_OUT_OF_SYNC : Incident.Type.CATCH_UP, episode);
             } else if (episode.type() != Episode.Type.BROKER_DOWN) {
-                byTrigger.computeIfAbsent(triggerOf(episode), trigger -> newTrouble()).add(episode);
+                byTrigger.computeIfAbsent(startBehind(episode).orElse(triggerOf(episode)), any -> newTrouble()).add(episode);
             }
         }
         Set<EpisodeGroup> inShutdown = new HashSet<>();
@@ -144,6 +144,16 @@ public final class Incidents {
         restarts(downs);
         troubles.forEach(group -> troublesByTime.add(group, group.from(), group.until()));
         groups(Incident.Type.RESTART).forEach(group -> restartsByTime.add(group, group.from(), group.until()));
+    }
+
+    /** If the log begins with the start of a broker, the partitions that waited for it belong to that start. */
+    private Optional<Cause> startBehind(Episode episode) {
+        if (episode.trigger().type() != Cause.Type.BEFORE_LOG || episode.trigger().node() >= 0
+            || !episode.wasEndedBy(Cause.Type.UNFENCED) || episode.milliseconds(end) > Thresholds.GRACE) {
+            return Optional.empty();
+        }
+        return notices.nextDown(episode.ended().orElseThrow().node(), episode.from().offset()).map(Episode::trigger)
+            .filter(start -> start.type() == Cause.Type.REGISTERED);
     }
 
     /** Before metadata.version 3.3-IV3, a controlled shutdown has no record: the broker loses its partitions, and is fenced. */
@@ -226,8 +236,9 @@ public final class Incidents {
         troubles.addAll(lagging);
         for (EpisodeGroup group : harmless) {
             Episode down = group.down();
+            boolean isNew = down.began().type() == Cause.Type.REGISTERED && !group.any(one -> startBehind(one).isPresent());
             Incident.Type type = down.wasEndedBy(Cause.Type.UNREGISTERED) ? Incident.Type.BROKER_REMOVED
-                : down.began().type() == Cause.Type.REGISTERED ? Incident.Type.BROKER_ADDED : Incident.Type.RESTART;
+                : isNew ? Incident.Type.BROKER_ADDED : Incident.Type.RESTART;
             (involved.contains(down) ? troubles : groups(type)).add(group);
         }
     }
