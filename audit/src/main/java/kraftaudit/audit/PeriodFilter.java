@@ -68,7 +68,7 @@ final class PeriodFilter {
             return List.of(Interval.ALWAYS);
         }
         long written = finding.where().timestamp().orElse(-1);
-        if (finding.assessments().isEmpty()) {
+        if (finding.assessments().stream().allMatch(Assessment::isLook)) {
             boolean isEvent = finding.severity() == Severity.NOTE && Set.of(Family.E, Family.V).contains(finding.rule().family());
             return List.of(isEvent ? Interval.at(written) : Interval.ALWAYS);
         }

@@ -58,6 +58,15 @@ public record Assessment(Urgency urgency, List<RootCause> rootCauses, Role role,
             List.of(), List.of(), Optional.empty(), Optional.empty());
     }
 
+    /** See {@link RootCause.Look}. Those with equal subjects are one diagnosis. */
+    public static Assessment worthALook(Class<?> reporter, Object subject, int node, String summary) {
+        return of(Urgency.UNCERTAIN, new RootCause.Look(reporter, subject), summary).about(List.of(node));
+    }
+
+    public boolean isLook() {
+        return rootCause() instanceof RootCause.Look;
+    }
+
     /** The first of its root causes. */
     public RootCause rootCause() {
         return rootCauses.get(0);
@@ -137,6 +146,10 @@ public record Assessment(Urgency urgency, List<RootCause> rootCauses, Role role,
     public Assessment needs(List<Action> more) {
         return new Assessment(urgency, rootCauses, role, summary, why, time, nodes, partitions, evidence, concat(actions, more),
             blame, gist);
+    }
+
+    public Assessment withoutActions() {
+        return new Assessment(urgency, rootCauses, role, summary, why, time, nodes, partitions, evidence, List.of(), blame, gist);
     }
 
     public Assessment needs(Action action) {

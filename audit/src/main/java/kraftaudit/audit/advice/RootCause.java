@@ -54,6 +54,13 @@ public sealed interface RootCause {
     record LossIn(Incident incident, Urgency urgency) implements RootCause {
     }
 
+    /**
+     * Something about the present that is worth a look, although nothing shows that it does harm. It rules out an all-clear,
+     * and gives way to a pressing diagnosis of its nodes.
+     */
+    record Look(Class<?> reporter, Object subject) implements RootCause {
+    }
+
     /** What one class reports, as far as it has equal traits. Only that class looks at them. */
     record Own(Class<?> reporter, List<Object> traits) implements RootCause {
     }

@@ -68,6 +68,7 @@ public final class Diagnoser {
     public static Triage of(AuditReport report, Function<ClusterReport, List<Assessment>> further, boolean nameIsTaken) {
         Grouping grouping = new Grouping(report);
         report.clusters().forEach(cluster -> further.apply(cluster).forEach(assessment -> grouping.add(cluster, assessment)));
+        grouping.addLooks();
         List<Group> groups = grouping.ranked();
         Triage usual = new Diagnoser(report, Script.FOLDER).triage(groups, grouping.notes());
         String folder = folder(report, usual, nameIsTaken);

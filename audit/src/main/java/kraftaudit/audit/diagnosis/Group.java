@@ -177,6 +177,11 @@ final class Group {
         return members.stream().flatMap(member -> member.assessment().nodes().stream()).distinct().sorted().toList();
     }
 
+    /** A diagnosis that names no node is about all of them. */
+    boolean concerns(List<Integer> ids) {
+        return nodes().isEmpty() || !Collections.disjoint(nodes(), ids);
+    }
+
     List<Action> actions() {
         return ranked().stream().flatMap(member -> member.assessment().actions().stream()).toList();
     }
@@ -189,7 +194,7 @@ final class Group {
 
     /**
      * @param names  names some nodes of the cluster
-     * @param groups all of the report
+     * @param groups all of the report, in their order
      */
     Diagnosis diagnosis(Function<List<Integer>, String> names, List<Group> groups) {
         List<Member> ranked = ranked();
@@ -204,9 +209,21 @@ final class Group {
             .orElseGet(() -> Reasons.inShort(ranked));
         List<String> related = Reasons.related(ranked).stream().filter(other -> !suspect.equals(Optional.of(other))).toList();
         StallCauses stalls = StallCauses.of(this, groups);
-        return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), stalls.after(Reasons.of(ranked)),
-            time(), nodes(), partitions, evidence(blame), findings, incident(), blame.kind().name(), blame.nodes(),
-            stalls.after(shortWhy), related);
+        String summary = insteadOfAllClear(groups) + lead.summary() + more(ranked, names);
+        return new Diagnosis(lead.urgency(), clusterId(), summary, stalls.after(Reasons.of(ranked)), time(), nodes(), partitions,
+            evidence(blame), findings, incident(), blame.kind().name(), blame.nodes(), stalls.after(shortWhy), related);
+    }
+
+    /** The sentence before the headline if that is only worth a look; otherwise empty. */
+    private String insteadOfAllClear(List<Group> groups) {
+        List<Group> certain = groups.stream().filter(group -> group.lead().rootCause() != Shared.RUNNING_OR_CRASHED).toList();
+        if (!lead().isLook() || certain.get(0) != this) {
+            return "";
+        }
+        long things = certain.stream().filter(group -> group.lead().urgency() == Urgency.UNCERTAIN).count();
+        boolean isAnyStopped = !ClusterEnd.of(cluster.orElseThrow().analysis()).in(NodeEnd.State.DOWN).isEmpty();
+        return "Nothing is known to " + (isAnyStopped ? "have failed" : "be down") + ", but " + Names.count(things, "thing")
+            + Names.verb(things, "is", "are") + " worth a look. ";
     }
 
     private Optional<Grounds> grounds() {
@@ -302,7 +319,8 @@ final class Group {
         if (!others.isEmpty()) {
             boolean same = !onlyByRule
                 || alike.stream().flatMap(member -> member.finding().stream()).map(Finding::found).distinct().count() <= 1;
-            return " " + IncidentWords.sentence(alsoOn(names.apply(others), others.size(), lead.urgency(), same));
+            Urgency tense = lead.isLook() ? Urgency.AT_RISK : lead.urgency();
+            return " " + IncidentWords.sentence(alsoOn(names.apply(others), others.size(), tense, same));
         }
         long further = alike.stream().flatMap(member -> member.finding().stream()).mapToLong(Finding::count).sum() - 1;
         return further > 0 && onlyByRule ? " The same problem occurs in " + Names.count(further, "more place") + "." : "";

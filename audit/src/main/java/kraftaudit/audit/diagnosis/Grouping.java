@@ -39,6 +39,11 @@ final class Grouping {
     private final Map<String, List<Map.Entry<Finding, Group>>> causes = new HashMap<>();
     private final Map<String, RulePage> pages = new HashMap<>();
     private final List<Finding> notes = new ArrayList<>();
+    /** They wait until the pressing diagnoses are known. */
+    private final List<Look> looks = new ArrayList<>();
+
+    private record Look(Optional<ClusterReport> cluster, Group.Member member) {
+    }
 
     /** @param cluster its index; -1 for the capture as a whole */
     private record Key(int cluster, RootCause rootCause) {
@@ -54,7 +59,27 @@ final class Grouping {
 
     /** Adds something that breaks no rule. */
     void add(ClusterReport cluster, Assessment assessment) {
-        group(Optional.of(cluster), assessment).add(new Group.Member(assessment, Optional.empty()));
+        Group.Member member = new Group.Member(assessment, Optional.empty());
+        if (assessment.isLook()) {
+            looks.add(new Look(Optional.of(cluster), member));
+        } else {
+            group(Optional.of(cluster), assessment).add(member);
+        }
+    }
+
+    /** Beside a pressing diagnosis, a look adds no step. About the same node, or about a period in the past, it adds nothing. */
+    void addLooks() {
+        List<Group> pressing = groups.values().stream().filter(group -> group.lead().urgency().isPressing()).toList();
+        for (Look look : looks) {
+            Assessment seen = look.member().assessment();
+            boolean isPast = look.cluster().filter(one -> one.analysis().precedesTrouble()).isPresent();
+            if (isPast || pressing.stream().anyMatch(group -> group.concerns(seen.nodes()))) {
+                look.member().finding().ifPresent(notes::add);
+            } else {
+                group(look.cluster(), seen).add(new Group.Member(pressing.isEmpty() ? seen : seen.withoutActions(),
+                    look.member().finding()));
+            }
+        }
     }
 
     List<Finding> notes() {
@@ -95,8 +120,15 @@ final class Grouping {
         Optional<Group> cause = finding.rule().explainedBy().stream().flatMap(id -> causes.getOrDefault(id, List.of()).stream())
             .filter(entry -> entry.getKey().where().mayExplain(finding.where())).map(Map.Entry::getValue)
             .filter(group -> group.cluster().isEmpty() || group.cluster().get() == cluster.orElse(null)).findFirst();
-        if (assessments.isEmpty()) {
-            cause.ifPresentOrElse(group -> group.explain(finding), () -> notes.add(finding));
+        if (assessments.stream().allMatch(Assessment::isLook)) {
+            if (cause.isPresent()) {
+                cause.get().explain(finding);
+            } else if (assessments.isEmpty()) {
+                notes.add(finding);
+            } else {
+                assessments.forEach(one -> looks.add(new Look(cluster, new Group.Member(one, Optional.of(finding)))));
+            }
+            return;
         }
         for (Assessment assessment : assessments) {
             Assessment worded = completed(assessment, finding);
@@ -211,7 +243,11 @@ final class Grouping {
         }
         Set<Group> leading = ranked.stream().filter(group -> urgencies.get(group).isPressing() || group.isGraveDoubt())
             .collect(Collectors.toSet());
+        // A look can explain a complaint, but nothing can be called up or down while the evidence is in doubt.
+        boolean looksLead = ranked.stream().noneMatch(group -> urgencies.get(group) == Urgency.UNCERTAIN
+            && !group.lead().isLook() && !group.isOnlyLoggedByNodesThatAreUp());
         ranked.sort(Comparator.comparing((Group group) -> !leading.contains(group))
+            .thenComparing(group -> group.lead().isLook() != looksLead)
             .thenComparing(urgencies::get)
             .thenComparing(group -> urgencies.get(group) == Urgency.OVER && group.lead().role() == Role.CONSEQUENCE)
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && !group.stopsQuorum())

@@ -20,6 +20,7 @@ final class FailedRegistrations {
     private static final long RETRIED_WITHIN_MS = 30_000;
     /** Kafka waits at most this long between two attempts to connect. */
     private static final long LAST_CALL_WITHIN_MS = 2_000;
+    private static final String EFFECT = ", so Kafka's tools cannot find it with --bootstrap-controller while it leads.";
 
     private FailedRegistrations() {
     }
@@ -28,6 +29,17 @@ final class FailedRegistrations {
     static Optional<Assessment> of(int voter, Analysis analysis) {
         return analysis.textLogs().ofNode(voter).stream().flatMap(log -> finalTimeout(log, analysis)
             .map(timeout -> assess(voter, timeout, failedCalls(log, timeout))).stream()).findFirst();
+    }
+
+    /** For a voter that has never registered, and is not known to have given up. */
+    static Assessment notYet(int voter, Analysis analysis) {
+        Optional<LogEvent> timeout = analysis.textLogs().ofNode(voter).stream().flatMap(log -> lastTimeout(log).stream())
+            .findFirst();
+        return Assessment.worthALook(FailedRegistrations.class, 0, voter, "Controller " + voter + " has not registered" + EFFECT)
+            .because(timeout.stream().map(line -> "Its attempt to register timed out (" + line.line() + ").").toList())
+            .because("A controller registers when it starts, and may not try again if that fails.")
+            .needs(timeout.map(any -> Action.restart(List.of(voter))).orElse(Action.of(Action.Type.CHECK, List.of(voter),
+                "If Kafka has been running for more than a minute, restart it so that it registers.")));
     }
 
     /** Whether a complaint is about the calls of an attempt that this class reports. They stopped when the voter gave up. */
@@ -71,7 +83,7 @@ final class FailedRegistrations {
 
     private static Assessment assess(int voter, LogEvent timeout, Optional<LogEvent> failedCalls) {
         return Assessment.of(Urgency.AT_RISK, RootCause.own(FailedRegistrations.class, voter), "Controller " + voter
-                + " has never registered, so Kafka's tools cannot find it with --bootstrap-controller while it leads.")
+                + " has never registered" + EFFECT)
             .as(Assessment.Role.CAUSE).about(List.of(voter)).at(timeout.last().millis())
             .because("Its attempt to register timed out (" + timeout.line() + "), and it has not tried again.")
             .because(failedCalls.stream()

@@ -19,7 +19,14 @@ import kraftaudit.audit.Registrations;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Describe;
+import kraftaudit.audit.nodes.ClusterEnd;
+import kraftaudit.audit.settings.ClusterSettings;
+import kraftaudit.audit.tools.KafkaTools;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.event.Voter;
@@ -28,6 +35,7 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.traces.ControllerRegistration;
 
 /** V07 and V19 to V21: compares voters with the registrations of controllers and brokers at the end of the main branch. */
@@ -99,23 +107,46 @@ final class RegistrationRules {
                 end.registrations().controller(voter.id()).ifPresent(registered -> {
                     verdict.examined();
                     List<String> differences = new ArrayList<>();
+                    List<Assessment> looks = new ArrayList<>();
                     for (Endpoint recorded : voter.endpoints()) {
                         List<Endpoint> same = registered.endpoints().stream().filter(e -> e.name().equals(recorded.name()))
                             .toList();
                         if (!same.contains(recorded)) {
                             differences.add(same.isEmpty() ? "no listener " + recorded.name() : same.get(0).toString());
+                            same.stream().limit(1).filter(any -> looks.isEmpty())
+                                .forEach(other -> looks.add(otherAddress(voter.id(), recorded, other, input.analysis())));
                         }
                     }
                     if (!differences.isEmpty()) {
-                        verdict.broken(registered.where(), "voter " + voter.id(),
+                        verdict.broken(NOTE, registered.where(), "voter " + voter.id(),
                             voter.endpoints().stream().map(Endpoint::toString)
                             .collect(Collectors.joining(", ")) + ", as in the voters of offset " + end.voters().record().offset(),
-                            "registered " + registered.source() + " with " + String.join(", ", differences));
+                            "registered " + registered.source() + " with " + String.join(", ", differences), looks);
                     }
                 });
             }
         });
         verdict.otherwise("no voter is recorded and registered");
+    }
+
+    /** A controller registers only when it starts, and sends its address for the voters record to each new leader. */
+    private static Assessment otherAddress(int id, Endpoint recorded, Endpoint registered, Analysis analysis) {
+        Assessment look = Assessment.worthALook(Endpoint.class, id, id, "The voters record has the address "
+                + KafkaTools.hostAndPort(recorded) + " for controller " + id + ", but it registered with "
+                + KafkaTools.hostAndPort(registered) + ".")
+            .because("The other controllers use the first address, and Kafka's tools use the second.");
+        Optional<Endpoint> configured = Optional.ofNullable(ClusterSettings.of(analysis).byId().get(id))
+            .flatMap(settings -> settings.address(recorded.name()));
+        if (configured.equals(Optional.of(recorded))) {
+            return look.because("Its settings have the first, and it registers again at its next start.")
+                .needs(Action.restart(List.of(id)));
+        }
+        Optional<Integer> leader = ClusterEnd.of(analysis).term().map(Term::leader);
+        if (configured.equals(Optional.of(registered)) && leader.isPresent()) {
+            return look.because("Its settings have the second, which it sends to the next leader.")
+                .needs(Action.restart(List.of(leader.get())));
+        }
+        return look.needs(Action.of(Action.Type.CHECK, List.of(id), "Check that both addresses lead to this controller."));
     }
 
     // ---- V20 ----
@@ -189,7 +220,11 @@ final class RegistrationRules {
             if (max < highest && !below) {
                 verdict.broken(NOTE, node.where(), node.subject(), "",
                     "registered " + node.source() + ", it supports metadata.version " + max
-                    + " at most, others up to " + highest + ": it prevents an upgrade");
+                    + " at most, others up to " + highest + ": it prevents an upgrade",
+                    List.of(Assessment.worthALook(VersionRange.class, max, node.node(), IncidentWords.sentence(node.subject()
+                        + " last registered with an older Kafka release than other nodes"))
+                        .because("That is normal during a rolling upgrade. Until it ends, metadata.version cannot be raised "
+                            + "to the new release.")));
             }
         }
     }
@@ -214,7 +249,8 @@ final class RegistrationRules {
                     Where where = end.voters().value().isPresent() ? Where.cause(end.voters().record()) : Where.nowhere();
                     verdict.broken(Severity.NOTE, where, "voter " + id, "",
                         "no registration as a controller, so nobody knows which levels it supports",
-                        FailedRegistrations.of(id, input.analysis()).stream().toList());
+                        List.of(FailedRegistrations.of(id, input.analysis())
+                            .orElseGet(() -> FailedRegistrations.notYet(id, input.analysis()))));
                 }
             }
         });

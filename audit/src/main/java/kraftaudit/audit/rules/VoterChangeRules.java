@@ -18,10 +18,17 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.Purpose;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.answers.VoterDifference;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.watermarks.ProofNames;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -33,6 +40,8 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.members.Ids;
+import kraftaudit.replay.members.Member;
 import kraftaudit.replay.traces.BatchTimes;
 import kraftaudit.replay.traces.QueuedChange;
 
@@ -290,7 +299,7 @@ final class VoterChangeRules {
                 for (Voter voter : what.added()) {
                     Removal removal = removed.remove(voter.id());
                     if (removal != null && own.has(change.after().offset())) {
-                        again(verdict, change, voter, removal);
+                        again(verdict, change, voter, removal, input.analysis());
                     }
                 }
                 what.removed().stream().filter(voter -> !change.to().hasId(voter.id()))
@@ -302,14 +311,32 @@ final class VoterChangeRules {
     private record Removal(Voter voter, Cause record) {
     }
 
-    private static void again(Verdict verdict, Change change, Voter voter, Removal removal) {
+    private static void again(Verdict verdict, Change change, Voter voter, Removal removal, Analysis analysis) {
         Cause added = change.after().record();
         boolean timed = removal.record().timestamp() > 0 && added.timestamp() >= removal.record().timestamp();
         String after = timed ? ", " + (added.timestamp() - removal.record().timestamp()) / 1000 + " s later" : "";
-        String directory = voter.directoryId().equals(removal.voter().directoryId()) ? "with the same directory id"
+        boolean isSameDisk = voter.directoryId().equals(removal.voter().directoryId());
+        String directory = isSameDisk ? "with the same directory id"
             : "with another directory id, " + voter.directoryId() + " for " + removal.voter().directoryId();
-        verdict.broken(change.where(), "voter " + voter.id(), "",
-            "removed at offset " + removal.record().offset() + " and added again at "
-            + added.offset() + after + ", " + directory);
+        verdict.broken(Severity.NOTE, change.where(), "voter " + voter.id(), "", "removed at offset " + removal.record().offset()
+            + " and added again at " + added.offset() + after + ", " + directory,
+            rejoined(voter.id(), added, analysis).filter(any -> isSameDisk && timed).stream().toList());
+    }
+
+    /** Without auto-join, somebody has asked for the addition. Any later change of the voters shows that it was noticed. */
+    private static Optional<Assessment> rejoined(int id, Cause added, Analysis analysis) {
+        List<Integer> voters = Members.of(analysis).quorum().map(quorum -> quorum.voters().contains(id)
+            && quorum.member(id).has(Member.Trait.AUTO_JOIN) ? quorum.voters() : List.<Integer>of()).orElse(List.of());
+        boolean isLast = !voters.isEmpty() && Reconfigurations.of(analysis).all().stream()
+            .filter(later -> later.offset().orElse(-1) > added.offset()).allMatch(later -> later.before().equals(later.after()));
+        if (!isLast) {
+            return Optional.empty();
+        }
+        return Optional.of(Assessment.worthALook(Removal.class, id, id, "Controller " + id + " was removed, but has been a voter "
+                + "again since " + TimeWords.second(added.timestamp()) + ", and it has auto-join on.").at(added.timestamp())
+            .because("With controller.quorum.auto.join.enable, a removed controller adds itself whenever it runs. The files do "
+                + "not show whether that was intended.")
+            .needs(Action.of(Action.Type.CHECK, "If controller " + id + " should not vote, get the steps to remove it for good.")
+                .tool("plan", "--voters " + new Purpose.Recovery(Ids.minus(voters, List.of(id))).ids())));
     }
 }
