@@ -161,7 +161,7 @@ final class Addresses {
             return false;
         }
         boolean sameHost = !hasHost(own.get()) || own.get().host().equalsIgnoreCase(old.host());
-        if (sameHost && own.get().port() == old.port()) {
+        if (sameHost && own.get().port() == old.port() || bound(id).equals(Optional.of(old))) {
             return false;
         }
         boolean otherPortOfItsHost = configured(id).isPresent() && hasHost(own.get()) && sameHost
@@ -197,9 +197,13 @@ final class Addresses {
     boolean advertisesLoopback(int id) {
         Optional<Endpoint> own = machines.settings(id).flatMap(settings -> inSetting(settings, ADVERTISED)).or(() -> recorded(id))
             .filter(Addresses::isLoopback);
-        return own.isPresent() && listings.voters().stream().filter(other -> other != id)
+        return own.isPresent() && listings.voters().stream().filter(other -> other != id && !listensOnlyLocally(other))
             .flatMap(other -> configured(other).or(() -> recorded(other)).or(() -> listed(other, id)).stream())
             .anyMatch(other -> other.port() == own.get().port() && (isLoopback(other) || !other.host().startsWith("127.")));
+    }
+
+    private boolean listensOnlyLocally(int id) {
+        return bound(id).filter(Addresses::isLoopback).isPresent();
     }
 
     /** Whether the voters record has a loopback address for a controller whose own settings name another host. */

@@ -128,6 +128,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         analysis.looseSettings().stream().filter(file -> file.value().isEmpty()).forEach(file -> problems.add(unread(file)));
         analysis.end().filter(end -> analysis.last().offset() >= 0).ifPresent(end -> {
             problems.addAll(AddressChecks.registered(analysis, end));
+            problems.addAll(MisdirectedListeners.of(analysis));
             problems.addAll(UpgradeChecks.of(analysis, end));
         });
         problems.sort(Comparator.comparing(Problem::effect));
