@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.FirstSentences;
 import kraftaudit.audit.analysis.Urgency;
@@ -35,11 +36,18 @@ final class Reasons {
         List<Group.Member> told = new ArrayList<>(List.of(ranked.get(0)));
         for (Group.Member member : ranked) {
             if (member.assessment().role() != Assessment.Role.DETAIL && told.stream().noneMatch(member::isLike)
-                    && !isOvercome(member, ranked.get(0))) {
+                    && !isOvercome(member, ranked.get(0)) && !isSettled(member, ranked.get(0))) {
                 told.add(member);
             }
         }
         return told.stream().map(member -> member.assessment().summary()).distinct().skip(1).limit(MOST).toList();
+    }
+
+    /** A rule's doubt about a node adds nothing to what the same rule has found out about it. */
+    private static boolean isSettled(Group.Member member, Group.Member lead) {
+        return lead.assessment().urgency().isPressing() && member.assessment().urgency() == Urgency.UNCERTAIN
+            && member.assessment().nodes().equals(lead.assessment().nodes())
+            && member.finding().map(Finding::ruleId).equals(lead.finding().map(Finding::ruleId));
     }
 
     /** An error after which the same node started well must not read as a part of its present failure. */

@@ -40,11 +40,15 @@ record Complaints(KafkaProcess process, Optional<ServerSettings> settings, long 
     }
 
     static List<NodeFact> of(NodeFiles node) {
+        return saidBy(node).map(said -> node.fact(said.kind(), said.event().kind(), said.text(), said.event().count(),
+            List.of(said.event().line().toString()))).toList();
+    }
+
+    static Stream<Said> saidBy(NodeFiles node) {
         return node.process().map(process -> new Complaints(process, node.settings().map(NodeFiles.Source::settings),
                 node.copy().map(NodeCopy::lastTime).orElse(-1L), ClusterEnd.of(node.analysis()).in(NodeEnd.State.DOWN),
                 node.analysis().textLogs()))
-            .stream().flatMap(complaints -> complaints.said().stream()).map(said -> node.fact(said.kind(), said.event().kind(),
-                said.text(), said.event().count(), List.of(said.event().line().toString()))).toList();
+            .stream().flatMap(complaints -> complaints.said().stream());
     }
 
     private Optional<Ending> failure() {

@@ -13,6 +13,7 @@ import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.Meaning;
 
 /** Chooses the nodes in trouble, and gathers their facts. */
 public final class NodeFacts {
@@ -74,6 +75,13 @@ public final class NodeFacts {
     public static List<String> changedKeys(Analysis analysis, int id) {
         return NodeFiles.of(analysis).stream().filter(node -> node.id() == id).flatMap(node -> Changes.of(node).stream())
             .map(NodeFact::subject).toList();
+    }
+
+    /** What a node is still repeating most about other nodes, if the catalogue knows it. */
+    public static Optional<LogEvent> knownComplaint(Analysis analysis, int id) {
+        return NodeFiles.of(analysis).stream().filter(node -> node.id() == id).flatMap(Complaints::saidBy)
+            .filter(said -> said.kind() == NodeFact.Kind.COMPLAINT).map(Complaints.Said::event)
+            .filter(Meaning.Trait.ABOUT_PEER::isIn).findFirst();
     }
 
     /** From a text log alone: what its last process repeated most, if that ended with this error and it says no more. */

@@ -153,7 +153,7 @@ final class LoggedTrouble {
             return;
         }
         if (sameEvent.isOfFormerLog(trouble) || sameEvent.isFaultOfPeer(trouble) || sameEvent.isOfStuckVoter(trouble)
-            || FailedRegistrations.includes(trouble, input)) {
+            || FailedRegistrations.includes(trouble, input) || StuckBrokers.explains(trouble, input.analysis())) {
             broken(verdict, Severity.NOTE, trouble, List.of());
             return;
         }
@@ -306,7 +306,7 @@ final class LoggedTrouble {
             assessment = assessment.needs(reviewOfChanges(trouble));
             Optional<UnresolvedVoters> unresolved = UnresolvedVoters.of(trouble, input.analysis());
             assessment = unresolved.isPresent() ? unresolved.get().explain(assessment, nodes)
-                : assessment.needs(advice(cause(trouble), urgency, assessment.nodes()));
+                : withAdvice(assessment, trouble);
         }
         boolean hasExited = urgency == Urgency.DOWN && trouble.kind() == Kind.DOWN;
         if (hasExited && SameEvent.isAboutOtherLog(cause(trouble))) {
@@ -325,24 +325,37 @@ final class LoggedTrouble {
                 + "start explains the error.")).toList();
     }
 
+    /** If calls to a node fail although its own files show it at work, the fault is likely to be on that node. */
+    private Assessment withAdvice(Assessment assessment, LogTrouble trouble) {
+        LogEvent cause = cause(trouble);
+        List<Integer> callers = assessment.nodes();
+        List<Integer> called = ClusterEnd.of(input.analysis()).in(NodeEnd.State.UP).stream()
+            .filter(id -> cause.peer().equals(Optional.of(id.toString())) && !callers.contains(id)).toList();
+        if (trouble.kind() != Kind.ONGOING || !cause.is("NODE_UNREACHABLE") || called.isEmpty()) {
+            return assessment.needs(advice(input.analysis(), cause, assessment.urgency(), callers));
+        }
+        return assessment.needs(Action.of(Action.Type.FOLLOW_UP, called, "Check that Kafka runs and listens at the address in "
+            + "that message, and that no firewall blocks the other nodes."));
+    }
+
     /** A restart is a step of its own, so that the planner and the gate see it. */
-    private List<Action> advice(LogEvent cause, Urgency urgency, List<Integer> ids) {
+    static List<Action> advice(Analysis analysis, LogEvent cause, Urgency urgency, List<Integer> ids) {
         Optional<Listing> listing = Catalogue.builtIn().listings().stream()
             .filter(entry -> cause.known().equals(Optional.of(entry.known())) && !entry.known().advice().isEmpty()).findFirst();
-        String fix = listing.map(this::fix)
+        String fix = listing.map(entry -> fix(entry, analysis))
             .orElse("Read the log entry that is cited above, with its stack trace and the lines before it.");
         return switch (listing.map(Listing::restart).orElse(Listing.Restart.NONE)) {
             case NONE -> List.of(Action.of(urgency == Urgency.DOWN ? Action.Type.CHECK : Action.Type.FOLLOW_UP, ids, fix));
             case NODE -> List.of(Action.of(Action.Type.CHECK, ids, fix), Action.restart(ids));
-            case ALL -> List.of(Action.of(Action.Type.CHECK, ids, fix), Action.restart(nodes.all()));
+            case ALL -> List.of(Action.of(Action.Type.CHECK, ids, fix), Action.restart(Nodes.of(analysis).all()));
         };
     }
 
-    private String fix(Listing listing) {
+    private static String fix(Listing listing, Analysis analysis) {
         if (!listing.needsControllers()) {
             return listing.fix();
         }
-        if (!MemberAdvice.hasAllControllers(input.analysis())) {
+        if (!MemberAdvice.hasAllControllers(analysis)) {
             return listing.known().advice();
         }
         return listing.fix().isEmpty() ? "Compare this node's settings with those of the controllers before you change any."

@@ -15,6 +15,7 @@ import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
+import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
@@ -23,6 +24,7 @@ import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -101,15 +103,15 @@ final class UnfinishedNodes {
                 rule.reportStuck(node.id(), slowLink);
             }
         }
+        StuckBrokers.check(input.analysis(), verdict);
     }
 
     /** A voter that hears no leader stands for election, which unseats the leader unless the release has pre-vote. */
     private void reportStuck(int node, Optional<Absence> slowLink) {
         List<Integer> ids = List.of(node);
-        List<RootCause> effects = analysis.unplanned().stream().filter(Incident::lasts)
-            .filter(incident -> incident.type() == Incident.Type.ELECTION_STORM
-                || incident.type() == Incident.Type.VOTERS_BEHIND && incident.nodes(Episode.Type.VOTER_DOWN).contains(node))
-            .map(RootCause::of).toList();
+        List<RootCause> effects = analysis.unplanned().stream().filter(incident -> isEffect(incident, node)).map(RootCause::of)
+            .toList();
+        Optional<LogEvent> complaint = NodeFacts.knownComplaint(analysis, node);
         Optional<FailedCalls> timeouts = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.failedCalls().stream())
             .filter(calls -> calls.purpose() == FailedCalls.Purpose.QUORUM).reduce((earlier, later) -> later)
             .filter(calls -> calls.timedOut()
@@ -128,14 +130,29 @@ final class UnfinishedNodes {
                 .needs(Action.of(Action.Type.CHECK, ids, "Check its link to the other controllers in both directions, and the "
                     + "bandwidth and the latency of that link."));
         } else if (!LoggedTrouble.explainedNodes(analysis).contains(node)) {
-            assessment = assessment.because("The files do not show why.").needs(Action.of(Action.Type.CHECK, ids,
-                "Find out why it does not fetch from the leader."));
+            assessment = complaint.isPresent() ? withComplaint(assessment, complaint.get())
+                : assessment.because("The files do not show why.").needs(Action.of(Action.Type.CHECK, ids,
+                    "Find out why it does not fetch from the leader."));
         }
         List<String> restart = Histories.of(analysis).chronicle().lasting(node).filter(fault -> fault.ending().isPresent())
             .map(fault -> IncidentWords.sentence("before its last start, "
                 + AbsenceWords.clauses(List.of(fault), nodes::name).get(0))).stream().toList();
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found,
             List.of(withElections(assessment.because(restart), node)));
+    }
+
+    private static boolean isEffect(Incident incident, int node) {
+        if (incident.type() == Incident.Type.VOTERS_BEHIND) {
+            return incident.nodes(Episode.Type.VOTER_ENDS_EARLY).equals(List.of(node))
+                || incident.lasts() && incident.nodes(Episode.Type.VOTER_DOWN).contains(node);
+        }
+        return incident.lasts() && incident.type() == Incident.Type.ELECTION_STORM;
+    }
+
+    private Assessment withComplaint(Assessment stuck, LogEvent complaint) {
+        return stuck.because("It keeps logging: " + LogWords.complaint(complaint) + " (" + complaint.line() + ").")
+            .because(LogWords.meaning(complaint).stream().toList()).shownBy(List.of(complaint.line().toString()))
+            .needs(LoggedTrouble.advice(analysis, complaint, Urgency.DOWN, stuck.nodes()));
     }
 
     /** Elections that still go on belong in the headline. They end when the voter that keeps starting them is stopped. */

@@ -1,6 +1,7 @@
 package kraftaudit.audit.start;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -180,7 +181,7 @@ final class ConnectionChecks {
             if (mismatch.isEmpty() || !other.acceptance().refusals().isEmpty()) {
                 continue;
             }
-            if (!wasEdited(other) || wasEdited(node)) {
+            if (Comparator.comparing(this::wasEdited).thenComparing(this::mismatches).compare(node, other) >= 0) {
                 add(node, mismatch.get().what(), mismatch.get().fix());
                 return;
             }
@@ -226,6 +227,12 @@ final class ConnectionChecks {
     /** If only one of two brokers was edited since they worked together, the other is left alone. */
     private boolean wasEdited(NodeSettings node) {
         return NodeFacts.changedKeys(analysis, node.id()).stream().anyMatch(OF_CONNECTIONS.asPredicate());
+    }
+
+    /** Otherwise the one that fits more brokers is. */
+    private long mismatches(NodeSettings node) {
+        return settings.brokers().stream().filter(other -> mismatch(node, other).or(() -> mismatch(other, node)).isPresent())
+            .count();
     }
 
     /** Delegation tokens log in with SCRAM too, and need no user. */
