@@ -88,8 +88,12 @@ final class Machines implements AutoCloseable {
         return "127.0.0.1:" + (basePort + 20 + node);
     }
 
+    String brokerAddress(int node) {
+        return "127.0.0.1:" + (basePort + node);
+    }
+
     String bootstrap() {
-        return layout.brokers().stream().map(node -> "127.0.0.1:" + (basePort + node)).collect(Collectors.joining(","));
+        return layout.brokers().stream().map(this::brokerAddress).collect(Collectors.joining(","));
     }
 
     /** Writes the settings and formats every node. */
@@ -116,7 +120,7 @@ final class Machines implements AutoCloseable {
         }
     }
 
-    private static String directoryId(int node) {
+    static String directoryId(int node) {
         return "kRaftAuditDirectory" + (char) ('A' + node) + "0A";
     }
 
@@ -129,7 +133,7 @@ final class Machines implements AutoCloseable {
     private Properties firstSettings(int node) throws IOException {
         Map<String, String> listeners = new TreeMap<>();
         if (layout.brokers().contains(node)) {
-            listeners.put("broker", "PLAINTEXT://127.0.0.1:" + (basePort + node));
+            listeners.put("broker", "PLAINTEXT://" + brokerAddress(node));
         }
         if (layout.controllers().contains(node)) {
             listeners.put("controller", "CONTROLLER://" + controllerAddress(node));
