@@ -22,7 +22,12 @@ import kraftaudit.replay.copy.CopyHistory;
 record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Triage triage, List<Reformatted> reformatted) {
 
     List<Answer> rows() {
-        List<Answer> rows = new ArrayList<>(List.of(voters(), answers.kip1262().brief(report)));
+        boolean isCalm = triage.certain().stream().noneMatch(diagnosis -> diagnosis.urgency().isPressing());
+        List<Answer> rows = new ArrayList<>(List.of(voters()));
+        if (isCalm) {
+            CalmFacts.voterChanges(report.analysis()).ifPresent(rows::add);
+        }
+        rows.add(answers.kip1262().brief(report));
         otherFormat().ifPresent(words -> rows.add(new NodeAnswer(answers.kip1262().asCheck().question(), words, "")));
         ClusterFacts.emptyClusterId(report.analysis()).ifPresent(rows::add);
         oldOrNew().ifPresent(which -> rows.add(new NodeAnswer("Metadata log", which, "")));
@@ -33,6 +38,11 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         // The old log of a reformatted quorum does not show the present.
         if (reformatted.stream().noneMatch(pair -> pair.old() == history())) {
             MemberRows.table(report.analysis()).rows().forEach(row -> rows.add(new NodeAnswer(row.name(), row.words(), "")));
+        }
+        if (isCalm) {
+            CalmFacts.behind(report.analysis().whole()).ifPresent(rows::add);
+            CalmFacts.settings(report.analysis().whole(), false).ifPresent(rows::add);
+            CalmFacts.notes(report, triage).ifPresent(rows::add);
         }
         if (triage.certain().stream().allMatch(diagnosis -> diagnosis.urgency() == Urgency.OVER)) {
             ClusterFacts.withoutVersion(report.analysis().whole()).ifPresent(rows::add);

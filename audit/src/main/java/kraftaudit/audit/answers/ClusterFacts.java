@@ -30,7 +30,7 @@ final class ClusterFacts {
             return List.of();
         }
         return Stream.<Answer>concat(Stream.of(leader(analysis), size(analysis), history(analysis.whole()),
-            ChangesAnswer.of(ChangeSummary.of(analysis))).flatMap(Optional::stream),
+            CalmFacts.settings(analysis.whole(), true), ChangesAnswer.of(ChangeSummary.of(analysis))).flatMap(Optional::stream),
             open(analysis).stream().map(NodeAnswer::doubt)).toList();
     }
 

@@ -7,12 +7,15 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.Members;
+import kraftaudit.audit.nodefacts.NodeFact;
+import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
@@ -82,7 +85,17 @@ final class Doubts {
             endedWithoutShutdown(report.analysis().whole(), report.findings()).ifPresent(doubts::add);
         }
         outsideLog(report.analysis()).ifPresent(doubts::add);
+        NodeFacts.newDifferences(report.analysis().whole()).forEach(fact -> doubts.add(newDifference(fact, report.analysis())));
         return doubts;
+    }
+
+    private static Assessment newDifference(NodeFact fact, Analysis analysis) {
+        int node = fact.nodes().get(0);
+        return Assessment.worthALook(NodeFact.class, node, node, IncidentWords.sentence("since its last start, "
+                + Nodes.of(analysis).name(fact.nodes()) + " differs from its peers: " + fact.text())).shownBy(fact.evidence())
+            .because("See " + fact.evidence().get(0) + ". That is normal while a change is being rolled out.")
+            .needs(Action.of(Action.Type.CHECK, fact.nodes(), "If the change was not intended, undo it and restart Kafka.")
+                .about(Purpose.Simple.PLAIN));
     }
 
     private static Assessment stalled(Stall stall) {

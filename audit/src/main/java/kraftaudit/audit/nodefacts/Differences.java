@@ -1,12 +1,16 @@
 package kraftaudit.audit.nodefacts;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.settings.SettingValue;
 
@@ -21,6 +25,45 @@ record Differences(NodeFiles node, List<NodeFiles> peers) {
         List<NodeFiles> peers = healthy.stream().filter(other -> roles(other).isPresent() && roles(other).equals(roles(node)))
             .toList();
         return peers.isEmpty() ? List.of() : new Differences(node, peers).facts();
+    }
+
+    /** @param outliers how many nodes lack the commonest value */
+    private record Unequal(int outliers, String words) {
+    }
+
+    /** A clause for each setting that is not the same on all nodes of a role. Those with the fewest outliers come first. */
+    static List<String> among(List<NodeFiles> nodes) {
+        Map<Optional<String>, List<NodeFiles>> byRole = nodes.stream().filter(node -> roles(node).isPresent())
+            .collect(Collectors.groupingBy(Differences::roles, LinkedHashMap::new, Collectors.toList()));
+        return byRole.values().stream().filter(peers -> peers.size() > 1).flatMap(peers -> peers.stream()
+            .flatMap(node -> ValueWords.keys(source(node).settings(), source(peers.get(0)).settings())).distinct()
+            .filter(key -> !OWN_TO_EACH_NODE.matcher(key).matches()).flatMap(key -> unequal(key, peers).stream()))
+            .sorted(Comparator.comparingInt(Unequal::outliers)).map(Unequal::words).toList();
+    }
+
+    private static Optional<Unequal> unequal(String key, List<NodeFiles> peers) {
+        Map<SettingValue, List<Integer>> byValue = peers.stream().collect(Collectors.groupingBy(node -> setting(node, key),
+            LinkedHashMap::new, Collectors.mapping(NodeFiles::id, Collectors.toList())));
+        byValue.remove(SettingValue.UNKNOWN);
+        List<SettingValue> values = byValue.keySet().stream().sorted(Comparator.comparing(value -> byValue.get(value).size()))
+            .toList();
+        if (values.size() < 2 || !values.get(0).differsFrom(values.get(1))) {
+            return Optional.empty();
+        }
+        List<List<Integer>> ids = values.stream().map(byValue::get).toList();
+        Nodes names = Nodes.of(peers.get(0).analysis());
+        int outliers = ids.stream().limit(ids.size() - 1).mapToInt(List::size).sum();
+        return Optional.of(new Unequal(outliers, key + " " + (values.size() > 2 ? "has " + values.size() + " different values"
+            : contrast(key, values, names.brief(ids.get(0)), names.brief(ids.get(1))))));
+    }
+
+    private static String contrast(String key, List<SettingValue> values, String few, String many) {
+        if (values.stream().allMatch(ValueWords::isHidden)) {
+            return "is not the same on " + few + " as on " + many;
+        }
+        return ValueWords.entries(values.get(0), values.get(1), "has", "lacks")
+            .map(words -> words + " on " + few + ", unlike on " + many).orElse("is " + ValueWords.of(key, values.get(0)) + " on "
+                + few + ", but " + ValueWords.of(key, values.get(1)) + " on " + many);
     }
 
     private static Optional<String> roles(NodeFiles node) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
@@ -54,6 +55,30 @@ public final class NodeFacts {
         changes.stream().sorted(Comparator.comparing(change -> !logged.contains(change.subject()))).forEach(facts::add);
         Differences.of(node, healthy).stream().filter(fact -> !changed.contains(fact.subject())).forEach(facts::add);
         return facts;
+    }
+
+    /** A clause for each setting in which the nodes of one role differ. Retired controllers do not count. */
+    public static List<String> unequalSettings(Analysis analysis) {
+        return Differences.among(members(analysis));
+    }
+
+    /** The settings that changed with the last start of a running node, and in which it now differs from all its peers. */
+    public static List<NodeFact> newDifferences(Analysis analysis) {
+        List<NodeFiles> all = members(analysis);
+        List<NodeFact> facts = new ArrayList<>();
+        for (NodeFiles node : all) {
+            boolean isRunning = node.process().filter(process -> process.ending().isEmpty()).isPresent();
+            List<String> changed = isRunning ? Changes.of(node).stream().map(NodeFact::subject).toList() : List.of();
+            if (!changed.isEmpty()) {
+                Differences.of(node, all.stream().filter(other -> other != node).toList()).stream()
+                    .filter(fact -> changed.contains(fact.subject())).forEach(facts::add);
+            }
+        }
+        return facts;
+    }
+
+    private static List<NodeFiles> members(Analysis analysis) {
+        return NodeFiles.of(analysis).stream().filter(node -> Nodes.of(analysis).all().contains(node.id())).toList();
     }
 
     /** Whether a node's last start failed, and something has changed since its last good one. */

@@ -62,10 +62,8 @@ public final class AnswersText {
             rows.addAll(Sources.lines(sources(answers, i), true));
             page.table(2, ScreenFit.table(rows, form));
         }
-        List<Finding> notes = answers.triage().notes();
-        String noted = notes.isEmpty() ? "" : ", including "
-            + English.count(notes.stream().mapToLong(Finding::count).sum(), "note") + " ("
-            + English.list(notes.stream().map(Finding::ruleId).distinct().toList()) + ")";
+        long notes = answers.triage().notes().stream().mapToLong(Finding::count).sum();
+        String noted = notes == 0 ? "" : ", including " + English.count(notes, "minor note");
         page.blank().line(0, 2, "Add --details to see the evidence and the result of every check" + noted + ".");
         if (hadIncident(answers) && !tight) {
             page.command(0, "Each incident step by step: " + MORE.line(paths));

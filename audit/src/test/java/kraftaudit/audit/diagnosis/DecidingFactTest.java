@@ -63,6 +63,14 @@ class DecidingFactTest {
         broker-password-wrong | Node 3 differs: listener.name.internal.plain.sasl.jaas.config is not the same | LoginModule
         controller-tls-on-one | Nodes 1 and 2 ended with: OutOfMemoryError > on node 3, stop it first | Node 2 changed
         edited-on-3.3 | Node 3 changed: log.cleaner.dedupe.buffer.size was 2000000, and is now -1 | No problem
+        removed-voter-returns | 1 thing is worth a look > Controller 5 was removed > auto-join > --voters 1,2,3 | No problem
+        advertises-controller-port | DOWN Node 1 advertises > address of a controller > Nodes 2 and 3 > 23092 > Restart | Start
+        controller-unregistered-2 | Nothing is known to be down > Controller 7 has not registered > timed out > Restart | [H10]
+        broker-stuck-on-bootstrap | AT RISK Broker 12 > 264 records > bootstrap.servers > Restart broker 12 | Broker 11 keeps
+        broker-id-copied | DOWN The broker in node3/data has the node.id of broker 2 in node2/data > unused node.id | changed:
+        voter-other-cluster-id | DOWN Node 3 cannot join > Stop node 3 > meta.properties > Start node 3 | Copy the whole
+        added-as-localhost-2 | localhost:23093 for controller 3 > kc3.dc1.example.net:23093 > Restart controller 1 | No problem
+        addresses-swapped-2 | Controller 6 > Why > answers at quorum-b:23093 > Restart controller 6 | do not show why
         """)
     void showsTheFact(String name, String inOrder, String never) {
         String said = Ran.run("audit", PackedCaptures.ofScreens(name).toString()).flat();

@@ -260,7 +260,7 @@ class SettingsFormsTest {
     void aVariableCanCorrectTheFile() throws IOException {
         String before = said("audit");
         append("num.io.threads=many");
-        write("node11/kafka.env", "KAFKA_NUM_IO_THREADS=8");
+        write("node11/kafka.env", "KAFKA_NUM_IO_THREADS=2");
         assertEquals(before, said("audit"));
     }
 

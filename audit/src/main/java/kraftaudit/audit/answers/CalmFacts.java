@@ -1,0 +1,71 @@
+package kraftaudit.audit.answers;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Family;
+import kraftaudit.audit.Triage;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.diagnosis.FindingWords;
+import kraftaudit.audit.nodefacts.NodeFacts;
+import kraftaudit.audit.nodes.Lag;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.words.TimeWords;
+
+/** The rows that an operator would check when no diagnosis asks for action. They do not grow with the cluster. */
+final class CalmFacts {
+
+    private static final int MOST = 3;
+    private static final int MOST_NODES = 6;
+
+    private CalmFacts() {
+    }
+
+    /** The latest first. Updates of a voter's supported versions are routine. */
+    static Optional<NodeAnswer> voterChanges(Analysis analysis) {
+        List<String> changes = new ArrayList<>();
+        for (Reconfiguration change : Reconfigurations.of(analysis).all()) {
+            if (change.kind() != Reconfiguration.Kind.NEW_VERSIONS) {
+                boolean isCommitted = change.outcome() == Reconfiguration.Outcome.COMMITTED;
+                String time = change.timestamp().stream().filter(TimeWords::isTime)
+                    .mapToObj(at -> " at " + TimeWords.second(at, analysis.last().timestamp())).findFirst().orElse("");
+                changes.add(0, change.summary() + time
+                    + (isCommitted ? "" : " (" + change.outcome().name().toLowerCase(Locale.ROOT) + ")"));
+            }
+        }
+        return row("Voter changes", changes, MOST, rest -> rest + " earlier, see `kraft-audit voters --changes`");
+    }
+
+    static Optional<NodeAnswer> behind(Analysis analysis) {
+        List<Lag> lags = Lag.of(analysis);
+        Nodes nodes = Nodes.of(analysis);
+        return row("Behind when copied", lags.stream().map(lag -> nodes.name(List.of(lag.node())) + " by " + lag.amount())
+            .toList(), MOST_NODES, rest -> rest + " more by at most " + lags.get(MOST_NODES).amount()
+            + ", see `kraft-audit describe`");
+    }
+
+    /** @param all whether to list every setting, for {@code --details} */
+    static Optional<NodeAnswer> settings(Analysis analysis, boolean all) {
+        return row("Settings differ", NodeFacts.unequalSettings(analysis), all ? Integer.MAX_VALUE : MOST, CalmFacts::inDetails);
+    }
+
+    /** What the settings rule out, such as transactions on a single broker. Many healthy clusters have such notes. */
+    static Optional<NodeAnswer> notes(ClusterReport report, Triage triage) {
+        return row("Notes", report.findings().stream().filter(finding -> finding.rule().family() == Family.N)
+            .filter(triage.notes()::contains).map(FindingWords::what).distinct().toList(), MOST, CalmFacts::inDetails);
+    }
+
+    private static String inDetails(int rest) {
+        return rest + " more with --details";
+    }
+
+    private static Optional<NodeAnswer> row(String name, List<String> items, int most, IntFunction<String> rest) {
+        String shown = items.stream().limit(most).collect(Collectors.joining("; "));
+        String more = items.size() > most ? "; " + rest.apply(items.size() - most) : "";
+        return items.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer(name, shown + more, ""));
+    }
+}
