@@ -129,7 +129,7 @@ final class RegistrationRules {
         verdict.otherwise("no voter is recorded and registered");
     }
 
-    /** A controller registers only when it starts, and sends its address for the voters record to each new leader. */
+    /** A controller registers only when it starts, and on Kafka 3.9 may only correct the voters record when it leads. */
     private static Assessment otherAddress(int id, Endpoint recorded, Endpoint registered, Analysis analysis) {
         Assessment look = Assessment.worthALook(Endpoint.class, id, id, "The voters record has the address "
                 + KafkaTools.hostAndPort(recorded) + " for controller " + id + ", but it registered with "
@@ -143,8 +143,9 @@ final class RegistrationRules {
         }
         Optional<Integer> leader = ClusterEnd.of(analysis).term().map(Term::leader);
         if (configured.equals(Optional.of(registered)) && leader.isPresent()) {
-            return look.because("Its settings have the second, which it sends to the next leader.")
-                .needs(Action.restart(List.of(leader.get())));
+            return look.because("Its settings have the second. An election can correct the record.")
+                .needs(Action.restart(List.of(leader.get()))).needs(Action.of(Action.Type.FOLLOW_UP, "If the record then keeps "
+                    + "the old address, remove controller " + id + " from the voters, and add it with its own settings file."));
         }
         return look.needs(Action.of(Action.Type.CHECK, List.of(id), "Check that both addresses lead to this controller."));
     }
