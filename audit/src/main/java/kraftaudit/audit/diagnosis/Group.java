@@ -138,6 +138,11 @@ final class Group {
         return ofMessages || ofNode || mayGoOn || lead.rootCause() == Shared.PERIOD_NOT_EXAMINED;
     }
 
+    /** Whether it leaves open what works. A look does not, and neither does a complaint of nodes that are up. */
+    boolean isDoubtBeyondComplaints() {
+        return lead().urgency() == Urgency.UNCERTAIN && !lead().isLook() && !isOnlyLoggedByNodesThatAreUp();
+    }
+
     /** Such errors can be about another node, which is down. */
     boolean isOnlyLoggedByNodesThatAreUp() {
         boolean isOnlyLogged = !findings().isEmpty()

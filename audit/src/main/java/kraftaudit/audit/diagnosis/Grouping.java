@@ -67,17 +67,20 @@ final class Grouping {
         }
     }
 
-    /** Beside a pressing diagnosis, a look adds no step. About the same node, or about a period in the past, it adds nothing. */
+    /**
+     * Beside a pressing diagnosis or a doubt, a look adds no step, since a restart could then end the quorum. About a node with a
+     * pressing diagnosis, or about a period in the past, it adds nothing.
+     */
     void addLooks() {
         List<Group> pressing = groups.values().stream().filter(group -> group.lead().urgency().isPressing()).toList();
+        boolean isCalm = pressing.isEmpty() && groups.values().stream().noneMatch(Group::isDoubtBeyondComplaints);
         for (Look look : looks) {
             Assessment seen = look.member().assessment();
             boolean isPast = look.cluster().filter(one -> one.analysis().precedesTrouble()).isPresent();
             if (isPast || pressing.stream().anyMatch(group -> group.concerns(seen.nodes()))) {
                 look.member().finding().ifPresent(notes::add);
             } else {
-                group(look.cluster(), seen).add(new Group.Member(pressing.isEmpty() ? seen : seen.withoutActions(),
-                    look.member().finding()));
+                group(look.cluster(), seen).add(new Group.Member(isCalm ? seen : seen.withoutActions(), look.member().finding()));
             }
         }
     }
@@ -244,10 +247,10 @@ final class Grouping {
         Set<Group> leading = ranked.stream().filter(group -> urgencies.get(group).isPressing() || group.isGraveDoubt())
             .collect(Collectors.toSet());
         // A look can explain a complaint, but nothing can be called up or down while the evidence is in doubt.
-        boolean looksLead = ranked.stream().noneMatch(group -> urgencies.get(group) == Urgency.UNCERTAIN
-            && !group.lead().isLook() && !group.isOnlyLoggedByNodesThatAreUp());
+        boolean looksLead = ranked.stream().noneMatch(Group::isDoubtBeyondComplaints);
         ranked.sort(Comparator.comparing((Group group) -> !leading.contains(group))
             .thenComparing(group -> group.lead().isLook() != looksLead)
+            .thenComparing(group -> group.lead().isLook() && group.actions().isEmpty())
             .thenComparing(urgencies::get)
             .thenComparing(group -> urgencies.get(group) == Urgency.OVER && group.lead().role() == Role.CONSEQUENCE)
             .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && !group.stopsQuorum())

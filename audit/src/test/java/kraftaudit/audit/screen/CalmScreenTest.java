@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import kraftaudit.audit.PackedCaptures;
 import kraftaudit.audit.WrittenCapture;
@@ -20,6 +21,8 @@ import kraftaudit.written.WrittenLog;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
+import org.apache.kafka.common.record.internal.FileRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +57,24 @@ class CalmScreenTest {
 
         assertHas(Ran.run("audit", folder.toString()).flat(), "worth a look. The metadata log of broker 12 ends",
             "Behind when copied broker 12 by 264 records (2 min 10 s)");
+    }
+
+    /** If controller 2 is down, the restart of the leader ends the quorum. */
+    @Test
+    void aLookAsksForNoRestartWhileAVoterMayBeDown() throws IOException {
+        Captures.unpack(Path.of("src/test/screens/added-as-localhost-2.tar.xz"), folder);
+        Path segment = folder.resolve("node2/data/__cluster_metadata-0/00000000000000000000.log");
+        try (FileRecords records = FileRecords.open(segment.toFile())) {
+            int kept = 0;
+            for (RecordBatch batch : records.batches()) {
+                kept += batch.maxTimestamp() < Instant.parse("2027-01-02T19:20:12Z").toEpochMilli() ? batch.sizeInBytes() : 0;
+            }
+            records.truncateTo(kept);
+        }
+        String said = Ran.run("audit", folder.toString()).flat();
+
+        assertHas(said, "ontroller 2 may be down", "localhost:23093");
+        assertFalse(said.contains("Restart"), said);
     }
 
     @Test
