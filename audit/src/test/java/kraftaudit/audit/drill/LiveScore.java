@@ -5,8 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
@@ -16,7 +14,7 @@ public final class LiveScore {
 
     static final String SUFFIX = ".trouble";
     private static final Pattern NODES = Pattern.compile("(?i)\\b(?:broker|controller|node|voter)s? (\\d+(?:(?:, | and )\\d+)*)");
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
+    private static final Pattern MISS = Pattern.compile("^OVER|^No problem found|(same|similar) problem");
 
     private LiveScore() {
     }
@@ -71,13 +69,11 @@ public final class LiveScore {
             return LiveScore.headline(screen());
         }
 
-        /** A headline about the past does not count, and neither does one that names more than one other node. */
+        /** The node must be the first that is named, and the only one that is blamed. A headline about the past is a miss. */
         boolean isNamedIn(String headline) {
-            Set<String> named = new TreeSet<>();
-            NODES.matcher(headline).results()
-                .forEach(list -> NUMBER.matcher(list.group(1)).results().forEach(id -> named.add(id.group())));
-            boolean hasNode = named.removeAll(List.of(truth.get(0).split(" ")));
-            return hasNode && named.size() <= 1 && !headline.startsWith("OVER") && !headline.startsWith("No problem found");
+            boolean isFirst = NODES.matcher(headline).results().limit(1)
+                .anyMatch(list -> List.of(truth.get(0).split(" ")).contains(list.group(1)));
+            return isFirst && !MISS.matcher(headline).find();
         }
 
         void print(String result, String headline) {
