@@ -11,13 +11,15 @@ import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.replay.members.Member.Trait;
 
 /** The step that restarts running nodes after a plan has changed their settings. */
 record SettingsRestart(Nodes nodes, List<Integer> restarted) {
 
     /**
      * Voters restart early, because the other steps may need their settings. Brokers restart after all other starts, so that
-     * no broker that still serves is stopped while the broken ones are down.
+     * no broker that still serves is stopped while the broken ones are down. No node restarts
+     * while a removed leader leads, because it could not start again.
      *
      * @param withRoute adds the steps that change the quorum's members
      */
@@ -26,12 +28,18 @@ record SettingsRestart(Nodes nodes, List<Integer> restarted) {
         if (restarted.isEmpty()) {
             return whole;
         }
-        if (hasVoter(restarted)) {
+        if (hasVoter(restarted) && whole.stream().noneMatch(SettingsRestart::hasRemovedLeader)) {
             boolean startsVoters = sorted.stream().anyMatch(action -> action.type() == Type.START && hasVoter(action.nodes()));
             return withRoute.apply(insert(sorted, after(sorted, precedes(startsVoters ? Type.RESTART : Type.START))));
         }
         Predicate<Action> startsBroker = action -> action.isOfRoute() && !otherBrokersStartedBy(Stream.of(action)).isEmpty();
-        return insert(whole, after(whole, precedes(Type.RESTART).and(action -> !action.isOfRoute()).or(startsBroker)));
+        Predicate<Action> ordinary = precedes(Type.RESTART).and(action -> !action.isOfRoute());
+        return insert(whole, after(whole, ordinary.or(startsBroker).or(SettingsRestart::hasRemovedLeader)));
+    }
+
+    private static boolean hasRemovedLeader(Action action) {
+        return action.move().stream().flatMap(move -> move.before().members().stream())
+            .anyMatch(member -> member.has(Trait.LEADS_WITHOUT_VOTE));
     }
 
     private boolean hasVoter(List<Integer> ids) {

@@ -65,6 +65,9 @@ final class ConcernWords {
                 + who + " took its majority away", needs(), "Kafka acts on a removal as soon as it is written, even if the tool "
                 + "times out.");
             case NO_MAJORITY -> noMajority(ids);
+            case LEADS_WITHOUT_VOTE -> new Told(Urgency.AT_RISK, CauseKind.ADMIN_ACTION, who + " has gone on leading after its "
+                + "removal from the voters", "Kafka makes it resign only if the removal is committed before the request times "
+                + "out.", "While it leads, a broker can halt at its start, and kafka-metadata-quorum.sh describe fails.");
             case NO_ROLE -> new Told(ifNeeded(ids), CauseKind.SETTING, verb(ids, "is a voter", "are voters")
                 + ", but process.roles lacks controller there");
             case MOVED -> new Told(ifNeeded(ids), CauseKind.SETTING, (ifNeeded(ids) == Urgency.DOWN

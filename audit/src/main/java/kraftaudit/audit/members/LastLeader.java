@@ -1,5 +1,6 @@
 package kraftaudit.audit.members;
 
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
@@ -18,8 +19,11 @@ record LastLeader(Analysis analysis) {
 
     /** Its id, if it still leads and a stalled change keeps it from committing anything. */
     OptionalInt waiting() {
-        boolean waits = ChangeVerdicts.ongoingStall(analysis).filter(Stall::leaderStillWaits).isPresent();
-        return id().stream().filter(id -> waits && mayRun(id)).findFirst();
+        Optional<Stall> stall = ChangeVerdicts.ongoingStall(analysis);
+        boolean isSeenWaiting = stall.filter(Stall::leaderStillWaits).isPresent();
+        // With one voter, a leader never misses a majority.
+        boolean neverResigns = stall.filter(one -> one.after().ids().size() == 1).isPresent();
+        return id().stream().filter(id -> isSeenWaiting && mayRun(id) || neverResigns && goesOnWithoutVote(id)).findFirst();
     }
 
     /**

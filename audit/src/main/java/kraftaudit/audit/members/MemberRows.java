@@ -79,7 +79,7 @@ public record MemberRows(Members members) implements NodeTable.Membership {
         } else if (member.has(Trait.TWIN)) {
             return "on two machines";
         } else if (member.has(Trait.LEADS_WITHOUT_VOTE)) {
-            return "not a voter";
+            return "the last leader, but not a voter";
         } else if (!quorum.isVoter(member)) {
             return member.log() == Log.CAUGHT_UP ? "observer" : "observer, not caught up";
         } else if (member.process() == Process.SILENT) {

@@ -280,11 +280,11 @@ final class RouteSteps {
     }
 
     /**
-     * The tools look for the leader where it has registered. It needs its own entry in the static list to register, and can have
-     * failed to at the address that the voters record already has.
+     * The tools look for the leader among the voters, and where it has registered. It needs its own entry in the static list to
+     * register, and can have failed to at the address that the voters record already has.
      */
     private boolean isHidden(Member leader) {
-        if (leader.has(Trait.DEAD_ADDRESS) || leader.has(Trait.BORROWED_ADDRESS)) {
+        if (leader.has(Trait.DEAD_ADDRESS) || leader.has(Trait.BORROWED_ADDRESS) || leader.has(Trait.LEADS_WITHOUT_VOTE)) {
             return true;
         }
         Addresses addresses = members.addresses();

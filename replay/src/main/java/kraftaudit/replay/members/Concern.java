@@ -25,6 +25,8 @@ public record Concern(Type type, List<Integer> nodes) {
         REMOVAL_TOOK_MAJORITY,
         /** There is no leader, and starting the copied voters is not enough for one. */
         NO_MAJORITY,
+        /** The leader's own removal is committed, and it has not resigned. */
+        LEADS_WITHOUT_VOTE,
         NO_ROLE,
         MOVED,
         /** Controllers of a static quorum have another list than its last leader. */
@@ -70,6 +72,7 @@ public record Concern(Type type, List<Integer> nodes) {
             case REMOVAL_TOOK_MAJORITY -> quorum.ids(member -> isLeaderless && quorum.toleratedAtBest() < 0 && member.isRunning()
                 && !quorum.isVoter(member) && quorum.committed().contains(member.id()));
             case NO_MAJORITY -> isLeaderless ? withoutMajority(quorum) : List.of();
+            case LEADS_WITHOUT_VOTE -> isLeaderless ? List.of() : quorum.removedLeaders();
             case NO_ROLE -> having(quorum, Trait.NO_ROLE);
             case MOVED -> quorum.voters(Member::hasMoved);
             case LISTS_DIFFER -> quorum.ids(member -> member.isController() && hasOtherList(quorum, member));

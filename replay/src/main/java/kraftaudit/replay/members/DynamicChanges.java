@@ -29,6 +29,7 @@ final class DynamicChanges {
     }
 
     void reachTarget() {
+        restartRemovedLeader();
         lists.verifyUnknown();
         correctDeadAddresses();
         bringBackVoters();
@@ -41,6 +42,14 @@ final class DynamicChanges {
         lists.redirectObservers();
         removeWorkingVoters();
         lists.updateSettings();
+    }
+
+    /** No broker can start while it leads. */
+    private void restartRemovedLeader() {
+        for (int id : first.removedLeaders()) {
+            draft.takeAnnounced(Kind.RESTART, List.of(id));
+            draft.take(Kind.AWAIT, Ids.union(draft.now().voters(DynamicChanges::follows), List.of(id)));
+        }
     }
 
     /** Kafka's tools cannot reach a leader at such an address. Any of these voters can be elected, so all restart first. */
@@ -126,10 +135,6 @@ final class DynamicChanges {
             draft.takeAnnounced(Kind.RESTART, List.of(id));
             draft.take(Kind.AWAIT, id);
             return;
-        }
-        if (member.has(Trait.LEADS_WITHOUT_VOTE)) {
-            draft.takeAnnounced(Kind.RESTART, List.of(id));
-            draft.take(Kind.AWAIT, Ids.union(draft.now().voters(DynamicChanges::follows), List.of(id)));
         }
         boolean replacesItself = member.has(Trait.AUTO_JOIN) && member.disk() != Disk.OWN;
         if (draft.now().isVoter(member) && !replacesItself) {

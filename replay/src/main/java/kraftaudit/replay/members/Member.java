@@ -85,7 +85,10 @@ public record Member(int id, Role role, Process process, Disk disk, Log log, Lis
         AUTO_JOIN,
         /** Somebody removed it from the voters. Whether it has also retired is for the lineage to say. */
         FORMER_VOTER,
-        /** It leads although it is no voter. A leader does not fetch, so Kafka aborts its addition while it leads. */
+        /**
+         * It leads although it is no voter. While it does, Kafka aborts its addition, kafka-metadata-quorum.sh describe fails,
+         * and a broker that starts halts.
+         */
         LEADS_WITHOUT_VOTE,
         /** Somebody removed it, and auto-join undid that. */
         REJOINED,

@@ -142,7 +142,8 @@ public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean i
             case VERIFY_PROCESS -> member.without(Trait.PRESUMED_RUNNING, Trait.UNGATED);
             case OUTGROW -> member.without(Trait.LONG_TAIL);
             case STOP_TWIN -> member.without(Trait.TWIN);
-            case STOP -> (member.isRunning() ? member.without(Trait.UNGATED) : member).with(Process.DOWN);
+            case STOP -> (member.isRunning() ? member.without(Trait.UNGATED) : member).with(Process.DOWN)
+                .without(Trait.LEADS_WITHOUT_VOTE);
             case SAVE -> member.with(Log.BEHIND);
             case SET_ASIDE -> member.with(Disk.BLANK).with(Log.EMPTY)
                 .without(Trait.CLONE, Trait.EPOCH_AHEAD, Trait.DYNAMIC_FORMAT, Trait.LONG_TAIL)

@@ -107,6 +107,11 @@ public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, Lis
         return Ids.union(working(), voters(voter -> voter.isRunning() && voter.disk() == Disk.NOT_COPIED && !isOut(voter)));
     }
 
+    /** The nodes that go on leading although their removal is committed. Stopping one earlier could leave nobody to elect. */
+    List<Integer> removedLeaders() {
+        return ids(member -> member.has(Trait.LEADS_WITHOUT_VOTE) && !member.isAway() && !committed.contains(member.id()));
+    }
+
     /** The voters that are shown not to work. */
     public List<Integer> missing() {
         return voters(Quorum::isOut);
