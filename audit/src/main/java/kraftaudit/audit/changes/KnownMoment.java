@@ -8,7 +8,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.quorum.StalledMoments;
 import kraftaudit.audit.stalls.StallWords;
-import kraftaudit.audit.watermarks.ChangeVerdicts;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -31,19 +31,19 @@ public record KnownMoment(long highWatermark, OptionalLong time, Optional<String
      */
     public static KnownMoment committed(Analysis analysis, Moment at) throws IOException {
         KnownMoment written = of(analysis.cluster(), at);
-        return StalledMoments.at(analysis, at)
-            .map(held -> new KnownMoment(held.highWatermark(), written.time(), Optional.of(StallWords.leftOut(held))))
-            .orElseGet(() -> at.equals(Moment.END) ? written.notingOpenChange(analysis) : written);
+        Optional<Stall> stall = StalledMoments.at(analysis, at);
+        if (stall.isPresent()) {
+            return new KnownMoment(stall.get().highWatermark(), written.time(), Optional.of(StallWords.leftOut(stall.get())));
+        }
+        OptionalLong open = written.instead().isPresent() ? OptionalLong.empty() : StalledMoments.openChange(analysis, at);
+        return open.isPresent() ? written.notingOpenChange(open.getAsLong()) : written;
     }
 
-    /** The state at the end has all that was written. An open voter change must not pass for a committed one there. */
-    private KnownMoment notingOpenChange(Analysis analysis) {
-        long open = ChangeVerdicts.ofMain(analysis).map(ChangeVerdicts::firstUncommitted).orElse(Long.MAX_VALUE);
-        if (open >= highWatermark) {
-            return this;
-        }
-        return new KnownMoment(highWatermark, time, Optional.of("The voter change at offset " + Names.number(open)
-            + " is undecided, so the records from there on may not be committed. --at " + open + " leaves them out."));
+    /** The state has all that was written. An open voter change must not pass for a committed one there. */
+    private KnownMoment notingOpenChange(long offset) {
+        String doubt = time.isPresent() ? " may not have taken effect by then" : " is undecided";
+        return new KnownMoment(highWatermark, time, Optional.of("The voter change at offset " + Names.number(offset) + doubt
+            + ", so the records from there on may not be committed. --at " + offset + " leaves them out."));
     }
 
     /**
