@@ -52,8 +52,8 @@ record ChangesAtEnd(PeriodEnd end, VoterAnswer answer) {
                 + "when the change took effect, or give --until as a high watermark.")));
         }
         return changes().filter(change -> change.timestamp().orElse(-1) <= end.time() && isInProgress(change)).findFirst()
-            .map(change -> Judgement.incomplete("A further change was in progress at the end: " + OpenChanges.describe(change)
-                + ".", END_LATER)).or(this::rollingRestart);
+            .map(change -> Judgement.incomplete("At the end, the committed voters were " + QuorumWords.voters(answer.span())
+                + ", and a change was in progress: " + OpenChanges.describe(change) + ".", END_LATER)).or(this::rollingRestart);
     }
 
     private Judgement unproven(NextStep step) {

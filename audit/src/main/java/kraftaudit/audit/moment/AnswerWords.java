@@ -54,7 +54,7 @@ public final class AnswerWords {
             // The reason names the other candidate of the present.
             return sets.get(0);
         }
-        return answer.certainty() == Certainty.UNDECIDED ? "either " + String.join(" or ", sets)
+        return answer.certainty() == Certainty.UNDECIDED ? "either " + String.join(", or else ", sets)
             : "changing from " + String.join(" to ", sets);
     }
 
