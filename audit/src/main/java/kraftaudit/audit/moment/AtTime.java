@@ -126,7 +126,7 @@ final class AtTime {
 
     private List<Proviso> provisos() throws IOException {
         List<Proviso> provisos = new ArrayList<>();
-        SilentEnd.at(history, time).ifPresent(provisos::add);
+        history.silentEndAt(time).ifPresent(provisos::add);
         if (provisos.isEmpty() && !range.isFollowedByProvenRecord()) {
             provisos.add(Proviso.Plain.MAY_MISS_A_CHANGE);
         }

@@ -1,5 +1,6 @@
 package kraftaudit.audit.moment;
 
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,9 +17,11 @@ import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
 import kraftaudit.audit.moment.QuorumAnswer.Leadership;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRows;
+import kraftaudit.audit.timing.SilentEnd;
 import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.Elected;
 import kraftaudit.audit.watermarks.Leaders;
+import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.audit.watermarks.Rivalry;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -148,6 +151,15 @@ final class BranchHistory {
 
     Branch branch() {
         return branch;
+    }
+
+    /** What an answer has to say if a time is in the {@link SilentEnd} of this branch; empty if it is not. */
+    Optional<Proviso> silentEndAt(long time) throws IOException {
+        boolean isAfterLog = watermarks.logEnds().outside(time).equals(Optional.of(Outside.AFTER));
+        if (!isAfterLog || !branch().isMain() || time > SilentEnd.until(analysis())) {
+            return Optional.empty();
+        }
+        return Optional.of(time <= SilentEnd.shownUntil(analysis()) ? Proviso.Plain.IN_SILENT_END : Proviso.Plain.STAYED_STOPPED);
     }
 
     Watermarks watermarks() {

@@ -23,7 +23,7 @@ public sealed interface Proviso {
         MAY_MISS_A_CHANGE,
         /** The log is silent at that time. It would look the same if all machines had gone back to snapshots. */
         IN_BLACKOUT,
-        /** The time is after the last record, and {@link SilentEnd} shows that nothing was committed since. */
+        /** The time is after the last record, and the files show that nothing was committed since. */
         IN_SILENT_END,
         /** The same, unless stopped voters were copied before that time and then started again. */
         STAYED_STOPPED

@@ -112,7 +112,7 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
         return committed.timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD)) && committed.provisos().isEmpty();
     }
 
-    /** Whether this is an answer for a time after the last record. See {@link SilentEnd}. */
+    /** Whether this is an answer for a time after the last record. See {@link kraftaudit.audit.timing.SilentEnd}. */
     public boolean isInSilentEnd() {
         return committed.provisos().contains(Proviso.Plain.IN_SILENT_END)
             || committed.provisos().contains(Proviso.Plain.STAYED_STOPPED);

@@ -75,7 +75,7 @@ public final class QuorumHistory {
         if (!outside.equals(Optional.of(Outside.AFTER))) {
             return outside;
         }
-        if (SilentEnd.at(branch, time).isPresent()) {
+        if (branch.silentEndAt(time).isPresent()) {
             return Optional.empty();
         }
         long behind = CommitTimes.of(analysis, branch.branch()).skewAt(time).behind();

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.timing.SilentEnd;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.timing.WrittenChange;
 import kraftaudit.audit.watermarks.ChangeVerdict;
@@ -44,7 +45,7 @@ public final class Stalls {
                     earlier(step, before.get(), verdicts, CommitTimes.of(analysis, main)).ifPresent(this::add);
                 }
             }
-            verdicts.ongoingStall().ifPresent(this::add);
+            verdicts.ongoingStall().ifPresent(stall -> add(stall.lastingUntil(SilentEnd.shownUntil(analysis))));
         }
     }
 

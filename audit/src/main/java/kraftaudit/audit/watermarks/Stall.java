@@ -59,6 +59,12 @@ public record Stall(Cause record, VoterSet before, VoterSet after, long highWate
         return isOngoing && (sign == Sign.LEADER_WAITED || sign == Sign.UNREACHABLE_VOTERS);
     }
 
+    /** The same stall, if it is also known to have lasted until a time. */
+    public Stall lastingUntil(long time) {
+        return new Stall(record, before, after, highWatermark, waitsFor, isFinal, sign, line, Math.max(until, time), isOngoing,
+            nextElection);
+    }
+
     /** For how many milliseconds it lasted at least. */
     public long lasted() {
         return Math.max(0, until - record.timestamp());

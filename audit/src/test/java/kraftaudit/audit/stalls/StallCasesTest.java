@@ -73,6 +73,37 @@ class StallCasesTest {
             steps::toString);
     }
 
+    /** While controller 1 led, Kafka's describe failed, and broker 11 halted at its start. */
+    @ParameterizedTest
+    @ValueSource(strings = {"stalled", "committed"})
+    void aRemovedLeaderIsRestartedBeforeABrokerStartsOrTheQuorumIsDescribed(String copies) throws Exception {
+        String plan = run("removed-leader-leads-on/" + copies, "plan").flat();
+        String steps = plan.substring(plan.indexOf("What to do"));
+        int restart = steps.indexOf("Restart controller 1.");
+        int broker = steps.indexOf(copies.equals("stalled") ? "On broker 11: Restart Kafka" : "Start broker 11");
+
+        assertTrue(0 < restart && restart < broker && restart < steps.indexOf("describe --replication"), steps);
+    }
+
+    @Test
+    void aLeaderWaitsOnIfItsOnlyVoterIsStopped() {
+        assertHas(run("removed-leader-leads-on/stalled", "plan", "--stopped=2").flat(), "Controller 1 still leads.");
+    }
+
+    /** Nothing was committed from 17:21:06 to 17:22:09.7. */
+    @Test
+    void theStateAtATimeNamesAChangeThatMayNotHaveTakenEffect() {
+        assertHas(run("last-voter-stalls/without-text-logs", "state", "--at=17:21:40").flat(),
+            "may not have taken effect by then, so the records from there on may not be committed");
+    }
+
+    /** The removal was written at 21:15:50, the log ends at 21:16:04, and the last controller stopped at 21:16:44. */
+    @Test
+    void anOngoingStallLastsBeyondTheLastRecord() {
+        String text = run("removal-stalls/stopped", "incidents").flat();
+        assertTrue(text.matches(".*has committed nothing for at least (4[5-9]|5[0-4]) s,.*"), text);
+    }
+
     @Test
     void aWaitingLeaderLogsItsHighWatermark() throws Exception {
         assertEquals(46, described("removal-stalls/waiting").get("highWatermark").asLong());

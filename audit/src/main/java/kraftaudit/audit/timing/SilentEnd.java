@@ -1,13 +1,11 @@
-package kraftaudit.audit.moment;
+package kraftaudit.audit.timing;
 
-import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.watermarks.LaterRecords;
-import kraftaudit.audit.watermarks.Outside;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.Branch;
@@ -51,13 +49,9 @@ public final class SilentEnd {
         return ends(analysis).assumed();
     }
 
-    /** What an answer has to say if a time is in the silent end of a branch; empty if it is not. */
-    static Optional<Proviso> at(BranchHistory history, long time) throws IOException {
-        boolean isAfterLog = history.watermarks().logEnds().outside(time).equals(Optional.of(Outside.AFTER));
-        if (!isAfterLog || !history.branch().isMain() || time > until(history.analysis())) {
-            return Optional.empty();
-        }
-        return Optional.of(time <= ends(history.analysis()).shown() ? Proviso.Plain.IN_SILENT_END : Proviso.Plain.STAYED_STOPPED);
+    /** The same without the assumption that stopped nodes were copied after the last line of any text log. */
+    public static long shownUntil(Analysis analysis) {
+        return ends(analysis).shown();
     }
 
     private long find() {
