@@ -2,6 +2,8 @@ package kraftaudit.audit.diagnosis;
 
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.stalls.StallOutages;
 import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.watermarks.Stall;
@@ -17,7 +19,9 @@ record StallCauses(List<Stall> stalls) {
 
     private static boolean explains(Stall stall, Group group) {
         if (stall.isOngoing()) {
-            return group.stopsQuorum() || group.incidents().anyMatch(incident -> StallOutages.waitedFor(stall, incident));
+            boolean isItsOwn = group.lead().rootCauses().contains(RootCause.own(Reconfiguration.class));
+            return isItsOwn || group.stopsQuorum()
+                || group.incidents().anyMatch(incident -> StallOutages.waitedFor(stall, incident));
         }
         return group.incidents().anyMatch(incident -> StallOutages.continuesAs(stall, incident));
     }
