@@ -92,6 +92,7 @@
             <configuration>
               <includes>
                 <include>kraftaudit/audit/raft/**</include>
+                <include>org/apache/kafka/raft/**</include>
               </includes>
             </configuration>
           </execution>
