@@ -49,8 +49,8 @@ final class ChangeInterval {
         long written = change.time().getAsLong();
         Arrivals arrivals = evidence.arrivalsOf(change);
         long begins = beginning(written, arrivals, seen);
-        Stream<Commit> inferred = Stream.of(byMajority(arrivals), byAcknowledgements(written), byTimeout(arrivals, begins))
-            .flatMap(Optional::stream)
+        Stream<Commit> inferred = Stream.of(byMajority(arrivals), byAcknowledgements(written),
+                byTimeout(arrivals, begins, seen)).flatMap(Optional::stream)
             .filter(commit -> commit.time() >= begins);
         Optional<Commit> ends = Commit.earliest(Stream.concat(seen.stream(), inferred));
         // The next leader's clock can be behind, so that its proof seems older than the change.
@@ -99,11 +99,17 @@ final class ChangeInterval {
     /**
      * A leader resigns if no majority of the new voters fetches for 1.5 fetch timeouts, which is its patience. If it wrote for
      * longer, they were fetching. That is counted from their lines, if those show that they got the record later.
+     *
+     * <p>The fetch that gets the record also restarts that time. So unless something else shows that this leader committed
+     * the change, it must have written for twice as long.
      */
-    private Optional<Commit> byTimeout(Arrivals arrivals, long begins) {
+    private Optional<Commit> byTimeout(Arrivals arrivals, long begins, Optional<Commit> seen) {
         FetchTimeout timeout = evidence.timeoutOf(change);
         long wouldResign = Math.max(begins, arrivals.majorityLoggedAfter()) + timeout.patience();
-        if (!canResign() || leadersLastRecord <= wouldResign + LAST_FETCH_MS) {
+        boolean isOwnCommit = evidence.acknowledgementsOf(change).isPresent()
+            || seen.filter(commit -> commit.time() <= leadersLastRecord).isPresent();
+        long secondFetch = isOwnCommit ? 0 : timeout.patience();
+        if (!canResign() || leadersLastRecord <= wouldResign + secondFetch + LAST_FETCH_MS) {
             return Optional.empty();
         }
         return Optional.of(new Commit.ByTimeout(change.offset() + 1, wouldResign, timeout));
