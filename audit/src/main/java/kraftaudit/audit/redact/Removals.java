@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kraftaudit.audit.loglines.Masker;
 import kraftaudit.audit.loglines.ValueFinder;
 import kraftaudit.reader.Hashes;
@@ -26,6 +27,7 @@ final class Removals {
     private static final String PREFIX = "redacted-";
     private static final Pattern NUMBER_OR_SWITCH = Pattern.compile("(?i)[+-]?[0-9.]+|true|false");
     private static final Pattern WORD = Pattern.compile("[A-Za-z]{0,7}");
+    private static final Pattern IN_URL = Pattern.compile("://[^\\s/:@]{0,200}+:([^\\s@]{4,200}+)@");
     private static final Pattern LIKE_NAME = Pattern.compile("[0-9]+|[A-Za-z]+(?:[._-][A-Za-z]+)*+");
 
     /** By the SHA-256 of the value, because unknown records can be many and long. */
@@ -104,16 +106,24 @@ final class Removals {
                 Base64.getEncoder().withoutPadding().encodeToString(value), Arrays.toString(value)));
         } else if (text.contains("-----BEGIN ")) {
             Arrays.stream(text.split("\\s+")).filter(line -> line.matches("[A-Za-z0-9+/=]{16,}")).forEach(forms::add);
+        } else if (isCredential && Masker.secretsIn(text).isEmpty()) {
+            // Logs are masked line by line, and JSON can escape the characters beyond ASCII.
+            Stream.concat(text.lines(), new String(value, StandardCharsets.UTF_8).lines()).map(String::strip)
+                .filter(line -> !line.equals(text) && !isOrdinary(line)).forEach(forms::add);
         }
         for (String form : forms) {
             if (isCredential || !isOrdinary(form)) {
                 add(form, new Removed(subject, place, placeholder, isCredential && isUnusual(form)));
             }
         }
-        // A JAAS value has its passwords inside.
-        for (String inner : subject.kind() == Kind.SCRAM ? List.<String>of() : Masker.secretsIn(text)) {
+        for (String inner : subject.kind() == Kind.SCRAM ? List.<String>of() : passwordsIn(text)) {
             add(inner, new Removed(subject, place, Masker.MASK, isCredential && isUnusual(inner)));
         }
+    }
+
+    /** A JAAS value or a URL has its passwords inside. */
+    private static List<String> passwordsIn(String text) {
+        return Stream.concat(Masker.secretsIn(text).stream(), IN_URL.matcher(text).results().map(url -> url.group(1))).toList();
     }
 
     private static boolean isUnusual(String value) {

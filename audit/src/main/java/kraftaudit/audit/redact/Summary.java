@@ -128,6 +128,7 @@ public final class Summary {
         String result = months.faults().isEmpty() ? "Nothing is missing or changed."
             : "These are missing, damaged or changed, and stay so in the copy: "
                 + Names.some(months.faults().stream().map(fault -> fault.name())) + ".";
-        return verified + result + " The copy has new seals, so the hashes that the collectors printed do not match them.";
+        String resealed = " The copy has new seals, so the hashes that the collectors printed do not match them.";
+        return verified + result + (months.seals() == 0 ? "" : resealed);
     }
 }

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Captures;
 import kraftaudit.written.DataValues;
@@ -51,6 +53,23 @@ class NoSecretRemainsTest {
         for (String log : List.of("logs/server.log", "logs/server.log.1.gz", "logs/wide.log")) {
             assertEquals(8, copy.get(log).lines().filter(line -> line.endsWith("(kafka.server.BrokerServer)")).count(), log);
         }
+    }
+
+    @Test
+    void aLogLineKeepsNoPartOfAValueThatHasSeveralLinesOrIsAUrl() throws IOException {
+        byte[] lines = PlantedNode.config("ssl.key.password", "first-" + WORD + "\nsecond-\u00fc" + WORD);
+        byte[] url = PlantedNode.config("plugin.url", "https://user:" + WORD + "-url@example.org/");
+        String json = "{\"@timestamp\":\"2027-01-04T10:05:10.900Z\",\"log.level\":\"INFO\",\"message\":\"%s\","
+            + "\"log.logger\":\"kafka.server.BrokerServer\"}\n";
+        String log = Stream.of("using first-" + WORD + "\\nsecond-\u00fc" + WORD, "using second-\\u00fc" + WORD,
+            "user sent " + WORD + "-url").map(json::formatted).collect(Collectors.joining());
+        PlantedNode.empty().segment(0, Batches.data(0, 1, 1, lines, url)).file("logs/server.log", NodeFiles.utf8(log))
+            .write(folder.resolve("original"));
+        Run.redact(folder.resolve("original"), folder.resolve("copy"));
+
+        String copied = Run.contents(folder.resolve("copy")).get("logs/server.log");
+        assertEquals(3, copied.lines().count());
+        assertFalse(copied.contains(WORD), copied);
     }
 
     /** So no length, position, checksum or hash of a secret is left anywhere. */
