@@ -53,8 +53,8 @@ final class ChangesCompleted implements PeriodControl {
         if (request.strict()) {
             elections.forEach(election -> objections.add(Judgement.incomplete("No text log covers the election"
                 + When.text(" at ", election.at().timestamp()) + ", so a change that was lost then may not show.",
-                NextStep.of("Add the server.log of " + QuorumWords.controllers(election.nodes()) + ", with its rotated files. If "
-                    + "it ends before the election, copy it again once the node runs."))
+                NextStep.of("Add the server.log of " + QuorumWords.controllers(election.nodes()) + ", with its rotated files. It "
+                    + "needs the level INFO. If it ends before the election, copy it again once the node runs."))
                 .during(election.extent())));
         }
         return objections;

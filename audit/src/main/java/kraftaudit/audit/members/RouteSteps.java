@@ -272,8 +272,9 @@ final class RouteSteps {
             && !node.has(Trait.WRONG_ADDRESSES) && !node.inForce().isEmpty()).isEmpty();
         boolean isLeaderHidden = move.before().leader().flatMap(move.before()::find).filter(this::isHidden).isPresent();
         if (tools.reachesControllers() ? isLeaderHidden : !hasBroker) {
+            String voters = move.before().isDynamic() ? ", and at the \"Latest set of voters\" in server.log" : "";
             return new Step(Action.of(type, move.nodes(), text + " Kafka's tools cannot ask this quorum now, so look at the "
-                + "controllers' raft-metrics (current-leader and log-end-offset)."));
+                + "controllers' raft-metrics (current-leader and log-end-offset)" + voters + "."));
         }
         return new Step(Action.of(type, move.nodes(), text), tools.viaQuorum(KafkaTools.QUORUM, via(move))
             .then("describe --replication"));
