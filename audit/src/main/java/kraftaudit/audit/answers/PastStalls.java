@@ -23,11 +23,13 @@ final class PastStalls {
             .map(stall -> assessment(stall, analysis)).toList();
     }
 
-    /** It takes in the faults of the awaited voters that are over too, so that one event is one diagnosis. */
+    /** It takes in the faults of the awaited voters and the fenced brokers, so that one event is one diagnosis. */
     private static Assessment assessment(Stall stall, Analysis analysis) {
         Histories histories = Histories.of(analysis);
         Stream<RootCause> incidents = analysis.unplanned().stream()
-            .filter(incident -> !incident.lasts() && StallOutages.waitedFor(stall, incident)).map(RootCause::of);
+            .filter(incident -> !incident.lasts())
+            .filter(incident -> StallOutages.waitedFor(stall, incident) || StallOutages.fenced(stall, incident))
+            .map(RootCause::of);
         Stream<RootCause> faults = histories.chronicle().unrecorded().stream()
             .filter(fault -> !fault.lasts() && stall.waitsFor().contains(fault.node()))
             .filter(fault -> histories.interval(fault).overlaps(StallOutages.during(stall))).map(RootCause.OfFault::new);

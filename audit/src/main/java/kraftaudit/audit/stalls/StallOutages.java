@@ -33,6 +33,11 @@ public final class StallOutages {
             .anyMatch(silence -> silence.from().epoch() == stall.record().epoch());
     }
 
+    /** Whether the incident began during the stall, in which no heartbeat of a broker is answered. */
+    public static boolean fenced(Stall stall, Incident incident) {
+        return incident.type() == Incident.Type.BROKERS_DOWN && during(stall).overlaps(Interval.at(incident.began()));
+    }
+
     /** Whether the incident is about a node that the stall waited for, and that was away meanwhile. */
     public static boolean waitedFor(Stall stall, Incident incident) {
         boolean isAboutThem = incident.episodes().stream()

@@ -154,6 +154,13 @@ class StallCasesTest {
         assertEquals("OVER", first.get("urgency").asText());
     }
 
+    /** The broker ran throughout, and logged a failed heartbeat every four seconds. */
+    @Test
+    void aBrokerThatAStallHasFencedIsPartOfItsDiagnosis() {
+        assertHas(run("stall-fences-broker/copies", "audit").flat(), "OVER The quorum committed nothing for at least 1 min 17 s",
+            "And At 2027-01-04 10:06:07Z, broker 11 was fenced, but the process kept running.");
+    }
+
     @Test
     void theOutageAfterAStallIsNoFullShutdown() throws Exception {
         List<String> kinds = run("stall-taken-for-shutdown/copies", "incidents", "--format=csv").csv().stream()

@@ -200,7 +200,10 @@ final class Stalls {
         boolean fencedItself = terms.at(fenced).filter(term -> term.leader() == open.node()).isPresent();
         boolean loggedOnWaking = !fencedItself && log.failedCalls().stream().map(calls -> calls.first().millis())
             .anyMatch(first -> first >= fenced && first <= back + WAKING_MS);
-        if (contacts.complains(open.node(), fenced) || stated.isEmpty() && !loggedOnWaking) {
+        boolean missedHeartbeats = log.events().stream().filter(event -> event.is("HEARTBEAT_FAILED"))
+            .anyMatch(event -> fenced - STRUGGLE_MS < event.first().millis() && event.first().millis() < fenced
+                && event.last().millis() > fenced);
+        if (contacts.complains(open.node(), fenced) || stated.isEmpty() && (missedHeartbeats || !loggedOnWaking)) {
             return Optional.empty();
         }
         return Optional.of(stated.map(event -> open.reportedAs(CauseKind.FROZEN, event)).orElse(open.as(CauseKind.FROZEN)));
