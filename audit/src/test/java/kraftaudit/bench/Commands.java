@@ -214,8 +214,10 @@ public final class Commands {
         Path week = captures.week("usual");
         String logs = WeekLogs.of(week).toString();
         Map<String, List<String>> group = new LinkedHashMap<>();
-        group.put("kraft-audit audit, usual week with 1 GiB of text logs, -Xmx1g",
-            List.of("env", "JDK_JAVA_OPTIONS=-Xmx1g", launcher, "audit", week.toString(), logs));
+        for (String command : List.of("audit", "logs", "voters")) {
+            group.put("kraft-audit " + command + ", usual week with 1 GiB of text logs, -Xmx1g",
+                List.of("env", "JDK_JAVA_OPTIONS=-Xmx1g", launcher, command, week.toString(), logs));
+        }
         group.put("sha256sum", List.of("find", week.toString(), logs, "-type", "f", "-exec", "sha256sum", "{}", "+"));
         print(group, "sha256sum");
     }
