@@ -14,6 +14,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.members.Members;
+import kraftaudit.audit.nodefacts.BrokerOverride;
 import kraftaudit.audit.nodefacts.NodeFact;
 import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.ClusterEnd;
@@ -86,7 +87,16 @@ final class Doubts {
         }
         outsideLog(report.analysis()).ifPresent(doubts::add);
         NodeFacts.newDifferences(report.analysis().whole()).forEach(fact -> doubts.add(newDifference(fact, report.analysis())));
+        BrokerOverride.of(report.analysis().whole()).stream().filter(BrokerOverride::limitsClients)
+            .forEach(override -> doubts.add(overridden(override)));
         return doubts;
+    }
+
+    private static Assessment overridden(BrokerOverride override) {
+        return Assessment.worthALook(BrokerOverride.class, override.broker(), override.broker(),
+                IncidentWords.sentence("a broker differs from its peers: " + override.clause()))
+            .needs(Action.of(Action.Type.CHECK, List.of(override.broker()), "If that is not intended, delete the dynamic "
+                + "setting with kafka-configs.sh.").about(Purpose.Simple.OWN));
     }
 
     private static Assessment newDifference(NodeFact fact, Analysis analysis) {

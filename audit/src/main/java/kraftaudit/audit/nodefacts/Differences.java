@@ -27,6 +27,10 @@ record Differences(NodeFiles node, List<NodeFiles> peers) {
         return peers.isEmpty() ? List.of() : new Differences(node, peers).facts();
     }
 
+    static boolean isOwnToEachNode(String key) {
+        return OWN_TO_EACH_NODE.matcher(key).matches();
+    }
+
     /** @param outliers how many nodes lack the commonest value */
     private record Unequal(int outliers, String words) {
     }
@@ -37,7 +41,7 @@ record Differences(NodeFiles node, List<NodeFiles> peers) {
             .collect(Collectors.groupingBy(Differences::roles, LinkedHashMap::new, Collectors.toList()));
         return byRole.values().stream().filter(peers -> peers.size() > 1).flatMap(peers -> peers.stream()
             .flatMap(node -> ValueWords.keys(source(node).settings(), source(peers.get(0)).settings())).distinct()
-            .filter(key -> !OWN_TO_EACH_NODE.matcher(key).matches()).flatMap(key -> unequal(key, peers).stream()))
+            .filter(key -> !isOwnToEachNode(key)).flatMap(key -> unequal(key, peers).stream()))
             .sorted(Comparator.comparingInt(Unequal::outliers)).map(Unequal::words).toList();
     }
 

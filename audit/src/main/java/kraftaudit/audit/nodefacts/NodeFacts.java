@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.nodes.Nodes;
@@ -59,7 +60,8 @@ public final class NodeFacts {
 
     /** A clause for each setting in which the nodes of one role differ. Retired controllers do not count. */
     public static List<String> unequalSettings(Analysis analysis) {
-        return Differences.among(members(analysis));
+        return Stream.concat(BrokerOverride.of(analysis).stream().map(BrokerOverride::clause),
+            Differences.among(members(analysis)).stream()).toList();
     }
 
     /** The settings that changed with the last start of a running node, and in which it now differs from all its peers. */

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.PackedCaptures;
 import kraftaudit.audit.WrittenCapture;
 import kraftaudit.audit.cli.Ran;
@@ -19,6 +21,7 @@ import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.WrittenLog;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.record.internal.FileRecords;
@@ -101,6 +104,21 @@ class CalmScreenTest {
             "num.partitions has 3 different values; 1 more with --details");
         assertTrue(ran.lines().size() <= 40, ran.out());
         assertHas(Ran.run("audit", "--details", folder.toString()).flat(), "log.retention.hours has 100 different values");
+    }
+
+    /** With this value on real Kafka 4.4.0, writes to that broker failed. */
+    @Test
+    void aDynamicSettingOfOneBrokerIsWorthALook() {
+        String overrides = Stream.of("message.max.bytes", "leader.replication.throttled.rate")
+            .map(key -> new ConfigRecord().setResourceType((byte) 4).setResourceName("102").setName(key).setValue("1000"))
+            .map(config -> WrittenCapture.record(DataValues.of(config, 0))).collect(Collectors.joining("; "));
+        WrittenLog log = WrittenLog.of("static 1; lead 1; mv 21; broker 101 epoch 2; unfence 101 epoch 2; broker 102 epoch 4; "
+            + "unfence 102 epoch 4; " + overrides + "; noop 5");
+        directory(1, log, 0).write(folder.resolve("data"));
+        String said = Ran.run("audit", folder.toString()).flat();
+
+        assertHas(said, "1 thing is worth a look", "Settings differ message.max.bytes is set dynamically to 1000 on broker 102");
+        assertFalse(said.contains("throttled"), said);
     }
 
     private void write(int id, WrittenLog log, String settings) throws IOException {
