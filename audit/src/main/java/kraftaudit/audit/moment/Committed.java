@@ -37,8 +37,9 @@ public record Committed(Certainty certainty, List<List<Integer>> candidates, Opt
     }
 
     /** These voters, or those of a change that is open. */
-    Committed or(List<Integer> later) {
-        return new Committed(Certainty.UNDECIDED, List.of(candidates.get(0), later), source, timeBasis, provisos);
+    Committed or(List<List<Integer>> later) {
+        List<List<Integer>> all = Stream.concat(Stream.of(candidates.get(0)), later.stream()).toList();
+        return new Committed(Certainty.UNDECIDED, all, source, timeBasis, provisos);
     }
 
     public <T extends Proviso> Optional<T> proviso(Class<T> type) {

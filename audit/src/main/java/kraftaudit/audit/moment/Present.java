@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
@@ -26,8 +25,8 @@ import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 
 /**
- * The answer for the end of a branch. It has the voters at the end of the committed log, which {@link ChangeVerdicts} finds. If a
- * later change is open, its voters are a second candidate.
+ * The answer for the end of a branch. It has the voters at the end of the committed log, which {@link ChangeVerdicts} finds. The
+ * voters of each later change that is open are a further candidate.
  */
 final class Present {
     private final BranchHistory history;
@@ -51,8 +50,9 @@ final class Present {
         long logEnd = Math.max(0, history.watermarks().end());
         Optional<VoterAnswer> written = history.watermarks().evenIfLost(logEnd);
         Optional<VoterAnswer> committed = lastCommitted();
-        Optional<Change> change = change(committed);
-        Committed voters = committed.flatMap(VoterAnswer::ids).isPresent() ? known(committed.get(), change)
+        List<Change> open = openChanges(committed);
+        Optional<Change> change = verdicts.ongoingStall().map(Change::of).or(() -> open.stream().reduce((earlier, last) -> last));
+        Committed voters = committed.flatMap(VoterAnswer::ids).isPresent() ? known(committed.get(), open)
             : unknown(committed, written);
         HighWatermark range = range(logEnd);
         return new QuorumAnswer(Asked.PRESENT, Optional.of(branch), voters, change,
@@ -66,13 +66,12 @@ final class Present {
             logEnd);
     }
 
-    /** The last change to other nodes that is not committed. A leader can have queued a second one, which reverses it. */
-    private Optional<Change> change(Optional<VoterAnswer> committed) {
+    /** The open changes to other nodes. A later change is no proof if a leader may have queued it, so there can be several. */
+    private List<Change> openChanges(Optional<VoterAnswer> committed) {
         List<VoterSpan> later = cluster.spansOf(branch).stream().filter(span -> span.from() > committedEnd).toList();
-        Stream<Change> open = later.stream().flatMap(span -> history.watermarks().evenIfLost(span.to()).stream())
+        return later.stream().flatMap(span -> history.watermarks().evenIfLost(span.to()).stream())
             .filter(written -> written.verdict().state() == ChangeVerdict.State.OPEN)
-            .flatMap(written -> committed.flatMap(voters -> history.pending().between(written, voters)).stream());
-        return verdicts.ongoingStall().map(Change::of).or(() -> open.reduce((earlier, last) -> last));
+            .flatMap(written -> committed.flatMap(voters -> history.pending().between(written, voters)).stream()).toList();
     }
 
     /**
@@ -98,7 +97,7 @@ final class Present {
         return voters.span().source() == VoterSource.STATIC;
     }
 
-    private Committed known(VoterAnswer committed, Optional<Change> change) {
+    private Committed known(VoterAnswer committed, List<Change> open) {
         List<Proviso> provisos = new ArrayList<>();
         otherList(committed).ifPresent(provisos::add);
         // Other files can show that the log went on after the end of every copy.
@@ -108,8 +107,10 @@ final class Present {
         VoterAnswer source = firstOfSame(committed);
         afterStall(source).ifPresent(provisos::add);
         Committed voters = history.sinceTheirChange(source).with(provisos);
-        if (change.filter(last -> last.state() == Change.State.UNDECIDED).isPresent() && voters.certainty().isCommitted()) {
-            voters = voters.or(change.get().to());
+        List<List<Integer>> later = open.stream().filter(change -> change.state() == Change.State.UNDECIDED).map(Change::to)
+            .distinct().toList();
+        if (!later.isEmpty() && voters.certainty().isCommitted()) {
+            voters = voters.or(later);
         }
         // After a restore, a wipe or a clone, this need not be the log that the cluster uses.
         return new LogInUse(analysis).qualify(voters);

@@ -155,7 +155,14 @@ public final class ChangeVerdicts {
         }
         OptionalInt leader = Stream.ofNullable(Leaders.all(cluster, branch).get(record.epoch())).mapToInt(Elected::id)
             .findFirst();
-        return acknowledged(record, change.voters(), leader).map(CommitSign.class::cast);
+        return acknowledged(record, change.voters(), leader).map(CommitSign.class::cast).or(() -> loggedInLaterStall(record));
+    }
+
+    /** A leader that is held up by a later change logs how far its high watermark has got. */
+    private Optional<CommitSign> loggedInLaterStall(Cause record) {
+        return laterChanges(record).flatMap(later -> cluster.loggedProgress(later.record()).heldUp().stream())
+            .filter(line -> line.highWatermark() > record.offset()).findFirst()
+            .map(line -> new CommitSign.Logged(line.highWatermark(), line.line()));
     }
 
     /** Whether a later leader went on without the record. Voters that had it must then have lost it, or never acknowledged it. */
@@ -167,9 +174,12 @@ public final class ChangeVerdicts {
 
     /** The commit of a record also commits all earlier ones of its log. */
     private Optional<CommitSign> signOfLaterChange(Cause record) {
+        return laterChanges(record).flatMap(later -> signOf(later).stream()).findFirst();
+    }
+
+    private Stream<Change> laterChanges(Cause record) {
         boolean isTied = branch.isProven(record.offset()) || branch.looseEnds().stream().noneMatch(end -> end > record.offset());
-        return unexposed.stream().filter(later -> isTied && later.record().offset() > record.offset())
-            .flatMap(later -> signOf(later).stream()).findFirst();
+        return unexposed.stream().filter(later -> isTied && later.record().offset() > record.offset());
     }
 
     /** The high watermark that the evidence about a change shows; 0 if there is none. */

@@ -11,9 +11,12 @@ import kraftaudit.audit.raft.Score.Logs;
 import kraftaudit.audit.raft.Score.Question;
 import kraftaudit.audit.raft.Score.Result;
 import kraftaudit.written.Sampled;
+import kraftaudit.written.Slow;
 import kraftaudit.written.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A seeded sample of the campaign {@code raft}. */
 class RaftJudgeTest {
@@ -30,6 +33,17 @@ class RaftJudgeTest {
             assertTrue(score.count(Question.VOTERS_AT_A_TIME, logs, Result.WRONG_AS_ASSUMED) * 2000 <= seconds, score::toString);
             assertTrue(score.count(Question.VOTERS_AT_A_TIME, logs, Result.RIGHT) * 2 > seconds, score::toString);
             assertTrue(score.count(Question.OUTCOME_OF_A_CHANGE, logs, Result.RIGHT) > 0, score::toString);
+        }
+    }
+
+    /** Without NoOp records and with a copy missing, these histories end with several changes that no proof covers. */
+    @Slow
+    @ParameterizedTest
+    @ValueSource(longs = {300_385, 300_909})
+    void anOpenChangeBeforeAStalledOneCounts(long seed) throws Exception {
+        Score score = RaftCampaign.judge(seed, 1);
+        for (Logs logs : Logs.values()) {
+            assertEquals(Set.of(), score.seedsWithFalseOutcome(logs), score::toString);
         }
     }
 
