@@ -127,6 +127,14 @@ class MisleadingSignsTest {
         assertHas(Ran.run("logs", folder.toString()).flat(), "No fatal error", "which is normal only when the voters change");
     }
 
+    /** Kafka 3.9.1 logged this when a leader shut down, and the voters record had its address for another voter too. */
+    @Test
+    void oneLeaderThatIsNamedTwiceIsNoSecondQuorum() throws IOException {
+        Files.writeString(folder.resolve("server.log"), STARTED + TWO_LEADERS.replace("OptionalInt[2]", "OptionalInt[1]"));
+
+        assertHas(Ran.run("audit", folder.toString()).flat(), "it was named as the leader after it had resigned");
+    }
+
     @Test
     void twoLeadersInOneEpochAreTwoQuorums() throws IOException {
         Files.writeString(folder.resolve("server.log"), STARTED + TWO_LEADERS);

@@ -12,8 +12,8 @@ import kraftaudit.replay.cluster.Field;
 /**
  * The beginning of one of Kafka's messages, such as {@code Connection to node {node} ({address}) could not be established}.
  * {@code {name}} is a {@link Field}, {@code {}} is any text, and {@code {=TEXT}} is a value that Kafka fills in and that has to
- * be exactly this. An empty {@code {=}} marks where Kafka joins two constants. Matching looks for each literal once, so it
- * takes linear time on any input.
+ * be exactly this. An empty {@code {=}} marks where Kafka joins two constants. A field that occurs twice has to have one
+ * value. Matching looks for each literal once, so it takes linear time on any input.
  */
 public final class Template {
     private static final Pattern HOLE = Pattern.compile("\\{(=?)([^{}]*)\\}");
@@ -96,7 +96,10 @@ public final class Template {
                     return null;
                 }
                 fields = fields == null ? new EnumMap<>(Field.class) : fields;
-                fields.put(holes[i], value);
+                String earlier = fields.put(holes[i], value);
+                if (earlier != null && !earlier.equals(value)) {
+                    return null;
+                }
             }
             at = end + next.length();
         }
