@@ -141,11 +141,11 @@ final class RegistrationRules {
             return look.because("Its settings have the first, and it registers again at its next start.")
                 .needs(Action.restart(List.of(id)));
         }
-        Optional<Integer> leader = ClusterEnd.of(analysis).term().map(Term::leader);
-        if (configured.equals(Optional.of(registered)) && leader.isPresent()) {
-            return look.because("Its settings have the second. An election can correct the record.")
-                .needs(Action.restart(List.of(leader.get()))).needs(Action.of(Action.Type.FOLLOW_UP, "If the record then keeps "
-                    + "the old address, remove controller " + id + " from the voters, and add it with its own settings file."));
+        Optional<Integer> otherLeader = ClusterEnd.of(analysis).term().map(Term::leader).filter(leader -> leader != id);
+        if (configured.equals(Optional.of(registered)) && otherLeader.isPresent()) {
+            // An election can correct the record too, but a resigning leader halts if that address leads to itself.
+            return look.because("Its settings have the second.").needs(Action.of(Action.Type.FOLLOW_UP, "While all voters work, "
+                + "remove controller " + id + " from the voters, and add it with its own settings file."));
         }
         return look.needs(Action.of(Action.Type.CHECK, List.of(id), "Check that both addresses lead to this controller."));
     }

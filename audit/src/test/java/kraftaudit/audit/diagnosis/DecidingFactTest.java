@@ -69,7 +69,7 @@ class DecidingFactTest {
         broker-stuck-on-bootstrap | AT RISK Broker 12 > 264 records > bootstrap.servers > Restart broker 12 | Broker 11 keeps
         broker-id-copied | DOWN The broker in node3/data has the node.id of broker 2 in node2/data > unused node.id | changed:
         voter-other-cluster-id | DOWN Node 3 cannot join > Stop node 3 > meta.properties > Start node 3 | Copy the whole
-        added-as-localhost-2 | localhost:23093 for controller 3 > kc3.dc1 > Restart controller 1 > remove | No problem
+        added-as-localhost-2 | localhost:23093 for controller 3 > kc3.dc1 > While all voters work, remove | No problem
         addresses-swapped-2 | Controller 6 > Why > answers at quorum-b:23093 > Restart controller 6 | do not show why
         """)
     void showsTheFact(String name, String inOrder, String never) {
