@@ -239,7 +239,8 @@ final class TimelinePane extends Region {
     void draw() {
         GraphicsContext gc = canvas.getGraphicsContext2D();
         draw(canvas, pen, textScale, picture());
-        if (isFocused() && getScene().getRoot().getPseudoClassStates().contains(MainWindow.KEYS)) {
+        // A drawing that was asked for can run after another capture has replaced this pane.
+        if (isFocused() && getScene() != null && getScene().getRoot().getPseudoClassStates().contains(MainWindow.KEYS)) {
             // As in window.css for the other panes: it has to be visible from a metre away.
             gc.setStroke(Color.web(palette == Palette.DARK ? "#1f6feb" : "#0969da"));
             gc.setLineWidth(3);
