@@ -74,14 +74,18 @@ final class Controller {
         log.info(SIGNALS, "Registered signal handlers for TERM, INT, HUP");
         log.info(SERVER, "[ControllerServer id=" + id + "] Starting controller");
         isPoweredOff = false;
-        run(() -> running = Optional.of(initialize()));
+        run(() -> running = initialize());
+        if (running.isEmpty()) {
+            return;
+        }
         log.info(APP_INFO, "Kafka version: 4.4.0");
         log.info(APP_INFO, "Kafka startTimeMs: " + clock.milliseconds());
         log.info("kafka.server.KafkaRaftServer", "[KafkaRaftServer nodeId=" + id + "] Kafka Server started");
         pollIn(0);
     }
 
-    private Running initialize() {
+    /** Empty if Kafka refuses to start, as it does if quorum-state has a candidate that is no longer a voter. */
+    private Optional<Running> initialize() {
         Map<String, String> settings = history.settingsOf(id);
         Timers timers = new Timers(this);
         KafkaRaftLog records;
@@ -97,10 +101,17 @@ final class Controller {
         KafkaRaftClient<ApiMessageAndVersion> client = RaftClients.create(key(), endpoints(), history.clusterId(),
             history.bootstrapServers(), records, config,
             new RaftClients.Surroundings(link, inbox, clock, timers, new Random(history.random().nextLong())));
-        client.initialize(history.staticVoters(), new FileQuorumStateStore(disk.metadataLog().resolve("quorum-state").toFile()),
-            new Metrics(clock), ignored -> { });
+        FileQuorumStateStore state = new FileQuorumStateStore(disk.metadataLog().resolve("quorum-state").toFile());
+        try {
+            client.initialize(history.staticVoters(), state, new Metrics(clock), ignored -> { });
+        } catch (IllegalArgumentException refused) {
+            log.add("ERROR", "kafka.Kafka$", "Exiting Kafka due to fatal exception during startup.", refused);
+            history.say(this + " fails to start: " + refused);
+            records.close();
+            return Optional.empty();
+        }
         client.register(new MetadataWriter(this, client, history));
-        return new Running(client, records, inbox);
+        return Optional.of(new Running(client, records, inbox));
     }
 
     /** Sends SIGTERM. The process ends once its client has handed over. */
