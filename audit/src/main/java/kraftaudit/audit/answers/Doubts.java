@@ -109,7 +109,7 @@ final class Doubts {
     }
 
     private static Assessment stalled(Stall stall) {
-        return Assessment.of(Urgency.AT_RISK, Reconfiguration.class, StallWords.sentences(stall))
+        return Assessment.of(Urgency.UNCERTAIN, Reconfiguration.class, StallWords.sentences(stall))
             .at(stall.record().timestamp()).shownBy(stall.line().stream().toList());
     }
 

@@ -2,8 +2,6 @@ package kraftaudit.audit.diagnosis;
 
 import java.util.List;
 import java.util.stream.Stream;
-import kraftaudit.audit.advice.RootCause;
-import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.stalls.StallOutages;
 import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.watermarks.Stall;
@@ -19,9 +17,7 @@ record StallCauses(List<Stall> stalls) {
 
     private static boolean explains(Stall stall, Group group) {
         if (stall.isOngoing()) {
-            boolean isItsOwn = group.lead().rootCauses().contains(RootCause.own(Reconfiguration.class));
-            return isItsOwn || group.stopsQuorum()
-                || group.incidents().anyMatch(incident -> StallOutages.waitedFor(stall, incident));
+            return group.stopsQuorum() || group.incidents().anyMatch(incident -> StallOutages.waitedFor(stall, incident));
         }
         return group.incidents().anyMatch(incident -> StallOutages.continuesAs(stall, incident));
     }
