@@ -239,7 +239,10 @@ public final class ChangeVerdicts {
         if (line.steppedDown()) {
             return ceiling.excludesLaterLeader(change.record(), change.voters());
         }
-        return line.time() + LAST_LINE_MS >= lastRecordTime() && ceiling.isLastEpoch(change.record(), change.voters());
+        // A healthy change waits for a round of fetches too, and its commit is not logged.
+        boolean hasWaited = line.time() - change.record().timestamp() >= LAST_LINE_MS;
+        return hasWaited && line.time() + LAST_LINE_MS >= lastRecordTime()
+            && ceiling.isLastEpoch(change.record(), change.voters());
     }
 
     /** The stall that the leader's text log shows. If that leader stepped down, it lasted at least until the next election. */

@@ -36,11 +36,14 @@ class RaftJudgeTest {
         }
     }
 
-    /** Without NoOp records and with a copy missing, these histories end with several changes that no proof covers. */
+    /**
+     * The first two histories end with an open change before a stalled one. The others end within a second of a change, whose
+     * leader logged that it waited, and then committed it.
+     */
     @Slow
     @ParameterizedTest
-    @ValueSource(longs = {300_385, 300_909})
-    void anOpenChangeBeforeAStalledOneCounts(long seed) throws Exception {
+    @ValueSource(longs = {300_385, 300_909, 400_052, 400_175})
+    void thePresentIsRightBesideAWaitingChange(long seed) throws Exception {
         Score score = RaftCampaign.judge(seed, 1);
         for (Logs logs : Logs.values()) {
             assertEquals(Set.of(), score.seedsWithFalseOutcome(logs), score::toString);
