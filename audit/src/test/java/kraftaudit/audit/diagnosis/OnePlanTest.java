@@ -98,7 +98,11 @@ class OnePlanTest {
         assertEquals(summaries(diagnoses.stream().sorted(order).toList()), summaries(diagnoses));
     }
 
+    /** A setting that differs breaks no rule, so its diagnosis has no finding. */
     private static boolean isLook(Diagnosis diagnosis) {
+        if (diagnosis.findings().isEmpty()) {
+            return diagnosis.summary().contains(" differs from its peers: ");
+        }
         return diagnosis.findings().stream().limit(1).flatMap(first -> first.assessments().stream()).anyMatch(Assessment::isLook);
     }
 
