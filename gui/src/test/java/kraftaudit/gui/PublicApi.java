@@ -9,37 +9,83 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a program can rely on in a class, as lines. A compatible change only adds lines. */
 final class PublicApi {
+    private static final List<String> MODULES = List.of("reader", "replay", "audit", "gui");
+    private static final Pattern OUR_TYPE = Pattern.compile("kraftaudit\\.[\\w.$]+");
+
     private PublicApi() {
     }
 
-    /** Prints the baseline of a release, given the folder of its classes and its exported packages. */
-    public static void main(String[] arguments) throws IOException, ClassNotFoundException {
-        for (String exported : List.of(arguments).subList(1, arguments.length)) {
-            try (Stream<Path> files = Files.list(Path.of(arguments[0], exported.split("\\.")))) {
-                for (String name : files.map(file -> file.getFileName().toString()).sorted().toList()) {
-                    if (name.endsWith(".class")) {
-                        print(exported + "." + name.replace(".class", ""));
-                    }
-                }
-            }
+    /** Prints the baseline of a release. Run it in the folder {@code gui}. */
+    public static void main(String[] none) throws IOException, ClassNotFoundException {
+        Set<String> exported = exportedPackages();
+        for (String type : offeredTypes()) {
+            System.out.println(type);
+            boolean isExported = exported.contains(packageOf(type));
+            of(type).stream().filter(line -> isExported || isForReading(line)).forEach(line -> System.out.println("  " + line));
         }
     }
 
-    private static void print(String name) throws ClassNotFoundException {
-        SortedSet<String> lines = of(name);
-        if (!lines.isEmpty()) {
-            System.out.println(name);
-            lines.forEach(line -> System.out.println("  " + line));
+    /** Programs only read the types that they are handed. They do not create or implement them, and an enum can grow. */
+    private static boolean isForReading(String line) {
+        return Stream.of("new(", "open, to implement: ", "constants: ").noneMatch(line::startsWith);
+    }
+
+    static String packageOf(String type) {
+        return type.substring(0, type.lastIndexOf('.'));
+    }
+
+    /** The packages that the modules export to everyone. */
+    static SortedSet<String> exportedPackages() throws IOException {
+        SortedSet<String> exported = new TreeSet<>();
+        for (String module : MODULES) {
+            Pattern.compile("exports\\s+([\\w.]+)\\s*;")
+                .matcher(Files.readString(Path.of("..", module, "src/main/java/module-info.java"))).results()
+                .forEach(export -> exported.add(export.group(1)));
         }
+        return exported;
+    }
+
+    /** The public types of those packages, and every type of ours that these hand out, directly or through one another. */
+    static SortedSet<String> offeredTypes() throws IOException, ClassNotFoundException {
+        Deque<String> found = new ArrayDeque<>();
+        for (String exported : exportedPackages()) {
+            for (String module : MODULES) {
+                String[] files = Path.of("..", module, "src/main/java", exported.replace('.', '/')).toFile().list();
+                Stream.ofNullable(files).flatMap(Stream::of).filter(file -> file.matches("\\w+\\.java"))
+                    .forEach(file -> found.add(exported + "." + file.replace(".java", "")));
+            }
+        }
+        SortedSet<String> offered = new TreeSet<>();
+        while (!found.isEmpty()) {
+            String name = found.remove();
+            if (!offered.contains(name) && !of(name).isEmpty()) {
+                offered.add(name);
+                handedOutBy(Class.forName(name, false, PublicApi.class.getClassLoader())).forEach(found::add);
+            }
+        }
+        return offered;
+    }
+
+    private static Stream<String> handedOutBy(Class<?> type) {
+        Stream<Type> results = Stream.of(type.getMethods()).filter(PublicApi::isVisible).map(Method::getGenericReturnType);
+        Stream<Type> fields = Stream.of(type.getFields()).map(Field::getGenericType);
+        Stream<Type> cases = Stream.ofNullable(type.getPermittedSubclasses()).flatMap(Stream::of);
+        Stream<Type> nested = Stream.of(type.getDeclaredClasses());
+        return Stream.of(results, fields, cases, nested).flatMap(types -> types)
+            .flatMap(one -> OUR_TYPE.matcher(one.getTypeName()).results()).map(MatchResult::group);
     }
 
     /** Empty for a class that is not public. */

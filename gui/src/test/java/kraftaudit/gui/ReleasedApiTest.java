@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import kraftaudit.audit.Audit;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
@@ -37,12 +36,8 @@ class ReleasedApiTest {
     @ParameterizedTest
     @ValueSource(strings = {"api-9c173a3f.txt", "api-4046bc51.txt", "api-e2f7e2ac.txt", "api-659087fd.txt", "api-d8f5ca48.txt",
         "api-153ded17.txt", "api-eb36761c.txt", "api-forwarded-2e0bd51.txt", "api-d0d7610f.txt", "api-f2d8c5e5.txt",
-        "api-d091edf8.txt"})
+        "api-d091edf8.txt", "api-364a3aaf.txt"})
     void everyPublicMemberIsStillThere(String baseline) throws Exception {
-        StringBuilder modules = new StringBuilder();
-        for (String module : List.of("reader", "replay", "audit", "gui")) {
-            modules.append(Files.readString(Path.of("..", module, "src/main/java/module-info.java")));
-        }
         List<String> gone = new ArrayList<>();
         String type = "";
         Set<String> today = Set.of();
@@ -50,8 +45,6 @@ class ReleasedApiTest {
             if (!line.startsWith(" ")) {
                 type = line;
                 today = PublicApi.of(type);
-                assertTrue(modules.indexOf("exports " + type.substring(0, type.lastIndexOf('.')) + ";") >= 0,
-                    type + " is no longer exported");
             } else if (!today.contains(line.strip())) {
                 gone.add(type + line);
             }
@@ -69,17 +62,19 @@ class ReleasedApiTest {
 
     /** Every public type of such a package is frozen by the next release. Export a new package {@code to} our own modules. */
     @Test
-    void noFurtherPackageIsExportedToEveryone() throws Exception {
-        Set<String> exported = new TreeSet<>();
-        for (String module : List.of("reader", "replay", "audit", "gui")) {
-            Pattern.compile("exports\\s+([\\w.]+)\\s*;")
-                .matcher(Files.readString(Path.of("..", module, "src/main/java/module-info.java"))).results()
-                .forEach(export -> exported.add(export.group(1)));
-        }
-        assertTrue(exported.contains("kraftaudit"));
-        Files.readAllLines(RELEASED.resolve("api-d8f5ca48.txt")).stream().filter(line -> !line.startsWith(" "))
-            .forEach(type -> exported.remove(type.substring(0, type.lastIndexOf('.'))));
-        assertEquals(Set.of(), exported, "newly exported to everyone");
+    void theSamePackagesAreExportedToEveryone() throws Exception {
+        assertEquals(new TreeSet<>(Files.readAllLines(RELEASED.resolve("api-d8f5ca48.txt")).stream()
+            .filter(line -> !line.startsWith(" ")).map(PublicApi::packageOf).toList()), PublicApi.exportedPackages());
+    }
+
+    /** {@code ClusterIdSpan.result} returns an enum of a package that is not exported, and programs compare its constants. */
+    @Test
+    void theBaselineHasTheTypesThatAreHandedOut() throws Exception {
+        String result = "kraftaudit.replay.clusterid.ClusterIdCheck$Result";
+        assertFalse(PublicApi.exportedPackages().contains(PublicApi.packageOf(result)));
+        assertTrue(PublicApi.offeredTypes().contains(result));
+        assertTrue(Files.readAllLines(RELEASED.resolve("api-364a3aaf.txt"))
+            .contains("  static replay.clusterid.ClusterIdCheck$Result PASS"));
     }
 
     @ParameterizedTest

@@ -59,6 +59,7 @@ class ReleasedContractTest {
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-d0d7610f.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-f2d8c5e5.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-d091edf8.txt")));
+        released.addAll(Files.readAllLines(RELEASED.resolve("contract-364a3aaf.txt")));
         Set<String> today = Contract.today(folder);
         assertFalse(released.isEmpty());
         assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
@@ -123,7 +124,8 @@ class ReleasedContractTest {
     @ParameterizedTest
     @ValueSource(strings = {"case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
         "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz", "case-d0d7610f.tar.gz", "verdict-d0d7610f.tar.gz",
-        "case-f2d8c5e5.tar.gz", "verdict-f2d8c5e5.tar.gz", "case-d091edf8.tar.gz", "verdict-d091edf8.tar.gz"})
+        "case-f2d8c5e5.tar.gz", "verdict-f2d8c5e5.tar.gz", "case-d091edf8.tar.gz", "verdict-d091edf8.tar.gz",
+        "case-364a3aaf.tar.gz", "verdict-364a3aaf.tar.gz"})
     void aStoredCaseFolderIsVerifiedAgainstItsEvidence(String archive) throws Exception {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             String stored = archives.unpack(RELEASED.resolve(archive)).path().toString();
@@ -157,7 +159,8 @@ class ReleasedContractTest {
     @ParameterizedTest
     @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz",
         "case-4046bc51.tar.gz", "case-9c173a3f.tar.gz", "case-d0d7610f.tar.gz", "verdict-d0d7610f.tar.gz",
-        "case-f2d8c5e5.tar.gz", "verdict-f2d8c5e5.tar.gz", "case-d091edf8.tar.gz", "verdict-d091edf8.tar.gz"})
+        "case-f2d8c5e5.tar.gz", "verdict-f2d8c5e5.tar.gz", "case-d091edf8.tar.gz", "verdict-d091edf8.tar.gz",
+        "case-364a3aaf.tar.gz", "verdict-364a3aaf.tar.gz"})
     void aCaseFolderKeepsItsNames(String archive) throws Exception {
         String command = archive.startsWith("verdict") ? "check" : "audit";
         Path today = writtenOnce.resolve(command);

@@ -30,7 +30,7 @@ class ReleasedValuesTest {
         Map<String, JsonNode> today = new HashMap<>();
         Set<String> missed = new TreeSet<>();
         for (String release : List.of("153ded17", "d8f5ca48", "659087fd", "e2f7e2ac", "4046bc51", "9c173a3f", "d0d7610f",
-            "f2d8c5e5", "d091edf8")) {
+            "f2d8c5e5", "d091edf8", "364a3aaf")) {
             for (Map.Entry<String, JsonNode> answer : answersOf(release).properties()) {
                 String line = answer.getKey();
                 if (!today.containsKey(line)) {
