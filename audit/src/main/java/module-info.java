@@ -54,6 +54,7 @@ module kraftaudit.audit {
     opens kraftaudit.audit.diagnosis to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.access to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.report to com.fasterxml.jackson.databind;
+    opens kraftaudit.audit.casefile to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.changes to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.check to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.compare to com.fasterxml.jackson.databind;

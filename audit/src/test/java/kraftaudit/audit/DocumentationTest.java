@@ -64,6 +64,7 @@ class DocumentationTest {
             `voters --changes` prints `voter-changes.csv`. [Formats](formats.md) has the other tables.
 
             All tables here but `evidence.csv` begin with `cluster_id`, from the meta.properties of the nodes.
+            For a redacted copy, all end with `redaction_notice`.
             [Common columns](#common-columns) are explained once, at the end.
             """);
         Collection<List<String>> common = commonColumns();

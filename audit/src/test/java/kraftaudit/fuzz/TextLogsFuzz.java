@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.Explanation;
 import kraftaudit.audit.logs.LogsDocument;
@@ -85,7 +86,7 @@ public final class TextLogsFuzz {
         }
         ChosenLogs chosen = ChosenLogs.of(logs,
             new ChosenLogs.Filter(Long.MIN_VALUE, Long.MAX_VALUE, Set.of(), Set.of(), Optional.empty(), Optional.empty()));
-        LogsDocument.of(chosen).csv(false);
+        LogsDocument.of(chosen).csv(new CsvForm(false, false));
         Page page = new Page(Style.PLAIN);
         LogsText.write(page, chosen, input.length % 2 == 0);
         if (input.length % 16 == 0) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.casefile.AccessSummary;
 import kraftaudit.audit.casefile.ClusterCase;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.replay.access.Acl;
 import kraftaudit.replay.access.AclChange;
@@ -19,8 +20,8 @@ public final class AccessChangesCsv {
     private AccessChangesCsv() {
     }
 
-    public static String render(List<ClusterCase> clusters, boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
+    public static String render(List<ClusterCase> clusters, CsvForm form) {
+        Cells cells = new Cells(form, HEADER);
         for (ClusterCase cluster : clusters) {
             cluster.access().changes().forEach(change -> row(cells.text(cluster.report().clusterId()), change));
         }

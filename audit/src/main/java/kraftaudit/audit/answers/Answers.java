@@ -38,15 +38,22 @@ import kraftaudit.replay.Status;
  * @param told     the changes of the voters that a diagnosis names
  * @param triage   the diagnoses, the plan, and what was examined
  * @param nodeFacts what the files show about the nodes in trouble, whether or not a rule knows the cause
+ * @param isOfRedactedCopy whether the files are a copy that {@code redact} wrote
  */
 @SuppressWarnings("exports")
 public record Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared,
-                      List<Transition> told, Triage triage, List<NodeFact> nodeFacts) {
+                      List<Transition> told, Triage triage, List<NodeFact> nodeFacts, boolean isOfRedactedCopy) {
     public Answers {
         clusters = List.copyOf(clusters);
         shared = List.copyOf(shared);
         told = List.copyOf(told);
         nodeFacts = List.copyOf(nodeFacts);
+    }
+
+    /** About original files. */
+    public Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared,
+            List<Transition> told, Triage triage, List<NodeFact> nodeFacts) {
+        this(headline, worst, clusters, shared, told, triage, nodeFacts, false);
     }
 
     /** Without facts about nodes. */
@@ -98,17 +105,14 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         Set<String> sentences = new LinkedHashSet<>(List.of(lead(triage, clusters)));
         Unread.sentence(report.findings()).ifPresent(sentences::add);
         clusters.forEach(cluster -> CoverageWords.sentence(cluster.overview().coverage()).ifPresent(sentences::add));
-        if (RedactedCopy.is(report.capture())) {
+        boolean isOfRedactedCopy = RedactedCopy.is(report.capture());
+        if (isOfRedactedCopy) {
             sentences.add(RedactedCopy.NOTICE);
         }
         String headline = String.join(" ", sentences);
         return new Answers(headline, report.worst(), clusters, alone ? List.of() : FindingLine.of(report.sharedFindings()), told,
-            triage, report.clusters().stream().flatMap(cluster -> nodeFacts(cluster, triage).stream()).distinct().toList());
-    }
-
-    /** Whether the files are a copy that {@code redact} wrote. The headline says so. */
-    public boolean isOfRedactedCopy() {
-        return headline.contains(RedactedCopy.NOTICE);
+            triage, report.clusters().stream().flatMap(cluster -> nodeFacts(cluster, triage).stream()).distinct().toList(),
+            isOfRedactedCopy);
     }
 
     /** They are about the present, so a period that ended before the trouble has none. */
@@ -164,7 +168,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             step.nodes(), step.text(), change.apply(step.commands().stream()).toList())).toList();
         return new Answers(headline, worst, clusters, shared, told,
             new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files(),
-                triage.effects(), triage.newVoters(), triage.question()), nodeFacts);
+                triage.effects(), triage.newVoters(), triage.question()), nodeFacts, isOfRedactedCopy);
     }
 
     /** The summary of the first diagnosis, or that no problem was found. */

@@ -3,8 +3,11 @@ package kraftaudit.audit.changes;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import kraftaudit.audit.casefile.CsvForm;
+import kraftaudit.audit.casefile.WithNotice;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Json;
+import kraftaudit.reader.collect.RedactedCopy;
 
 /**
  * Writes the rows of {@code state} and {@code changes} as CSV, or as JSON with one object on each line, while the log is read.
@@ -15,21 +18,33 @@ public final class Rows {
     private final Consumer<String> out;
     private final Cells csv;
     private final StringBuilder json = new StringBuilder();
+    private final boolean isOfRedactedCopy;
     private int rows;
 
-    private Rows(Consumer<String> out, Cells csv) {
+    private Rows(Consumer<String> out, Cells csv, boolean isOfRedactedCopy) {
+        this.isOfRedactedCopy = isOfRedactedCopy;
         this.out = out;
         this.csv = csv;
     }
 
     /** @param raw whether text stays as it is, see {@link Cells} */
     public static Rows csv(Consumer<String> out, boolean raw, List<String> header) {
-        return new Rows(out, new Cells(raw, header));
+        return csv(out, new CsvForm(raw, false), header);
+    }
+
+    @SuppressWarnings("exports")
+    public static Rows csv(Consumer<String> out, CsvForm form, List<String> header) {
+        return new Rows(out, new Cells(form, header), form.isOfRedactedCopy());
     }
 
     /** One JSON object on each line. */
     public static Rows json(Consumer<String> out) {
-        return new Rows(out, null);
+        return json(out, false);
+    }
+
+    /** @param isOfRedactedCopy whether each object gets a field that says so */
+    public static Rows json(Consumer<String> out, boolean isOfRedactedCopy) {
+        return new Rows(out, null, isOfRedactedCopy);
     }
 
     /** Adds the rows of one thing. */
@@ -39,7 +54,7 @@ public final class Rows {
 
     private void add(Row row) {
         if (csv == null) {
-            json.append(Json.line(row));
+            json.append(Json.line(isOfRedactedCopy ? new WithNotice(row, RedactedCopy.IN_ROW) : row));
         } else {
             row.write(csv);
         }

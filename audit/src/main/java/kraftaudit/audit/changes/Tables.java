@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
@@ -19,7 +20,7 @@ public final class Tables {
 
     /** The state of every cluster at the end of its log, as CSV. */
     public static void state(CaptureInput capture, boolean csvRaw, Consumer<String> out) throws IOException {
-        Rows rows = Rows.csv(out, csvRaw, StateRow.HEADER);
+        Rows rows = Rows.csv(out, CsvForm.of(csvRaw, capture.capture()), StateRow.HEADER);
         for (CaptureHistory cluster : capture.clusters()) {
             capture.analysis(cluster).orThrow().end()
                 .ifPresent(end -> end.entities().forEach(entity -> rows.addAll(StateRow.of(cluster, entity))));
@@ -35,7 +36,7 @@ public final class Tables {
     /** @param periods one for each cluster */
     public static void changes(CaptureInput capture, List<Period> periods, boolean csvRaw, Consumer<String> out)
         throws IOException {
-        Rows rows = Rows.csv(out, csvRaw, ChangeRow.HEADER);
+        Rows rows = Rows.csv(out, CsvForm.of(csvRaw, capture.capture()), ChangeRow.HEADER);
         Iterator<Period> period = periods.iterator();
         for (CaptureHistory cluster : capture.clusters()) {
             new ClusterChanges(capture, cluster, Wanted.ALL, period.next())

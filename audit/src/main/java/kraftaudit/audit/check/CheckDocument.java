@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.Compliance.Result;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
@@ -51,9 +52,8 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
         return time.flatMap(known -> Times.iso(known.toEpochMilli()));
     }
 
-    /** @param raw whether text that a spreadsheet would take for a formula is left as it is */
-    public String controlsCsv(boolean raw) {
-        Cells cells = table(raw, CONTROLS, List.of());
+    public String controlsCsv(CsvForm form) {
+        Cells cells = table(form, CONTROLS, List.of());
         for (Cluster cluster : clusters) {
             for (ControlRow row : cluster.controls()) {
                 cells.text(cluster.clusterId()).text(row.control()).text(row.title()).text(row.result().name())
@@ -66,8 +66,8 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
         return cells.toString();
     }
 
-    public String historyCsv(boolean raw) {
-        Cells cells = table(raw, HISTORY, List.of("generation", "event", "effective_from", "effective_until", "written"));
+    public String historyCsv(CsvForm form) {
+        Cells cells = table(form, HISTORY, List.of("generation", "event", "effective_from", "effective_until", "written"));
         for (Cluster cluster : clusters) {
             for (HistoryRow row : cluster.history()) {
                 cells.text(cluster.clusterId()).text(row.from()).text(row.until()).number(row.highWatermarkFrom())
@@ -82,9 +82,9 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
         return cells.toString();
     }
 
-    private Cells table(boolean raw, List<String> columns, List<String> afterCapture) {
+    private Cells table(CsvForm form, List<String> columns, List<String> afterCapture) {
         boolean named = clusters.stream().anyMatch(cluster -> cluster.capture().isPresent());
         List<String> capture = named ? List.of("capture") : List.of();
-        return new Cells(raw, Stream.of(columns, capture, afterCapture).flatMap(List::stream).toList()).quotingLists();
+        return new Cells(form, Stream.of(columns, capture, afterCapture).flatMap(List::stream).toList()).quotingLists();
     }
 }

@@ -102,8 +102,7 @@ public final class CheckText {
             Compliance result = cluster.compliance();
             Stream<String> reason = result.verdict() == Result.PASS ? Stream.empty()
                 : Stream.of(result.summary(), result.nextSteps().get(0));
-            Stream<String> notice = Stream.of(RedactedCopy.NOTICE)
-                .filter(sentence -> result.controls().stream().anyMatch(control -> control.details().contains(sentence)));
+            Stream<String> notice = cluster.isOfRedactedCopy() ? Stream.of(RedactedCopy.NOTICE) : Stream.empty();
             rows.add(List.of(result.verdict().name(), cluster.capture().orElse(""), Stream.of(reason,
                 cluster.decision().statements().stream(), notice).flatMap(some -> some).collect(Collectors.joining(" "))));
         }

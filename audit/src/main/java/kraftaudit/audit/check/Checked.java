@@ -15,6 +15,7 @@ import kraftaudit.audit.quorum.CoverageSentences;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.voters.LinesText;
+import kraftaudit.reader.collect.RedactedCopy;
 
 /**
  * The verdict on one cluster, with the history behind it. It refers to no copy, so that many captures fit in memory.
@@ -24,9 +25,10 @@ import kraftaudit.audit.voters.LinesText;
  * @param rows    the history for programs
  * @param notes   sentences about what the history covers
  * @param lostIds the changes that can be accepted
+ * @param isOfRedactedCopy whether its copies were written by {@code redact}
  */
 public record Checked(Optional<String> capture, Decision decision, List<List<String>> lines, List<HistoryRow> rows,
-    List<String> notes, List<String> lostIds) {
+    List<String> notes, List<String> lostIds, boolean isOfRedactedCopy) {
     public static Checked of(ClusterVerdict verdict) {
         List<QuorumLine> lines = verdict.lines();
         List<String> notes = new ArrayList<>(CoverageSentences.all(verdict.history()));
@@ -34,7 +36,8 @@ public record Checked(Optional<String> capture, Decision decision, List<List<Str
         notes.addAll(verdict.compliance().notes());
         return new Checked(Optional.empty(), verdict.decision(), LinesText.cells(lines),
             lines.stream().flatMap(line -> HistoryRow.of(line, verdict).stream()).toList(), notes.stream().distinct().toList(),
-            verdict.lostIds());
+            verdict.lostIds(),
+            verdict.history().cluster().cluster().copies().stream().anyMatch(copy -> RedactedCopy.is(copy.scan().directory())));
     }
 
     /** Never empty: a report without a cluster is INCOMPLETE. */
@@ -45,11 +48,11 @@ public record Checked(Optional<String> capture, Decision decision, List<List<Str
 
     public static Checked unreadable(String reason) {
         return new Checked(Optional.empty(), Decision.unreadable(reason), List.of(), List.of(HistoryRow.notExamined(reason)),
-            List.of(reason), List.of());
+            List.of(reason), List.of(), false);
     }
 
     public Checked in(String name) {
-        return new Checked(Optional.of(name), decision, lines, rows, notes, lostIds);
+        return new Checked(Optional.of(name), decision, lines, rows, notes, lostIds, isOfRedactedCopy);
     }
 
     public Compliance compliance() {

@@ -139,8 +139,8 @@ final class AccessCommand extends CaptureCommand {
 
     @Override
     int answer(CaptureInput capture) throws IOException, WrongUsage {
-        Rows rows = format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, output().csvRaw(), AccessRow.HEADER)
-            : Rows.json(this::print);
+        Rows rows = format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, csvForm(), AccessRow.HEADER)
+            : Rows.json(this::print, isOfRedactedCopy());
         List<String> notes = new ArrayList<>();
         ChosenGenerations chosen = ChosenGenerations.at(at.orElse(Moment.END), capture);
         Moment moment = chosen.moment();

@@ -337,7 +337,7 @@ final class AuditCommand extends CaptureCommand {
     int answer(CaptureInput capture) throws WrongUsage, IOException {
         if (capture.capture().directories().isEmpty()) {
             SettingsAlone alone = SettingsAlone.of(capture, upgrade.flatMap(Release::parse));
-            print(format == Format.JSON ? Json.write(alone.document())
+            print(format == Format.JSON ? json(alone.document())
                 : WithoutDirectories.text(capture, alone, period, details, output().style()));
             if (alone.nodes().isEmpty() || !isGiven("--fail-on")) {
                 return ExitCode.INPUT;
@@ -349,7 +349,7 @@ final class AuditCommand extends CaptureCommand {
         print(switch (format) {
             case TEXT -> text(report);
             case CSV -> AuditCsv.render(report, output().csvRaw());
-            case JSON -> Json.write(Documents.audit(report, readingOptions()));
+            case JSON -> json(Documents.audit(report, readingOptions()));
             case SARIF -> Sarif.render(report, readingOptions());
         });
         return exitCode(chosen, report);

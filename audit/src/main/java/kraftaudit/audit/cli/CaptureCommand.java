@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.casefile.RedactionNotice;
+import kraftaudit.audit.casefile.CsvForm;
+import kraftaudit.audit.casefile.WithNotice;
 import kraftaudit.audit.changes.NothingFits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.process.ProgressLine;
+import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
@@ -51,7 +52,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     private PrintWriter out;
     private PrintWriter err;
     private Loader loader = Loader.FROM_FILES;
-    private UnaryOperator<String> withNotice = UnaryOperator.identity();
+    private boolean isOfRedactedCopy;
 
     InputOptions input() {
         return input;
@@ -107,7 +108,20 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     abstract int answer(CaptureInput capture) throws Exception;
 
     void print(String text) {
-        out.print(withNotice.apply(text));
+        out.print(text);
+    }
+
+    /** Whether the whole answer is about a redacted copy. */
+    boolean isOfRedactedCopy() {
+        return isOfRedactedCopy;
+    }
+
+    CsvForm csvForm() {
+        return new CsvForm(output.csvRaw(), isOfRedactedCopy());
+    }
+
+    String json(Object document) {
+        return Json.write(WithNotice.of(document, isOfRedactedCopy()));
     }
 
     /** A table without rows has no room for the notice, so unless the answer is a text, it also goes to stderr. */
@@ -116,15 +130,9 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         String format = option == null ? "text" : option.<Object>getValue().toString().toLowerCase(Locale.ROOT);
         if (format.equals("text")) {
             print(new Page(output.style()).line(0, 2, RedactedCopy.NOTICE) + "\n");
-            return;
+        } else {
+            warnAlways(RedactedCopy.NOTICE);
         }
-        warnAlways(RedactedCopy.NOTICE);
-        withNotice = switch (format) {
-            case "csv" -> new RedactionNotice.Column();
-            // SARIF allows no further field, and has the notice in a place of its own.
-            case "sarif" -> UnaryOperator.identity();
-            default -> RedactionNotice::in;
-        };
     }
 
     /** Warns on stderr, even with {@code --quiet}. */
@@ -227,6 +235,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     CaptureInput load(Capture capture, Pipe.Settings settings, boolean hashes) throws WrongUsage {
         long begun = System.nanoTime();
         if (RedactedCopy.is(capture) && !isGiven("--each")) {
+            isOfRedactedCopy = true;
             tellOfRedaction();
         }
         long files = capture.directories().stream().mapToLong(d -> d.files().size()).sum();

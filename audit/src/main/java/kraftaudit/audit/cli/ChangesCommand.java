@@ -85,7 +85,8 @@ final class ChangesCommand extends CaptureCommand {
     int answer(CaptureInput capture) throws IOException {
         PrintWriter out = spec().commandLine().getOut();
         Rows rows = format.format() == FormatOption.Format.CSV
-            ? Rows.csv(this::print, output().csvRaw(), outages ? OutageRow.HEADER : ChangeRow.HEADER) : Rows.json(this::print);
+            ? Rows.csv(this::print, csvForm(), outages ? OutageRow.HEADER : ChangeRow.HEADER)
+            : Rows.json(this::print, isOfRedactedCopy());
         for (GenerationPeriod share : period.shares(capture)) {
             CaptureHistory cluster = share.generation().cluster();
             Period part = share.period().withGap(cluster);

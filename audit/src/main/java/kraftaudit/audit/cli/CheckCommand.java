@@ -29,13 +29,13 @@ import kraftaudit.audit.files.CompliancePackage;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.files.RunFacts;
-import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.SystemReason;
+import kraftaudit.reader.collect.RedactedCopy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -156,8 +156,8 @@ final class CheckCommand extends CaptureCommand {
         }
         if (folder.isPresent()) {
             CheckDocument document = CheckDocument.of(all);
-            folder.get().write("controls.csv", document.controlsCsv(output().csvRaw()));
-            folder.get().write("quorum-history.csv", document.historyCsv(output().csvRaw()));
+            folder.get().write("controls.csv", document.controlsCsv(csvForm()));
+            folder.get().write("quorum-history.csv", document.historyCsv(csvForm()));
         }
         return all;
     }
@@ -203,10 +203,14 @@ final class CheckCommand extends CaptureCommand {
         VerdictOptions.refuseUnknownIds(request(), clusters);
         List<String> written = folder.isPresent() ? commit(folder.get()) : List.of();
         CheckDocument document = CheckDocument.of(clusters);
+        if (each && format.format() != FormatOption.Format.TEXT) {
+            clusters.stream().filter(Checked::isOfRedactedCopy).flatMap(cluster -> cluster.capture().stream()).distinct()
+                .forEach(name -> warnAlways(name + ": " + RedactedCopy.NOTICE));
+        }
         print(switch (format.format()) {
             case TEXT -> text(clusters) + lastLines(written);
-            case CSV -> history ? document.historyCsv(output().csvRaw()) : document.controlsCsv(output().csvRaw());
-            case JSON -> Json.write(document);
+            case CSV -> history ? document.historyCsv(csvForm()) : document.controlsCsv(csvForm());
+            case JSON -> json(document);
         });
         if (format.format() != FormatOption.Format.TEXT) {
             tellOfMissing(written);

@@ -9,7 +9,6 @@ import kraftaudit.audit.compare.CompareDocuments;
 import kraftaudit.audit.compare.CompareText;
 import kraftaudit.audit.compare.Comparison;
 import kraftaudit.audit.lineage.BreakWords;
-import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
@@ -41,8 +40,8 @@ final class CompareCommand extends CaptureCommand {
         List<Comparison.Unrelated> unrelated = Compare.unrelated(capture.clusters());
         print(switch (format.format()) {
             case TEXT -> text(clusters, unrelated);
-            case CSV -> CompareCsv.render(clusters, unrelated, output().csvRaw());
-            case JSON -> Json.write(CompareDocuments.compare(clusters, unrelated));
+            case CSV -> CompareCsv.render(clusters, unrelated, csvForm());
+            case JSON -> json(CompareDocuments.compare(clusters, unrelated));
         });
         return ExitCode.NOTHING;
     }

@@ -15,7 +15,6 @@ import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.report.DescribeCsv;
 import kraftaudit.audit.report.DescribeDocuments;
 import kraftaudit.audit.report.DescribeText;
-import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.rules.QuorumFindings;
@@ -68,8 +67,8 @@ final class DescribeCommand extends CaptureCommand {
         tellOfMissing(at.withinSecond(reports));
         print(switch (format.format()) {
             case TEXT -> text(described, high, capture);
-            case CSV -> DescribeCsv.render(described, output().csvRaw());
-            case JSON -> Json.write(DescribeDocuments.describe(described, high));
+            case CSV -> DescribeCsv.render(described, csvForm());
+            case JSON -> json(DescribeDocuments.describe(described, high));
         });
         return ExitCode.NOTHING;
     }

@@ -18,7 +18,6 @@ import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.disk.Disks;
 import kraftaudit.audit.disk.Usage;
-import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.TriageText;
 import kraftaudit.audit.rules.Rules;
@@ -86,8 +85,8 @@ final class DiskCommand extends CaptureCommand {
         }
         print(switch (format.format()) {
             case TEXT -> text(answers.shownBy("disk"), all);
-            case CSV -> DiskDocument.of(clusters, answers.triage()).csv(output().csvRaw());
-            case JSON -> Json.write(DiskDocument.of(clusters, answers.triage()));
+            case CSV -> DiskDocument.of(clusters, answers.triage()).csv(csvForm());
+            case JSON -> json(DiskDocument.of(clusters, answers.triage()));
         });
         if (all.isEmpty() && broker.isPresent()) {
             tellOfMissing(List.of("No log directory of node " + broker.get() + " is in the capture."));

@@ -20,7 +20,6 @@ import kraftaudit.audit.incidents.IncidentsDocument.ClusterIncidents;
 import kraftaudit.audit.incidents.IncidentsText;
 import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
-import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
@@ -92,8 +91,8 @@ final class IncidentsCommand extends CaptureCommand {
         }
         print(switch (format.format()) {
             case TEXT -> page.toString();
-            case CSV -> IncidentsCsv.render(clusters, output().csvRaw());
-            case JSON -> Json.write(IncidentsDocument.of(clusters.stream().map(ClusterIncidents::of).toList()));
+            case CSV -> IncidentsCsv.render(clusters, csvForm());
+            case JSON -> json(IncidentsDocument.of(clusters.stream().map(ClusterIncidents::of).toList()));
         });
         return failOn.exitCodeFor(() -> severities(Rules.check(narrowed), clusters));
     }

@@ -19,7 +19,6 @@ import kraftaudit.audit.logs.Explanation;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.audit.logs.LogsDocument;
 import kraftaudit.audit.logs.LogsText;
-import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
@@ -146,7 +145,7 @@ final class LogsCommand extends CaptureCommand {
             print(page.toString());
         } else {
             LogsDocument document = LogsDocument.of(chosen);
-            print(format.format() == FormatOption.Format.CSV ? document.csv(output().csvRaw()) : Json.write(document));
+            print(format.format() == FormatOption.Format.CSV ? document.csv(csvForm()) : json(document));
             tellOfMissing(LogsText.gaps(logs.files()));
         }
         if (logs.nodes().isEmpty() && logs.files().stream().allMatch(file -> file.lines() == 0 || file.hasMuchUnread())) {

@@ -18,7 +18,6 @@ import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.partitions.ChosenPartitions;
 import kraftaudit.audit.partitions.PartitionsDocument;
 import kraftaudit.audit.partitions.PartitionsText;
-import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.TriageText;
 import kraftaudit.audit.rules.Rules;
@@ -104,8 +103,8 @@ final class PartitionsCommand extends CaptureCommand {
         folder.ifPresent(written -> page.blank().line(0, 2, PlanFolder.written(written, report, answers)));
         print(switch (format.format()) {
             case TEXT -> page.toString();
-            case CSV -> PartitionsDocument.of(clusters, answers.triage()).csv(output().csvRaw());
-            case JSON -> Json.write(PartitionsDocument.of(clusters, answers.triage()));
+            case CSV -> PartitionsDocument.of(clusters, answers.triage()).csv(csvForm());
+            case JSON -> json(PartitionsDocument.of(clusters, answers.triage()));
         });
         if (clusters.stream().allMatch(chosen -> chosen.partitions().isEmpty())) {
             tellOfMissing(NothingFits.inCapture(capture, wanted));

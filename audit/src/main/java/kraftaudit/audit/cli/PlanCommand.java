@@ -29,7 +29,6 @@ import kraftaudit.audit.recover.Sentences;
 import kraftaudit.audit.recover.WantedVoter;
 import kraftaudit.audit.repair.ChoiceWords;
 import kraftaudit.audit.repair.RepairSteps;
-import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.report.TriageText;
@@ -140,7 +139,8 @@ final class PlanCommand extends CaptureCommand {
             TriageText.plan(page, triage, NextCommand.paths(input().paths(), readingOptions()));
             print(page.toString());
         } else {
-            print(new Answers(usual.headline(), usual.worst(), usual.clusters(), usual.shared(), usual.told(), triage), "");
+            print(new Answers(usual.headline(), usual.worst(), usual.clusters(), usual.shared(), usual.told(), triage,
+                List.of(), usual.isOfRedactedCopy()), "");
         }
         return plan.isPossible() ? ExitCode.NOTHING : ExitCode.FINDINGS;
     }
@@ -181,8 +181,8 @@ final class PlanCommand extends CaptureCommand {
         Triage triage = answers.readWith(readingOptions()).triage();
         print(switch (format.format()) {
             case TEXT -> text(answers) + more;
-            case CSV -> TriageTables.planCsv(triage, output().csvRaw());
-            case JSON -> Json.write(PlanSteps.of(triage));
+            case CSV -> TriageTables.planCsv(triage, csvForm());
+            case JSON -> json(PlanSteps.of(triage));
         });
     }
 

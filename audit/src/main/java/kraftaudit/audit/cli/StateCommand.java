@@ -63,8 +63,8 @@ final class StateCommand extends CaptureCommand {
         at = chosen.moment();
         tellOfMissing(chosen.notes());
         PrintWriter out = spec().commandLine().getOut();
-        Rows rows = format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, output().csvRaw(), StateRow.HEADER)
-            : Rows.json(this::print);
+        Rows rows = format.format() == FormatOption.Format.CSV ? Rows.csv(this::print, csvForm(), StateRow.HEADER)
+            : Rows.json(this::print, isOfRedactedCopy());
         for (CaptureHistory cluster : capture.clusters()) {
             for (Branch main : cluster.main().stream().toList()) {
                 try (StateFold fold = capture.analysis(cluster).replay(main, wanted.wanted().needsPartitions())) {

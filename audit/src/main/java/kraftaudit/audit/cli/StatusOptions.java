@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import kraftaudit.audit.casefile.WithNotice;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.status.NodeStatus;
 import kraftaudit.audit.status.StatusDocument;
@@ -48,7 +49,8 @@ final class StatusOptions {
         List<NodeStatus> nodes = NodeStatus.of(folders, maxAge, now);
         out.print(switch (Objects.requireNonNullElse(format, Format.TEXT)) {
             case TEXT -> StatusText.of(nodes, now);
-            case JSON -> Json.write(StatusDocument.of(nodes));
+            case JSON -> Json.write(WithNotice.of(StatusDocument.of(nodes),
+                nodes.stream().anyMatch(NodeStatus::isOfRedactedCopy)));
             case PROMETHEUS -> StatusMetrics.of(nodes);
         });
         return NodeStatus.allWork(nodes) ? ExitCode.NOTHING : ExitCode.FINDINGS;

@@ -10,7 +10,6 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.GenerationPeriod;
-import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.TimelineCsv;
 import kraftaudit.audit.report.TimelineDocuments;
 import kraftaudit.audit.report.TimelineText;
@@ -111,9 +110,10 @@ final class TimelineCommand extends CaptureCommand {
         Axis axis = over == Over.TIME || over == null && format == Format.SVG ? Axis.TIME : Axis.OFFSET;
         print(switch (format) {
             case TEXT -> TimelineText.render(whole, parts, axis, output().style());
-            case CSV -> TimelineCsv.render(timelines, output().csvRaw());
-            case JSON -> Json.write(TimelineDocuments.of(timelines));
-            case SVG -> TimelineSvg.svg(timelines, axis, width, theme == Theme.DARK ? Palette.DARK : Palette.LIGHT);
+            case CSV -> TimelineCsv.render(timelines, csvForm());
+            case JSON -> json(TimelineDocuments.of(timelines));
+            case SVG -> TimelineSvg.svg(timelines, axis, width, theme == Theme.DARK ? Palette.DARK : Palette.LIGHT,
+                isOfRedactedCopy());
         });
         return ExitCode.NOTHING;
     }

@@ -21,7 +21,6 @@ import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.report.Documents;
-import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.VotersCsv;
 import kraftaudit.audit.report.VotersText;
@@ -115,7 +114,7 @@ final class VotersCommand extends CaptureCommand {
             case TEXT -> text(capture, new QuorumText(output().style(), asked, table, details).of(tables, failing), asked);
             case CSV -> table ? csv(QuorumDocument.of(tables, asked), high)
                 : VotersCsv.asked(capture, asked, output().csvRaw());
-            case JSON -> Json.write(table ? QuorumDocument.of(tables, asked) : document(capture, report, asked));
+            case JSON -> json(table ? QuorumDocument.of(tables, asked) : document(capture, report, asked));
         });
         return failOn.exitCode(failing::stream);
     }
@@ -134,10 +133,10 @@ final class VotersCommand extends CaptureCommand {
         }
         ChangesDocument document = ChangesDocument.of(tables);
         if (format.format() == FormatOption.Format.JSON) {
-            return Json.write(document);
+            return json(document);
         }
         tellOfMissing(document.coverage());
-        return document.csv(output().csvRaw());
+        return document.csv(csvForm());
     }
 
     private String text(CaptureInput capture, Page page, AskedFor asked) {
@@ -153,7 +152,7 @@ final class VotersCommand extends CaptureCommand {
         if (branches || highWatermark.isPresent()) {
             rows.addAll(document.otherBranches());
         }
-        return QuorumDocument.csv(rows, output().csvRaw());
+        return QuorumDocument.csv(rows, csvForm());
     }
 
     private List<QuorumTable> tables(AuditReport report) throws IOException {

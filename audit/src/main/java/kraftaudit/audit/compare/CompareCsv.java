@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Recovery;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Words;
 import kraftaudit.reader.event.Place;
@@ -24,13 +25,18 @@ public final class CompareCsv {
 
     private final Cells cells;
 
-    private CompareCsv(boolean raw) {
-        this.cells = new Cells(raw, HEADER);
+    private CompareCsv(CsvForm form) {
+        this.cells = new Cells(form, HEADER);
     }
 
     /** The table. */
     public static String render(List<Comparison> clusters, List<Comparison.Unrelated> unrelated, boolean raw) {
-        CompareCsv csv = new CompareCsv(raw);
+        return render(clusters, unrelated, new CsvForm(raw, false));
+    }
+
+    @SuppressWarnings("exports")
+    public static String render(List<Comparison> clusters, List<Comparison.Unrelated> unrelated, CsvForm form) {
+        CompareCsv csv = new CompareCsv(form);
         clusters.forEach(csv::cluster);
         unrelated.forEach(shared -> shared.histories()
             .forEach(told -> csv.start(shared.clusterId(), "HISTORY", String.join(";", told.folders()), "", "")

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import kraftaudit.audit.FileState;
 import kraftaudit.audit.Witnessed;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.casefile.Reading;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.report.Cells;
@@ -47,8 +48,8 @@ public final class Evidence {
     }
 
     /** Writes {@link #TABLE}, in parts. */
-    public void table(boolean csvRaw, Consumer<String> out) {
-        Cells cells = new Cells(csvRaw, HEADER);
+    public void table(CsvForm form, Consumer<String> out) {
+        Cells cells = new Cells(form, HEADER);
         for (Entry entry : entries) {
             EvidenceFile file = entry.file();
             cells.text(file.name()).text(entry.kind()).text(entry.reading().name()).number(file.length()).text(file.sha256())

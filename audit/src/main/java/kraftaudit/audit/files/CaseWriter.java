@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.FileState;
 import kraftaudit.audit.Witnessed;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.casefile.Reading;
 import kraftaudit.audit.evidence.Evidence;
 import kraftaudit.audit.report.Documents;
@@ -61,7 +62,7 @@ final class CaseWriter {
     /** Writes the table of the evidence, and then its checksums. */
     List<Manifest.Output> evidence(boolean csvRaw) throws OutputRefused {
         Evidence evidence = new Evidence(capture.files());
-        return List.of(stream(Evidence.TABLE, out -> evidence.table(csvRaw, out)),
+        return List.of(stream(Evidence.TABLE, out -> evidence.table(CsvForm.of(csvRaw, capture.capture()), out)),
             stream(Evidence.CHECKSUMS, out -> evidence.checksums(facts.inputs(), facts.archives(), out)));
     }
 

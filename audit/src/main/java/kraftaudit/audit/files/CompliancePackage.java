@@ -26,7 +26,8 @@ import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.casefile.ClusterCase;
-import kraftaudit.audit.casefile.RedactionNotice;
+import kraftaudit.audit.casefile.CsvForm;
+import kraftaudit.audit.casefile.WithNotice;
 import kraftaudit.audit.check.CheckDocument;
 import kraftaudit.audit.check.Checked;
 import kraftaudit.audit.compliance.ClusterVerdict;
@@ -58,7 +59,6 @@ import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.TimelineSvg;
 import kraftaudit.audit.voters.ChangesDocument;
 import kraftaudit.audit.voters.QuorumDocument;
-import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.replay.access.Authorizer;
 
 /** An audit in every format, as a folder that can be attached to a case. */
@@ -161,8 +161,9 @@ public final class CompliancePackage {
         CheckDocument check = CheckDocument.of(verdicts.stream().map(Checked::of).toList());
         String html = AuditHtml.ofVerdicts(verdicts, capture, facts.caseFile(), listed.get(0).sha256());
         listed.add(writer.write("report.html", html));
-        listed.add(writer.write("controls.csv", check.controlsCsv(csvRaw)));
-        listed.add(writer.write("quorum-history.csv", check.historyCsv(csvRaw)));
+        CsvForm form = CsvForm.of(csvRaw, capture.capture());
+        listed.add(writer.write("controls.csv", check.controlsCsv(form)));
+        listed.add(writer.write("quorum-history.csv", check.historyCsv(form)));
         return writer.finish(listed, check.verdict().name(), exitCode);
     }
 
@@ -204,7 +205,7 @@ public final class CompliancePackage {
     private static Map<String, String> outputs(PeriodTables period, AuditReport report, List<ClusterCase> clusters,
         CaseFile caseFile, Set<String> otherFiles, String evidenceHash) throws IOException {
         CaptureInput capture = period.narrowed();
-        boolean csvRaw = period.csvRaw();
+        CsvForm form = CsvForm.of(period.csvRaw(), capture.capture());
         List<Timeline> timelines = new ArrayList<>();
         for (PeriodAccount account : period.accounts()) {
             Timeline whole = ClusterLanes.of(capture, report.clusters().get(timelines.size()));
@@ -214,35 +215,36 @@ public final class CompliancePackage {
         outputs.put("report.txt", period.sections().stream().map(PeriodSection::text).collect(Collectors.joining())
             + AuditText.render(report, NextCommand.paths(List.of(), caseFile.options()), Style.PLAIN));
         CheckDocument check = CheckDocument.of(ClusterCase.counting(clusters).stream().map(Checked::of).toList());
-        outputs.put("controls.csv", check.controlsCsv(csvRaw));
-        outputs.put("quorum-history.csv", check.historyCsv(csvRaw));
+        outputs.put("controls.csv", check.controlsCsv(form));
+        outputs.put("quorum-history.csv", check.historyCsv(form));
         QuorumDocument quorum = QuorumDocument.of(clusters.stream().map(ClusterCase::table).toList(), AskedFor.ALL);
-        outputs.put("quorum.csv", QuorumDocument.csv(quorum.rows(), csvRaw));
+        outputs.put("quorum.csv", QuorumDocument.csv(quorum.rows(), form));
         if (!quorum.otherBranches().isEmpty()) {
-            outputs.put("quorum-branches.csv", QuorumDocument.csv(quorum.otherBranches(), csvRaw));
+            outputs.put("quorum-branches.csv", QuorumDocument.csv(quorum.otherBranches(), form));
         }
-        outputs.put("voter-changes.csv", ChangesDocument.of(clusters.stream().map(ClusterCase::table).toList()).csv(csvRaw));
-        outputs.put("access-changes.csv", AccessChangesCsv.render(clusters, csvRaw));
+        outputs.put("voter-changes.csv", ChangesDocument.of(clusters.stream().map(ClusterCase::table).toList()).csv(form));
+        outputs.put("access-changes.csv", AccessChangesCsv.render(clusters, form));
         Triage triage = Answers.of(report).readWith(caseFile.options()).triage();
-        outputs.put("diagnoses.csv", TriageTables.diagnosesCsv(triage, csvRaw));
-        outputs.put("plan.csv", TriageTables.planCsv(triage, csvRaw));
+        outputs.put("diagnoses.csv", TriageTables.diagnosesCsv(triage, form));
+        outputs.put("plan.csv", TriageTables.planCsv(triage, form));
         if (capture.analyses().stream().anyMatch(analysis -> analysis.upgrade().isPresent())) {
             triage.script().ifPresent(script -> outputs.put(Script.NAME, script));
         }
         outputs.put("coverage.csv", period.acrossGenerations().coverage());
-        outputs.put("outcomes.csv", AuditCsv.render(report, csvRaw));
-        outputs.put("findings.csv", AuditCsv.findings(report, csvRaw));
+        outputs.put("outcomes.csv", AuditCsv.render(report, form.isRaw()));
+        outputs.put("findings.csv", AuditCsv.findings(report, form.isRaw()));
         outputs.put("incidents.csv", IncidentsCsv.render(period.forIncidents().narrowed().analyses().stream()
-            .map(ChosenIncidents::of).toList(), csvRaw));
+            .map(ChosenIncidents::of).toList(), form));
         if (!capture.textLogs().files().isEmpty()) {
             outputs.put("logs.csv", period.logs());
         }
         outputs.put("voters.csv", period.acrossGenerations().voters());
-        outputs.put("timeline.csv", TimelineCsv.render(timelines, csvRaw));
-        outputs.put("report.json", Json.write(Documents.audit(report, caseFile.options())));
+        outputs.put("timeline.csv", TimelineCsv.render(timelines, form));
+        outputs.put("report.json", Json.write(WithNotice.of(Documents.audit(report, caseFile.options()),
+            form.isOfRedactedCopy())));
         outputs.put("report.sarif", Sarif.render(report, caseFile.options()));
-        String picture = TimelineSvg.svg(timelines, Axis.OFFSET, TIMELINE_WIDTH, Palette.LIGHT);
-        outputs.put("timeline.svg", RedactedCopy.is(report.capture()) ? RedactionNotice.in(picture) : picture);
+        outputs.put("timeline.svg",
+            TimelineSvg.svg(timelines, Axis.OFFSET, TIMELINE_WIDTH, Palette.LIGHT, form.isOfRedactedCopy()));
         outputs.put("columns.html", AuditHtml.columns(Stream.concat(outputs.keySet().stream(), otherFiles.stream())
             .collect(Collectors.toSet())));
         Set<String> files = Stream.concat(outputs.keySet().stream(), otherFiles.stream()).collect(Collectors.toSet());

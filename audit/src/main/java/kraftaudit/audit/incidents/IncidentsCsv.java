@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.stalls.StallWords;
@@ -27,8 +28,8 @@ public final class IncidentsCsv {
     private IncidentsCsv() {
     }
 
-    public static String render(List<ChosenIncidents> clusters, boolean raw) throws IOException {
-        Cells cells = new Cells(raw, HEADER);
+    public static String render(List<ChosenIncidents> clusters, CsvForm form) throws IOException {
+        Cells cells = new Cells(form, HEADER);
         for (ChosenIncidents cluster : clusters) {
             for (IncidentsDocument.IncidentEntry row : IncidentsDocument.entries(cluster)) {
                 cells.text(cluster.clusterId()).number(row.rank()).text(row.kind().name()).text(Boolean.toString(row.planned()))

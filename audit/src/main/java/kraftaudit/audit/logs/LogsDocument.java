@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.report.Cells;
@@ -105,8 +106,8 @@ public record LogsDocument(int schemaVersion, List<TroubleEntry> trouble, List<N
     }
 
     /** The events as a table, node by node. */
-    public String csv(boolean raw) {
-        Cells cells = new Cells(raw, COLUMNS);
+    public String csv(CsvForm form) {
+        Cells cells = new Cells(form, COLUMNS);
         for (NodeEntry node : nodes) {
             for (EventEntry event : node.events()) {
                 cells.text(node.clusterId()).number(node.node()).text(event.timestamp()).text(event.lastTimestamp())

@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.diagnosis.DiagnosisEntry;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Fate;
@@ -97,9 +98,8 @@ public record PartitionsDocument(int schemaVersion, List<DiagnosisEntry> diagnos
             lost.flatMap(one -> Times.iso(one.lastTime())), replica.disk().map(Disk::label));
     }
 
-    /** @param raw whether text that looks like a formula stays as it is */
-    public String csv(boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
+    public String csv(CsvForm form) {
+        Cells cells = new Cells(form, HEADER);
         clusters.forEach(cluster -> cluster.replicas().forEach(row -> cells.text(cluster.clusterId()).text(row.partition())
             .number(row.broker()).text(row.copy()).text(row.folder()).number(row.lastEpoch()).number(row.logEnd())
             .number(row.highWatermark()).text(Boolean.toString(row.best())).text(row.atNextStart().name())

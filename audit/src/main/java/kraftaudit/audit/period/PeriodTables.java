@@ -14,6 +14,7 @@ import kraftaudit.audit.access.AccessRow;
 import kraftaudit.audit.access.ClusterAccess;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.changes.ChangeRow;
 import kraftaudit.audit.changes.LoggedChange;
 import kraftaudit.audit.changes.Rows;
@@ -73,12 +74,16 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
             accounts.stream().map(PeriodAccount::narrowed).toList(), capture.textLogs());
     }
 
+    private CsvForm form() {
+        return CsvForm.of(csvRaw, capture.capture());
+    }
+
     public List<PeriodSection> sections() {
         return accounts.stream().flatMap(account -> PeriodWords.section(account).stream()).toList();
     }
 
     public String coverage() {
-        Cells cells = new Cells(csvRaw, COVERAGE);
+        Cells cells = new Cells(form(), COVERAGE);
         for (PeriodAccount account : accounts) {
             for (Stretch stretch : account.stretches()) {
                 cells.text(Words.clusterId(account.analysis().cluster()))
@@ -119,7 +124,7 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
 
     /** The net difference across each gap. */
     public void gaps(Consumer<String> out) {
-        Cells cells = new Cells(csvRaw, GAPS);
+        Cells cells = new Cells(form(), GAPS);
         for (PeriodAccount account : accounts) {
             CaptureHistory cluster = account.analysis().cluster();
             for (Stretch gap : account.stretches()) {
@@ -137,16 +142,16 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
             .orElse(Long.MIN_VALUE);
         long until = accounts.stream().mapToLong(account -> account.period().timeTo().orElse(Long.MAX_VALUE)).max()
             .orElse(Long.MAX_VALUE);
-        return LogsDocument.of(ChosenLogs.of(capture.textLogs(), ChosenLogs.Filter.between(from, until))).csv(csvRaw);
+        return LogsDocument.of(ChosenLogs.of(capture.textLogs(), ChosenLogs.Filter.between(from, until))).csv(form());
     }
 
     public String voters() {
-        return VotersCsv.during(Rules.checkClusterIds(capture), accounts.stream().map(PeriodAccount::offsets).toList(), csvRaw);
+        return VotersCsv.during(Rules.checkClusterIds(capture), accounts.stream().map(PeriodAccount::offsets).toList(), form());
     }
 
     /** The state at the last moment of the period that the copies cover. */
     public void state(Consumer<String> out) throws IOException {
-        Rows rows = Rows.csv(out, csvRaw, StateRow.HEADER);
+        Rows rows = Rows.csv(out, form(), StateRow.HEADER);
         for (PeriodAccount account : accounts) {
             CaptureHistory cluster = account.analysis().cluster();
             try (StateAt fold = new StateAt(capture, cluster)) {
@@ -170,7 +175,7 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
     }
 
     public void access(Consumer<String> out) throws IOException {
-        Rows rows = Rows.csv(out, csvRaw, AccessRow.HEADER);
+        Rows rows = Rows.csv(out, form(), AccessRow.HEADER);
         for (PeriodAccount account : acrossGenerations().accounts) {
             ClusterAccess.during(account.analysis(), AccessQuery.ALL, authorizer, account.period()).write(rows);
         }

@@ -10,6 +10,7 @@ import kraftaudit.audit.Outcome;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.reader.event.Place;
 
 /** {@code audit} as CSV: a row for each finding, and a row for each rule without findings. */
@@ -29,12 +30,17 @@ public final class AuditCsv {
 
     /** As {@link #render(AuditReport, boolean)}, with the name of the capture in the last column. */
     static String render(AuditReport report, boolean raw, Optional<String> capture) {
-        Cells cells = new Cells(raw, HEADER, capture);
+        Cells cells = new Cells(form(report, raw, capture), HEADER, capture);
         for (ClusterReport cluster : report.clusters()) {
             cluster.outcomes().forEach(outcome -> rows(cells, cluster.clusterId(), outcome));
         }
         report.shared().forEach(outcome -> rows(cells, report.sharedClusterId(), outcome));
         return cells.toString();
+    }
+
+    /** The tables of several captures are joined, so they all need the same columns. */
+    private static CsvForm form(AuditReport report, boolean raw, Optional<String> capture) {
+        return capture.isEmpty() ? CsvForm.of(raw, report.capture()) : new CsvForm(raw, false);
     }
 
     /** Only the findings, root cause first. A last column holds their locators. */
@@ -43,7 +49,7 @@ public final class AuditCsv {
     }
 
     static String findings(AuditReport report, boolean raw, Optional<String> capture) {
-        Cells cells = new Cells(raw, FINDINGS, capture);
+        Cells cells = new Cells(form(report, raw, capture), FINDINGS, capture);
         for (ClusterReport cluster : report.clusters()) {
             findings(cells, cluster.clusterId(), cluster.outcomes(), cluster.findings());
         }

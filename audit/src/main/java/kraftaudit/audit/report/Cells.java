@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import kraftaudit.audit.casefile.CsvForm;
+import kraftaudit.reader.collect.RedactedCopy;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import org.apache.commons.csv.QuoteMode;
@@ -23,6 +25,7 @@ public final class Cells {
     private final StringBuilder text = new StringBuilder();
     private final CSVPrinter printer;
     private final boolean raw;
+    private final boolean hasNotice;
     private final int columns;
     private final Optional<String> capture;
     /** The column that is written again under its old name. */
@@ -41,16 +44,27 @@ public final class Cells {
      * @param capture name of the capture, for a last column; if empty, there is no such column
      */
     public Cells(boolean raw, List<String> columns, Optional<String> capture) {
+        this(new CsvForm(raw, false), columns, capture);
+    }
+
+    @SuppressWarnings("exports")
+    public Cells(CsvForm form, List<String> header) {
+        this(form, header, Optional.empty());
+    }
+
+    Cells(CsvForm form, List<String> columns, Optional<String> capture) {
         List<String> header = Stream.concat(columns.stream(), capture.stream().map(c -> "capture")).toList();
         this.capture = capture;
-        this.raw = raw;
+        raw = form.isRaw();
+        hasNotice = form.isOfRedactedCopy();
         quotesLists = !raw;
         this.columns = header.size();
         Optional<OldNames.Renamed> renamed = OldNames.column(header).filter(column -> !header.contains(column.old()));
         this.repeated = renamed.map(column -> header.indexOf(column.name()));
         try {
             printer = new CSVPrinter(text, CSVFormat.RFC4180);
-            printer.printRecord(Stream.concat(header.stream(), renamed.stream().map(OldNames.Renamed::old)).toList());
+            printer.printRecord(Stream.of(header.stream(), renamed.stream().map(OldNames.Renamed::old),
+                Stream.of("redaction_notice").filter(name -> hasNotice)).flatMap(names -> names).toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -112,6 +126,9 @@ public final class Cells {
             throw new IllegalStateException(row.size() + " cells in a table of " + columns + " columns");
         }
         repeated.ifPresent(column -> row.add(row.get(column)));
+        if (hasNotice) {
+            row.add(RedactedCopy.IN_ROW);
+        }
         try {
             for (int i = 0; i < row.size(); i++) {
                 boolean isList = quotesLists && row.get(i).toString().contains(";");

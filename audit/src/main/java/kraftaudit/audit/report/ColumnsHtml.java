@@ -19,7 +19,7 @@ final class ColumnsHtml {
         page.element("p", "Each CSV file has a header row and opens in a spreadsheet. Times are in UTC. An empty cell is "
             + "unknown or "
             + "does not apply. Several values in one cell are separated by semicolons. Text that a spreadsheet would take for a "
-            + "formula begins with an added apostrophe.");
+            + "formula begins with an added apostrophe. If the files were a redacted copy, the last column is redaction_notice.");
         int contents = page.mark();
         for (Columns.Table table : Columns.all()) {
             if (written.contains(table.files().get(0))) {

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.answers.Description;
 import kraftaudit.audit.answers.NodeState;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.VoterSet;
@@ -25,7 +26,12 @@ public final class DescribeCsv {
 
     /** The table. */
     public static String render(List<Described> clusters, boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
+        return render(clusters, new CsvForm(raw, false));
+    }
+
+    @SuppressWarnings("exports")
+    public static String render(List<Described> clusters, CsvForm form) {
+        Cells cells = new Cells(form, HEADER);
         for (Described described : clusters) {
             for (Description answer : described.answers()) {
                 String clusterId = Words.clusterId(described.cluster());

@@ -1,6 +1,7 @@
 package kraftaudit.audit.report;
 
 import java.util.List;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Timeline;
@@ -18,7 +19,12 @@ public final class TimelineCsv {
 
     /** The table of several clusters. */
     public static String render(List<Timeline> timelines, boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
+        return render(timelines, new CsvForm(raw, false));
+    }
+
+    @SuppressWarnings("exports")
+    public static String render(List<Timeline> timelines, CsvForm form) {
+        Cells cells = new Cells(form, HEADER);
         for (Timeline timeline : timelines) {
             for (Lane lane : timeline.lanes()) {
                 lane.items().forEach(item -> row(cells, timeline, lane, item));

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Triage;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.diagnosis.DiagnosisEntry;
 import kraftaudit.audit.start.OffsetTable;
 
@@ -35,12 +36,17 @@ public final class TriageTables {
 
     /** @param raw whether text that looks like a formula stays as it is */
     public static String diagnosesCsv(Triage triage, boolean raw) {
-        Cells cells = new Cells(raw, DIAGNOSES);
+        return diagnosesCsv(triage, new CsvForm(raw, false));
+    }
+
+    @SuppressWarnings("exports")
+    public static String diagnosesCsv(Triage triage, CsvForm form) {
+        Cells cells = new Cells(form, DIAGNOSES);
         int rank = 0;
         for (DiagnosisEntry one : entries(triage)) {
             cells.text(one.clusterId()).number(++rank).text(one.urgency().name()).text(one.summary()).text(one.cause())
-                .text(list(one.rules())).text(list(one.nodes())).text(cell(one.partitions(), raw))
-                .text(cell(one.evidence(), raw))
+                .text(list(one.rules())).text(list(one.nodes())).text(cell(one.partitions(), form.isRaw()))
+                .text(cell(one.evidence(), form.isRaw()))
                 .text(one.time()).text(one.causeKind()).text(list(one.causeNodes())).end();
         }
         return cells.toString();
@@ -48,7 +54,12 @@ public final class TriageTables {
 
     /** @param raw whether text that looks like a formula stays as it is */
     public static String planCsv(Triage triage, boolean raw) {
-        Cells cells = new Cells(raw, PLAN_COLUMNS);
+        return planCsv(triage, new CsvForm(raw, false));
+    }
+
+    @SuppressWarnings("exports")
+    public static String planCsv(Triage triage, CsvForm form) {
+        Cells cells = new Cells(form, PLAN_COLUMNS);
         triage.plan().forEach(step -> cells.text(step.clusterId()).number(step.number()).text(step.action())
             .text(list(step.nodes())).text(step.text()).text(list(step.commands())).end());
         return cells.toString();

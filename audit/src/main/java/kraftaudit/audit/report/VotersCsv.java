@@ -11,6 +11,7 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.rules.Rules;
@@ -41,7 +42,7 @@ public final class VotersCsv {
 
     /** The same, with a high watermark for each branch. */
     public static String render(CaptureInput input, Function<Branch, OptionalLong> at, boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
+        Cells cells = new Cells(CsvForm.of(raw, input.capture()), HEADER);
         Rules.checkClusterIds(input).forEach(report -> rows(cells, report, at, span -> true, AskedFor.ALL));
         return cells.toString();
     }
@@ -49,7 +50,7 @@ public final class VotersCsv {
     /** The same for what {@code --at} selects. A time outside the copies has one row that says so. */
     @SuppressWarnings("exports")
     public static String asked(CaptureInput input, AskedFor asked, boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
+        Cells cells = new Cells(CsvForm.of(raw, input.capture()), HEADER);
         for (ClusterReport report : Rules.checkClusterIds(input)) {
             if (asked.isBeyondRows()) {
                 cells.text(Words.clusterId(report.cluster())).empty(4).text(VoterSource.UNKNOWN.name()).empty(10)
@@ -69,7 +70,12 @@ public final class VotersCsv {
 
     /** The same for histories that were loaded with their generations, and checked. */
     public static String during(List<ClusterReport> clusters, List<Period> periods, boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
+        return during(clusters, periods, new CsvForm(raw, false));
+    }
+
+    @SuppressWarnings("exports")
+    public static String during(List<ClusterReport> clusters, List<Period> periods, CsvForm form) {
+        Cells cells = new Cells(form, HEADER);
         for (int i = 0; i < clusters.size(); i++) {
             Period period = periods.get(i);
             rows(cells, clusters.get(i), branch -> OptionalLong.empty(),

@@ -13,6 +13,7 @@ import java.util.Optional;
 import kraftaudit.reader.collect.FolderStatus;
 import kraftaudit.reader.collect.Journal;
 import kraftaudit.reader.collect.LastRound;
+import kraftaudit.reader.collect.RedactedCopy;
 
 /** Whether collecting works for one node. */
 public record NodeStatus(FolderStatus folder, LastRound.Node node, State state, Duration maxAge) {
@@ -63,6 +64,11 @@ public record NodeStatus(FolderStatus folder, LastRound.Node node, State state, 
 
     private static Instant lastRound(FolderStatus folder, LastRound.Node node) {
         return node.goodRound().filter(good -> node.currentProblem().isEmpty()).orElse(folder.round().time());
+    }
+
+    /** Such a copy only shows how collecting went until it was made. */
+    public boolean isOfRedactedCopy() {
+        return RedactedCopy.is(folder.folder());
     }
 
     /** The last round that looked for this node, whether or not it failed. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.reader.collect.LastRound;
 import kraftaudit.reader.collect.NewestRecord;
+import kraftaudit.reader.collect.RedactedCopy;
 
 /** The status in Prometheus' text format. An unknown value has no sample. */
 public final class StatusMetrics {
@@ -42,6 +43,8 @@ public final class StatusMetrics {
                 gauge.value().apply(node).ifPresent(value -> text.append(sample(gauge.name(), labels(node), value)));
             }
         }
+        nodes.stream().filter(NodeStatus::isOfRedactedCopy).findFirst()
+            .ifPresent(any -> text.append("# " + RedactedCopy.NOTICE + "\n"));
         text.append(header("state", "1 for the current state, and 0 for the others."));
         for (NodeStatus node : nodes) {
             for (NodeStatus.State state : NodeStatus.State.values()) {

@@ -12,6 +12,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.collect.Journal;
 import kraftaudit.reader.collect.LastRound;
+import kraftaudit.reader.collect.RedactedCopy;
 
 /** The status for people. */
 public final class StatusText {
@@ -28,6 +29,9 @@ public final class StatusText {
         for (NodeStatus node : nodes) {
             page.blank().line(0, 2, node.state() + "  " + node.nodeId().map(id -> "node " + id + " in ").orElse("")
                 + node.folder().folder());
+            if (node.isOfRedactedCopy()) {
+                page.line(2, 2, RedactedCopy.NOTICE);
+            }
             explanation(node, now).ifPresent(sentence -> page.line(2, 2, sentence));
             page.table(2, rows(node, now));
         }

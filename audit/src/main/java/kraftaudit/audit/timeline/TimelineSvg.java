@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.StateFigure;
+import kraftaudit.reader.collect.RedactedCopy;
 
 /**
  * Draws timelines as one SVG document. It needs no script, font or other file, and the same timeline always gives the same
@@ -33,13 +34,19 @@ public final class TimelineSvg {
 
     /** Several whole timelines, one below the other, each with its own axis. */
     public static String svg(List<Timeline> timelines, Axis axis, double width, Palette palette) {
+        return svg(timelines, axis, width, palette, false);
+    }
+
+    /** @param isOfRedactedCopy whether a line above the title says so */
+    public static String svg(List<Timeline> timelines, Axis axis, double width, Palette palette, boolean isOfRedactedCopy) {
         double all = Math.max(width, LEAST_WIDTH);
-        return document(timelines.stream().map(timeline -> whole(timeline, axis, all)).toList(), palette, false);
+        return document(timelines.stream().map(timeline -> whole(timeline, axis, all)).toList(), palette, false,
+            isOfRedactedCopy);
     }
 
     /** A timeline over time without a heading, for a page that also has a full picture. The two share no id. */
     public static String inset(Timeline timeline, double width) {
-        return document(List.of(whole(timeline, Axis.TIME, Math.max(width, LEAST_WIDTH))), Palette.LIGHT, true);
+        return document(List.of(whole(timeline, Axis.TIME, Math.max(width, LEAST_WIDTH))), Palette.LIGHT, true, false);
     }
 
     private static Picture whole(Timeline all, Axis axis, double width) {
@@ -77,10 +84,10 @@ public final class TimelineSvg {
 
     /** A picture with its own layout and viewport. */
     public static String svg(Picture picture, Palette palette) {
-        return document(List.of(picture), palette, false);
+        return document(List.of(picture), palette, false, false);
     }
 
-    private static String document(List<Picture> pictures, Palette palette, boolean inset) {
+    private static String document(List<Picture> pictures, Palette palette, boolean inset, boolean isOfRedactedCopy) {
         String prefix = inset ? "inset-" : "";
         double top = inset ? -HEADER : 0;
         double width = pictures.stream().mapToDouble(TimelineSvg::width).max().orElse(LEAST_WIDTH);
@@ -105,6 +112,9 @@ public final class TimelineSvg {
             }
             draw(pen, picture, top);
             top += height(picture);
+        }
+        if (isOfRedactedCopy) {
+            pen.text(12, 10, RedactedCopy.NOTICE, Pen.Type.TICK, Pen.Align.LEFT);
         }
         return out.append("</svg>\n").toString();
     }

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.DiskUsage;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Triage;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.diagnosis.DiagnosisEntry;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Documents;
@@ -65,9 +66,8 @@ public record DiskDocument(int schemaVersion, List<DiagnosisEntry> diagnoses, Li
             row.compactableBytes(), row.retentionMs(), row.folders(), obstacles);
     }
 
-    /** @param raw whether text that looks like a formula stays as it is */
-    public String csv(boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
+    public String csv(CsvForm form) {
+        Cells cells = new Cells(form, HEADER);
         for (ClusterDisks cluster : clusters) {
             for (DirectoryEntry directory : cluster.logDirectories()) {
                 directory.rows().forEach(row -> write(cells.text(cluster.clusterId()), directory, row));

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.audit.moment.EffectWords;
@@ -70,9 +71,8 @@ public record ChangesDocument(int schemaVersion, List<Row> changes, List<String>
         return ids.isEmpty() ? Optional.empty() : Optional.of(ids);
     }
 
-    /** @param raw whether text that a spreadsheet would take for a formula is left as it is */
-    public String csv(boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
+    public String csv(CsvForm form) {
+        Cells cells = new Cells(form, HEADER);
         for (Row row : changes) {
             cells.text(row.clusterId()).text(row.timestamp()).number(row.offset()).number(row.epoch()).text(row.change().name())
                 .number(row.voterId()).text(row.directoryId()).text(row.votersBefore().map(QuorumDocument::joined))

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.QuorumAnswer;
@@ -120,9 +121,8 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
             VoterChangesText.what(change.change()), change.holders());
     }
 
-    /** @param raw whether text that a spreadsheet would take for a formula is left as it is */
-    public static String csv(List<Row> rows, boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
+    public static String csv(List<Row> rows, CsvForm form) {
+        Cells cells = new Cells(form, HEADER);
         for (Row row : rows) {
             cells.text(row.clusterId()).text(row.from()).text(row.until()).number(row.highWatermarkFrom())
                 .number(row.highWatermarkTo()).text(row.committedVoters().map(QuorumDocument::joined))

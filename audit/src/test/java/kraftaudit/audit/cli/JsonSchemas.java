@@ -42,6 +42,10 @@ final class JsonSchemas {
         schema.setAll(schemas.object(document));
         ((ObjectNode) schema.get("properties"))
             .set("schemaVersion", JSON.createObjectNode().put("const", Documents.SCHEMA_VERSION));
+        if (!List.of("manifest", "recovery", "recover", "captures", "rules", "verify").contains(command)) {
+            ((ObjectNode) schema.get("properties")).putObject("redactionNotice").put("type", "string")
+                .put("description", "only present if the files are a redacted copy");
+        }
         ObjectNode definitions = schema.putObject("$defs");
         schemas.definitions.forEach(definitions::set);
         return schema;

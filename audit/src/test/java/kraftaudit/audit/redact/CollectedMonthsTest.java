@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,6 +49,16 @@ class CollectedMonthsTest {
         assertEquals(0, check.code(), check.out());
         String controls = Files.readString(folder.resolve("report/controls.csv"));
         assertTrue(controls.contains("The hashes of the sealed files match") && !controls.contains("not in its seal"), controls);
+    }
+
+    @Test
+    void theStatusSaysThatItIsOfACopy() throws IOException {
+        Run.redact(original, copy);
+
+        for (String format : List.of("text", "json", "prometheus")) {
+            assertTrue(Run.of("collect", "--status", "--format", format, copy).words().contains(RedactedCopy.NOTICE), format);
+            assertFalse(Run.of("collect", "--status", "--format", format, original).out().contains("redact"), format);
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import kraftaudit.reader.collect.RedactedCopy;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
@@ -62,7 +63,7 @@ class NeverTheOriginalTest {
     void soDoSarifAndSvg() throws IOException {
         assertEquals(RedactedCopy.NOTICE, Run.of("audit", "--format", "sarif", copy).json().get(0)
             .at("/runs/0/invocations/0/toolExecutionNotifications/0/message/text").asText());
-        assertTrue(Run.of("timeline", "--format", "svg", copy).out().endsWith(RedactedCopy.NOTICE + "</text>\n</svg>\n"));
+        assertTrue(Run.of("timeline", "--format", "svg", copy).out().contains(">" + RedactedCopy.NOTICE + "</text>"));
     }
 
     @ParameterizedTest
@@ -101,6 +102,27 @@ class NeverTheOriginalTest {
 
         String report = Files.readString(folder.resolve(command).resolve("report.html"));
         assertTrue(report.substring(0, report.indexOf("</header>")).contains("redacted copy"));
+    }
+
+    @Test
+    void everyTableOfACaseFolderSaysSo() throws IOException {
+        Path written = folder.resolve("case");
+        Run.of("audit", copy, "--with-state", "--with-changes", "--with-access", "--output", written);
+
+        Map<String, String> files = Run.contents(written);
+        List<String> tables = files.keySet().stream().filter(name -> name.endsWith(".csv")).toList();
+        assertTrue(tables.size() > 15, tables.toString());
+        tables.forEach(name -> assertTrue(files.get(name).lines().findFirst().orElseThrow().endsWith(",redaction_notice"), name));
+        assertTrue(files.get("report.json").contains("\"redactionNotice\" : "));
+        assertTrue(files.get("timeline.svg").contains(RedactedCopy.NOTICE));
+        assertEquals(0, Run.of("verify", written, copy).code());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"audit", "check", "voters", "describe", "logs", "plan", "partitions", "compare", "incidents",
+        "changes", "state", "timeline", "disk", "access", "settings", "collect", "quorum", "voter-changes", "outages"})
+    void theSchemaHasTheNotice(String document) throws IOException {
+        assertEquals("string", Run.of("schema", document).json().get(0).at("/properties/redactionNotice/type").asText());
     }
 
     @Test

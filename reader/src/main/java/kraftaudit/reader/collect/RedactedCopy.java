@@ -15,6 +15,8 @@ public final class RedactedCopy {
     /** Every report on a redacted copy has this sentence. */
     public static final String NOTICE = "This is a redacted copy, not the original and no backup: credentials and messages were "
         + "removed.";
+    /** The notice in a row of a table, which can have a million of them. */
+    public static final String IN_ROW = "redacted copy";
     public static final String REFUSAL = "these files are a redacted copy, which has placeholders instead of credentials; a "
         + "recovery or a repair needs the original";
     /** Begins each line of the summary that keeps the copy from passing. */
@@ -30,6 +32,11 @@ public final class RedactedCopy {
 
     public static boolean is(LogDirectory directory) {
         return run(directory).isPresent();
+    }
+
+    /** Whether a folder is a redacted copy, or a part of one. */
+    public static boolean is(Path folder) {
+        return !summary(folder).isEmpty();
     }
 
     /** The sentences about what kept the original from passing, and is not visible in the copy. */
@@ -49,7 +56,11 @@ public final class RedactedCopy {
 
     /** It is also found if only a part of the copy was given. */
     private static List<String> summary(List<CapturedFile> files) {
-        return files.stream().limit(1).flatMap(file -> Stream.iterate(file.path(), Objects::nonNull, Path::getParent))
+        return files.isEmpty() ? List.of() : summary(files.get(0).path());
+    }
+
+    private static List<String> summary(Path inside) {
+        return Stream.iterate(inside.toAbsolutePath(), Objects::nonNull, Path::getParent)
             .map(folder -> RedactionMarks.lines(folder.resolve(RedactionMarks.SUMMARY)))
             .filter(lines -> !lines.isEmpty() && lines.get(0).startsWith(RedactionMarks.FIRST_WORDS)).findFirst()
             .orElse(List.of());
