@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Keeps the classes of the script {@code test} up to date. It compiles the sources whose content has changed. If that changes what
- * a class offers, it also compiles every source that uses this class or one of its subtypes, until nothing changes any more.
+ * Keeps the classes of the script {@code test} up to date. It compiles the sources whose content has changed. If that changes
+ * what a class offers, it also compiles every source that uses this class or one of its subtypes, until nothing changes any more.
  * The script runs this file as source, so it depends only on the JDK.
  */
 public final class Recompiler {
