@@ -1,0 +1,195 @@
+package kraftaudit.audit.drill;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.moment.QuorumAnswer;
+import kraftaudit.audit.moment.QuorumHistory;
+import kraftaudit.audit.quorum.QuorumAnswers;
+import kraftaudit.audit.rules.Rules;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DescribeQuorumRequestData;
+import org.apache.kafka.common.message.DescribeQuorumResponseData;
+import org.apache.kafka.common.requests.DescribeQuorumRequest;
+
+/**
+ * {@code WatermarkCampaign VERSION CLASS_PATH FOLDER FIRST_PORT} runs a static quorum of three real controllers, freezes and
+ * kills them, and asks the leader for its high watermark five times a second. Each answer has to lie in our range for that time:
+ * with all files, without text logs, without settings either, and in each node's directory alone.
+ */
+public final class WatermarkCampaign {
+    private static final List<Integer> NODES = List.of(1, 2, 3);
+
+    private final Installation kafka;
+    private final Path folder;
+    private final int firstPort;
+    private final List<Poll> polls = new CopyOnWriteArrayList<>();
+    private volatile boolean isOver;
+
+    /** The leader had this high watermark at some instant between the question and the answer. */
+    private record Poll(long asked, long answered, int leader, int epoch, long highWatermark) {
+    }
+
+    private WatermarkCampaign(Installation kafka, Path folder, int firstPort) {
+        this.kafka = kafka;
+        this.folder = folder;
+        this.firstPort = firstPort;
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        Path folder = Files.createDirectories(Path.of(arguments[2])).toAbsolutePath();
+        Installation kafka = Installation.of(arguments[0], arguments[1], folder.resolve("kafka"));
+        WatermarkCampaign campaign = new WatermarkCampaign(kafka, folder, Integer.parseInt(arguments[3]));
+        try {
+            campaign.play();
+        } finally {
+            campaign.isOver = true;
+            campaign.signal("KILL", NODES);
+        }
+        int wrong = campaign.judge("all files", NODES, "");
+        wrong += campaign.judge("without text logs", NODES, "data", "server.properties");
+        wrong += campaign.judge("without settings", NODES, "data");
+        for (int node : NODES) {
+            wrong += campaign.judge("controller " + node + " alone", List.of(node), "data", "server.properties");
+        }
+        System.exit(wrong == 0 ? 0 : 1);
+    }
+
+    private void play() throws Exception {
+        String clusterId = new Uuid(1, 1).toString();
+        for (int node : NODES) {
+            Files.createDirectories(folderOf(node));
+            Files.write(settingsOf(node), List.of("node.id=" + node, "process.roles=controller",
+                "controller.listener.names=CONTROLLER", "listeners=CONTROLLER://" + addressOf(node),
+                "log.dirs=" + folderOf(node).resolve("data"), "controller.quorum.voters="
+                    + NODES.stream().map(id -> id + "@" + addressOf(id)).collect(Collectors.joining(","))));
+            run(kafka.home() + "/bin/kafka-storage.sh", "format", "-t", clusterId, "-c", settingsOf(node).toString());
+        }
+        for (int node : NODES) {
+            start(node);
+            new Thread(() -> poll(node)).start();
+        }
+        freeze(followers().subList(0, 1), 5000);
+        // The leader survives the first pause of the majority, and resigns in the second.
+        freeze(followers(), 1500);
+        freeze(followers(), 12_000);
+        freeze(List.of(leader()), 8000);
+        int killed = leader();
+        signal("KILL", List.of(killed));
+        Thread.sleep(5000);
+        start(killed);
+        signal("STOP", followers());
+        Thread.sleep(5000);
+    }
+
+    private void freeze(List<Integer> nodes, long millis) throws Exception {
+        signal("STOP", nodes);
+        Thread.sleep(millis);
+        signal("CONT", nodes);
+    }
+
+    /** Waits until one leader has committed something for ten seconds. */
+    private int leader() throws InterruptedException {
+        long since = System.currentTimeMillis();
+        for (int waited = 0; waited < 180; waited++) {
+            Thread.sleep(1000);
+            List<Poll> recent = polls.stream().filter(poll -> poll.asked() > since).toList();
+            if (!recent.isEmpty()) {
+                Poll last = recent.get(recent.size() - 1);
+                if (recent.stream().anyMatch(poll -> poll.epoch() == last.epoch() && poll.asked() < last.asked() - 10_000)) {
+                    return last.leader();
+                }
+            }
+        }
+        throw new IllegalStateException("the quorum has no leader");
+    }
+
+    private List<Integer> followers() throws InterruptedException {
+        int leader = leader();
+        return NODES.stream().filter(node -> node != leader).toList();
+    }
+
+    private void poll(int node) {
+        DescribeQuorumRequestData request = DescribeQuorumRequest.singletonRequest(new TopicPartition("__cluster_metadata", 0));
+        while (!isOver) {
+            long asked = System.currentTimeMillis();
+            try (Wire wire = new Wire(firstPort + node)) {
+                wire.ask(request, 0, new DescribeQuorumResponseData()).topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .filter(quorum -> quorum.errorCode() == 0 && quorum.highWatermark() > 0)
+                    .forEach(quorum -> polls.add(new Poll(asked, System.currentTimeMillis(), node, quorum.leaderEpoch(),
+                        quorum.highWatermark())));
+            } catch (IOException down) {
+                // The node is down, so another one has to answer.
+            }
+            LockSupport.parkNanos(200_000_000);
+        }
+    }
+
+    /** Returns how many answers were outside our range. A leader that has been replaced does not know the high watermark. */
+    private int judge(String name, List<Integer> nodes, String... parts) throws Exception {
+        List<Path> paths = nodes.stream().flatMap(node -> Stream.of(parts).map(folderOf(node)::resolve)).toList();
+        QuorumHistory answers = QuorumAnswers.of(Rules.checkQuorum(Pipe.load(paths, Pipe.Settings.defaults())).get(0));
+        int epoch = 0;
+        int wrong = 0;
+        List<Long> widths = new ArrayList<>();
+        for (Poll poll : polls) {
+            epoch = Math.max(epoch, poll.epoch());
+            QuorumAnswer first = answers.atTime(poll.asked()).get(0);
+            QuorumAnswer last = answers.atTime(poll.answered()).get(0);
+            if (poll.epoch() == epoch && first.outside().isEmpty() && last.outside().isEmpty()) {
+                widths.add(first.highWatermark().atMost() - first.highWatermark().atLeast());
+                if (poll.highWatermark() < first.highWatermark().atLeast()
+                    || poll.highWatermark() > last.highWatermark().atMost()) {
+                    System.out.println("    " + poll + " is outside " + first.highWatermark());
+                    wrong++;
+                }
+            }
+        }
+        QuorumAnswer.HighWatermark present = answers.present().highWatermark();
+        long live = polls.stream().mapToLong(Poll::highWatermark).max().orElseThrow();
+        Collections.sort(widths);
+        System.out.printf("%s, %s: %d of %d answers are outside our range, whose median width is %d offsets. At the end, it is "
+            + "%d to %d, and the last answer was %d%n", kafka.version(), name, wrong, widths.size(),
+            widths.get(widths.size() / 2), present.atLeast(), present.atMost(), live);
+        return wrong + (present.atLeast() > live || present.atMost() < live && nodes.size() > 1 ? 1 : 0);
+    }
+
+    private void start(int node) throws Exception {
+        run(kafka.home() + "/bin/kafka-server-start.sh", "-daemon", settingsOf(node).toString());
+    }
+
+    private void signal(String name, List<Integer> nodes) throws Exception {
+        for (int node : nodes) {
+            Path process = Path.of(folderOf(node) + ".pid");
+            if (Files.exists(process)) {
+                run("sh", "-c", "kill -" + name + " " + Files.readString(process).strip());
+            }
+        }
+    }
+
+    private static void run(String... command) throws Exception {
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
+    }
+
+    private String addressOf(int node) {
+        return "127.0.0.1:" + (firstPort + node);
+    }
+
+    private Path folderOf(int node) {
+        return folder.resolve("node" + node);
+    }
+
+    private Path settingsOf(int node) {
+        return folderOf(node).resolve("server.properties");
+    }
+}
