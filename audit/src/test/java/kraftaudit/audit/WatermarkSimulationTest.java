@@ -103,7 +103,7 @@ class WatermarkSimulationTest {
     private static QuorumAnswer withTheLastCandidate(QuorumAnswer then) {
         List<List<Integer>> all = then.committed().candidates();
         Committed last = new Committed(then.certainty(), all.subList(Math.max(0, all.size() - 1), all.size()),
-            then.committed().source(), then.committed().timeBasis(), then.committed().provisos());
+            then.committed().source(), then.committed().timeBasis(), then.committed().provisos(), then.committed().since());
         return new QuorumAnswer(then.asked(), then.branch(), last, then.change(), then.currentVoters(), then.leader(),
             then.highWatermark(), then.clusterIdCheck());
     }

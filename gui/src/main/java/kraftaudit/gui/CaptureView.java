@@ -303,7 +303,7 @@ final class CaptureView extends BorderPane implements Links {
         // Zooming in on an incident would hide what happened to the quorum before and after it.
         exploration.landmarks().showWholeAxis();
         if (model.cursor().get() == ClusterViewModel.NONE) {
-            ChangeVerdicts.ofMain(model.report().analysis()).map(ChangeVerdicts::committedEnd).filter(end -> end > 0)
+            ChangeVerdicts.ofMain(model.report().analysis()).map(ChangeVerdicts::endOfPresentVoters).filter(end -> end > 0)
                 .ifPresent(end -> model.cursor().set(model.clamped(end)));
         }
     }

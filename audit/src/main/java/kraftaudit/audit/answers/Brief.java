@@ -11,6 +11,7 @@ import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.members.MemberRows;
+import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.words.Names;
@@ -112,8 +113,9 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         boolean cut = report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history()));
         boolean asked = history().options().highWatermark().isPresent();
         boolean inDoubt = cut || !rules.isEmpty() || triage.diagnoses().stream().anyMatch(this::troublesQuorum);
+        List<String> assumed = AnswerWords.assumptions(Reconfigurations.historyOf(report).present());
         if (!asked && !inDoubt && !recommendsSource()) {
-            return List.of();
+            return assumed;
         }
         List<String> doubts = new ArrayList<>();
         // The records behind a stalled change are known not to be committed.
@@ -136,6 +138,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             doubts.add("The audit could not finish " + Names.count(rules.size(), "check") + " (" + English.list(rules)
                 + "). Add --details to see why.");
         }
+        doubts.addAll(assumed);
         return doubts;
     }
 

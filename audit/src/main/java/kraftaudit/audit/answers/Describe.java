@@ -141,11 +141,12 @@ public final class Describe {
         OptionalInt epoch = present.leader().stream().mapToInt(QuorumAnswer.Leadership::epoch).findFirst();
         // Nothing ties a checkpoint ahead of the log to the records.
         boolean isCheckpointAhead = branch.isMain() && branch.provenEnd() < history.provenEnd();
-        long end = isCheckpointAhead ? branch.provenEnd() : Math.min(watermarks.verdicts().committedEnd(), range.atMost());
+        long end = isCheckpointAhead ? branch.provenEnd() : Math.min(watermarks.verdicts().endOfPresentVoters(), end(branch));
         boolean isOutdated = !span(range.proven()).flatMap(VoterSpan::voters).equals(span(end).flatMap(VoterSpan::voters));
         long byRecords = isOutdated ? end : range.proven();
-        long highWatermark = present.stall().filter(Stall::isExact).isPresent() ? range.atLeast() : byRecords;
-        Description.Committed committed = emptyUntilExposed(epoch, isCheckpointAhead ? range.proven() : range.atLeast())
+        long highWatermark = present.stall().filter(Stall::isExact).map(Stall::highWatermark).orElse(byRecords);
+        long reached = Math.max(range.proven(), Math.min(end(branch), watermarks.verdicts().present().atLeast()));
+        Description.Committed committed = emptyUntilExposed(epoch, isCheckpointAhead ? range.proven() : reached)
             .<Description.Committed>map(Description.Empty::new).orElseGet(() -> committed(highWatermark));
         return description(OptionalLong.empty(), highWatermark, epoch, committed, current(branch, end(branch) - 1),
             OptionalLong.of(end(branch)));
@@ -161,10 +162,11 @@ public final class Describe {
         return current(branch, watermarks.evenIfLost(highWatermark).orElseThrow().lastAppended(highWatermark));
     }
 
-    /** The high watermark is the upper bound, and the committed voters are those at that bound. */
+    /** The high watermark is the end of the log, unless a voter change was held up. The committed voters are those there. */
     private Description atTime(long time, QuorumAnswer then) throws IOException {
         long logEnd = then.highWatermark().logEnd();
-        long highWatermark = then.highWatermark().atMost();
+        long atMost = then.highWatermark().atMost();
+        long highWatermark = branch.state().voters().at(logEnd - 1).offset() >= atMost ? atMost : Math.max(atMost, logEnd);
         Description.Current current = currentAt(Math.max(logEnd, highWatermark));
         if (current.voters().isPresent() && then.currentVoters().isEmpty()) {
             current = new Description.Current(Optional.empty(), false, "the nodes' clocks differ, and a change was written then");

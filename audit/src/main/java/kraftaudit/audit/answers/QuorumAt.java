@@ -22,13 +22,25 @@ import java.util.OptionalLong;
  * @param change          the state of the change to those: {@code TAKING_EFFECT}, {@code COMMITTED_LATER}, {@code STALLED},
  *                        {@code UNDECIDED} or {@code LOST}; empty if none was in progress
  * @param summary         the committed voters and their certainty in words
+ * @param highWatermarkBasis what the lower bound rests on: {@code PROOF}, {@code TEXT_LOG}, or with an assumption {@code
+ *                        ACKNOWLEDGEMENTS} or {@code FETCH_TIMEOUT}. Empty if it is 0, or was asked for
+ * @param asOf            the time of the last record, if no majority was copied and the answer is for the present
  */
 public record QuorumAt(boolean main, List<String> copies, String certainty, Optional<List<Integer>> committedIds,
     List<List<Integer>> candidates, Optional<String> timeBasis, Optional<List<Integer>> currentIds, Optional<String> change,
     OptionalInt leaderId, OptionalInt leaderEpoch, OptionalLong highWatermarkAtLeast, OptionalLong highWatermarkAtMost,
-    ClusterIdSpan.Result clusterIdCheck, String summary) {
+    ClusterIdSpan.Result clusterIdCheck, String summary, Optional<String> highWatermarkBasis, Optional<String> asOf) {
     public QuorumAt {
         copies = List.copyOf(copies);
         candidates = List.copyOf(candidates);
+    }
+
+    /** An answer that does not say what its range rests on. */
+    public QuorumAt(boolean main, List<String> copies, String certainty, Optional<List<Integer>> committedIds,
+        List<List<Integer>> candidates, Optional<String> timeBasis, Optional<List<Integer>> currentIds, Optional<String> change,
+        OptionalInt leaderId, OptionalInt leaderEpoch, OptionalLong highWatermarkAtLeast, OptionalLong highWatermarkAtMost,
+        ClusterIdSpan.Result clusterIdCheck, String summary) {
+        this(main, copies, certainty, committedIds, candidates, timeBasis, currentIds, change, leaderId, leaderEpoch,
+            highWatermarkAtLeast, highWatermarkAtMost, clusterIdCheck, summary, Optional.empty(), Optional.empty());
     }
 }

@@ -32,7 +32,6 @@ import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.clusterid.ClusterIdRequirement;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.traces.StaticList;
 
 /** The central table of one cluster, summed up in a sentence for each question of an auditor. */
@@ -137,7 +136,7 @@ public final class QuorumSentences {
         }
         QuorumRow last = changes.get(changes.size() - 1);
         String text = changes.size() == 1 ? nodes(last) + (known.size() == examined.size() ? ", at every examined moment." : ".")
-            : nodes(last) + When.text(", last set at ", written(last)) + ".";
+            : nodes(last) + When.text(", last set at ", last.settled()) + ".";
         VoterAnswer latest = last.facts().orElseThrow().voters();
         boolean isStatic = latest.assumed() || latest.isElected() && !latest.isProven();
         String proof = latest.verdict().sign().map(sign -> " The change was committed: " + SignWords.evidence(sign) + ".")
@@ -153,11 +152,6 @@ public final class QuorumSentences {
             text += unprovenTail(known.get(known.size() - 1));
         }
         return text + outcomes();
-    }
-
-    private static long written(QuorumRow row) {
-        return row.facts().flatMap(facts -> facts.voters().span().record()).filter(record -> row.effect().isPresent())
-            .map(Cause::timestamp).orElse(row.from());
     }
 
     private String outcomes() {

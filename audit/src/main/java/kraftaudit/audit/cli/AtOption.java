@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
@@ -16,6 +15,7 @@ import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumAnswers;
+import kraftaudit.audit.quorum.StalledMoments;
 import kraftaudit.audit.typed.MomentNotes;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Option;
@@ -88,15 +88,7 @@ final class AtOption {
 
     /** The last millisecond of the time that was asked for, which includes a whole second; empty for an offset. */
     OptionalLong time(CaptureHistory cluster) throws IOException {
-        OptionalLong time = at.isPresent() ? at.get().time(cluster) : OptionalLong.empty();
-        boolean second = at.filter(moment -> !(moment instanceof Moment.Before) && moment.unit().toMillis() == 1000).isPresent();
-        if (time.isEmpty() || !second) {
-            return time;
-        }
-        // The second in which the log ends is one of the log.
-        long start = time.getAsLong();
-        long end = LogSpan.of(cluster).orElseThrow().end().toEpochMilli();
-        return OptionalLong.of(start <= end ? Math.min(end, start + 999) : start + 999);
+        return StalledMoments.lastMillisecond(cluster, at.orElse(Moment.END));
     }
 
     /** What was asked for, with the answer of each branch if it is a time. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.dump.Dump;
@@ -79,7 +80,7 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
     @Option(names = "--status", description = "the commit status of each record; the whole capture is read first")
     private boolean status;
 
-    @Option(names = "--committed", description = "only records that are proven committed; implies --status")
+    @Option(names = "--committed", description = "only records that a leader is shown to have committed; implies --status")
     private boolean committed;
 
     @Option(names = "--limit", paramLabel = "N", description = "stop after this many records")
@@ -118,10 +119,10 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
             }
             Optional<Look> look = look(capture, given.locator());
             Optional<Period> offsets = period.ofOffsets();
-            List<CaptureHistory> clusters = status || committed || offsets.isEmpty()
-                ? Generations.all(Pipe.load(capture, settings, Pipe.Progress.NONE)).clusters() : List.of();
+            List<Analysis> clusters = status || committed || offsets.isEmpty()
+                ? Generations.all(Pipe.load(capture, settings, Pipe.Progress.NONE)).analyses() : List.of();
             return dump(capture, given.locator(), look, status || committed ? clusters : List.of(), settings,
-                offsets.isPresent() ? offsets.get() : part(clusters));
+                offsets.isPresent() ? offsets.get() : part(clusters.stream().map(Analysis::cluster).toList()));
         }
     }
 
@@ -158,7 +159,7 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
         return place.text().replaceFirst("^:+", "");
     }
 
-    private int dump(Capture capture, Optional<Locator> place, Optional<Look> look, List<CaptureHistory> clusters,
+    private int dump(Capture capture, Optional<Locator> place, Optional<Look> look, List<Analysis> clusters,
         Pipe.Settings settings, Period part) throws WrongUsage, OutputFailed, IOException {
         boolean times = part.timeFrom().isPresent();
         Set<Integer> keys = TypeNames.keys(types, settings.schemas().with(settings.profile()));

@@ -22,7 +22,7 @@ final class IncidentFilter extends WantedOptions {
 
     /** What the column {@code kind} can say. SPLIT is a kind of incident too, and an interlude is listed by its cause. */
     private static Stream<Enum<?>> events() {
-        return Stream.concat(Stream.of(Incident.Type.values()),
+        return Stream.concat(Stream.concat(Stream.of(Incident.Type.values()), Stream.of(FaultFilter.Own.values())),
             Stream.of(Break.Kind.values()).filter(kind -> kind != Break.Kind.SPLIT && kind != Break.Kind.INTERLUDE));
     }
 
@@ -49,7 +49,7 @@ final class IncidentFilter extends WantedOptions {
     }
 
     FaultFilter filter() {
-        return new FaultFilter(wanted(), given(Incident.Type.class), given(Break.Kind.class));
+        return new FaultFilter(wanted(), given(Incident.Type.class), given(Break.Kind.class), given(FaultFilter.Own.class));
     }
 
     private <T> Set<T> given(Class<T> type) {

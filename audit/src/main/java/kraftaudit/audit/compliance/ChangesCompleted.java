@@ -16,6 +16,7 @@ import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.stalls.SignWords;
 import kraftaudit.audit.words.Names;
 
 /** The control {@code changes-completed}: no change is open, and each lost one was repeated or accepted. */
@@ -93,6 +94,7 @@ final class ChangesCompleted implements PeriodControl {
                 + lost.summary() + ") was repeated successfully" + When.text(" at ", retry.timestamp().orElse(-1))
                 + (period.allChanges().contains(retry) ? "." : ", outside the period."))));
         UnfinishedChange.of(period).ifPresent(change -> sentences.add(change.sentence()));
+        period.coverage().last().facts().flatMap(facts -> SignWords.sentence(facts.voters().verdict())).ifPresent(sentences::add);
         caveat(period).ifPresent(sentences::add);
         return String.join(" ", sentences);
     }

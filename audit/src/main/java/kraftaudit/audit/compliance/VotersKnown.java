@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.Extent;
 import kraftaudit.audit.quorum.HistoryCoverage;
 import kraftaudit.audit.quorum.PeriodEdge;
@@ -20,6 +21,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.traces.StaticList;
 
 /** The control {@code voters-known}: a record, a checkpoint or a static quorum's leader names the voters of every stretch. */
@@ -85,8 +87,10 @@ final class VotersKnown implements PeriodControl {
             return OpenChanges.stalled(answer.verdict().stall().orElseThrow());
         }
         if (!stretch.facts().get().nodesAreKnown()) {
-            return Judgement.incomplete("Nothing proves that the voters " + QuorumWords.voters(answer.span()) + " were committed "
-                + MissingEvidence.during(stretch, period) + ".",
+            String when = answer.span().record().filter(record -> record.kind() == Cause.Kind.RECORD)
+                .map(record -> "have been committed since they were written" + When.text(" at ", record.timestamp()))
+                .orElseGet(() -> "were committed " + MissingEvidence.during(stretch, period));
+            return Judgement.incomplete("Nothing proves that the voters " + QuorumWords.voters(answer.span()) + " " + when + ".",
                 MissingEvidence.proof(whole.cluster().analysis(), stopped -> isDecidedIn(stopped, answer.span())));
         }
         return Judgement.supportedBy(QuorumWords.source(stretch, watermarks.orElseThrow()));

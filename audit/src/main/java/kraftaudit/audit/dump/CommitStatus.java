@@ -3,9 +3,11 @@ package kraftaudit.audit.dump;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeSet;
-import kraftaudit.audit.watermarks.ChangeVerdicts;
+import java.util.stream.Collectors;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -22,14 +24,15 @@ import kraftaudit.replay.copy.EpochRange;
 final class CommitStatus {
     private final CaptureHistory cluster;
     private final long[] borders;
-    private final long committedEnd;
+    /** How far each branch is known to be committed; empty unless that was asked for. */
+    private final Map<Branch, Long> committedEnds;
     private long from;
     private long to;
     private int epoch;
     private Status status = Status.UNPROVEN;
 
-    private CommitStatus(CaptureHistory cluster, long[] borders) {
-        committedEnd = ChangeVerdicts.ofMain(cluster).map(ChangeVerdicts::firstUncommitted).orElse(Long.MAX_VALUE);
+    private CommitStatus(CaptureHistory cluster, long[] borders, Map<Branch, Long> committedEnds) {
+        this.committedEnds = committedEnds;
         this.cluster = cluster;
         this.borders = borders;
     }
@@ -38,8 +41,13 @@ final class CommitStatus {
     static final class Copies {
         private final Map<LogDirectory, CaptureHistory> clusters = new HashMap<>();
         private final Map<CaptureHistory, long[]> borders = new HashMap<>();
+        private final Map<CaptureHistory, Map<Branch, Long>> committedEnds = new HashMap<>();
 
-        void add(CaptureHistory cluster) {
+        void add(Analysis analysis, boolean withCommittedEnds) {
+            CaptureHistory cluster = analysis.cluster();
+            // A timeout only makes a commit likely.
+            committedEnds.put(cluster, cluster.branches().stream().filter(branch -> withCommittedEnds).collect(Collectors.toMap(
+                branch -> branch, branch -> CommitTimes.of(analysis, branch).present().atLeast(Bounds.Basis.ACKNOWLEDGEMENTS))));
             for (CopyHistory copy : cluster.copies()) {
                 clusters.put(copy.scan().directory(), cluster);
             }
@@ -49,7 +57,8 @@ final class CommitStatus {
         /** Empty for a directory without a copy of a log. */
         Optional<CommitStatus> of(LogDirectory directory) {
             CaptureHistory cluster = clusters.get(directory);
-            return cluster == null ? Optional.empty() : Optional.of(new CommitStatus(cluster, borders.get(cluster)));
+            return Optional.ofNullable(cluster)
+                .map(known -> new CommitStatus(known, borders.get(known), committedEnds.get(known)));
         }
     }
 
@@ -68,9 +77,14 @@ final class CommitStatus {
         return found.stream().mapToLong(Long::longValue).toArray();
     }
 
-    /** Whether a record waits behind a voter change of the main branch that is not committed. It can be final all the same. */
-    boolean isHeldUp(long offset, int ofEpoch) {
-        return offset >= committedEnd && cluster.main().orElseThrow().held().epochAt(offset).equals(OptionalInt.of(ofEpoch));
+    /** Whether a leader's high watermark is known to have passed a record. It can be final without that. */
+    boolean isCommitted(long offset, int ofEpoch) {
+        for (Map.Entry<Branch, Long> end : committedEnds.entrySet()) {
+            if (offset < end.getValue() && end.getKey().held().epochAt(offset).orElse(-1) == ofEpoch) {
+                return true;
+            }
+        }
+        return false;
     }
 
     Status of(long offset, int ofEpoch) {

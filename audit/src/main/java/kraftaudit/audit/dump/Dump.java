@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.report.Words;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.reader.record.JsonBytes;
-import kraftaudit.replay.CaptureHistory;
 
 /** Goes through the files of a capture, in the order of their names, and writes what each of them contains. */
 public final class Dump {
@@ -46,12 +46,12 @@ public final class Dump {
         }
     }
 
-    private Dump(DumpOptions options, Optional<Look> look, List<CaptureHistory> clusters, OutputStream out) {
+    private Dump(DumpOptions options, Optional<Look> look, List<Analysis> clusters, OutputStream out) {
         this.options = options;
         this.look = look;
         this.output = new Output(out);
         this.lines = Lines.of(options);
-        clusters.forEach(copies::add);
+        clusters.forEach(cluster -> copies.add(cluster, options.committed()));
     }
 
     /**
@@ -62,7 +62,7 @@ public final class Dump {
      * @param threads  number of threads that render, at least 1; the output does not depend on it
      * @throws OutputFailed if the output cannot be written, which ends the dump
      */
-    public static Done dump(Capture capture, DumpOptions options, Optional<Look> look, List<CaptureHistory> clusters,
+    public static Done dump(Capture capture, DumpOptions options, Optional<Look> look, List<Analysis> clusters,
                                     OutputStream out, int threads) throws OutputFailed {
         Dump dump = new Dump(options, look, clusters, out);
         try (Workers workers = new Workers(options, threads)) {

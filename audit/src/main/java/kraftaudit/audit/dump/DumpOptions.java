@@ -22,7 +22,7 @@ import kraftaudit.reader.record.Schemas;
  * @param control     whether only control records are shown
  * @param withoutNoOp whether NoOpRecords are left out
  * @param status      whether the commit status is shown
- * @param committed   whether only records proven committed are shown
+ * @param committed   whether only records that are final and committed are shown
  * @param limit       number of records after which the dump ends
  * @param hex         whether bytes are shown too
  * @param showSecrets whether possible passwords and keys are shown

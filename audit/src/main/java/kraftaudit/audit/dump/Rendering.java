@@ -127,6 +127,6 @@ final class Rendering implements Runnable {
             status = Optional.empty();
         }
         return !options.committed() || status.isPresent() && status.get() == Status.PROVEN
-            && !commits.orElseThrow().isHeldUp(batches.offset(), batches.epoch());
+            && commits.orElseThrow().isCommitted(batches.offset(), batches.epoch());
     }
 }

@@ -16,14 +16,18 @@ import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Kind;
 
 /** Chooses faults by node, name and kind. A fault needs only one of the given types of incident or kinds of thing. */
-public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kind> breaks) {
+public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kind> breaks, Set<Own> own) {
 
-    public static final FaultFilter ALL = new FaultFilter(Wanted.ALL, Set.of(), Set.of());
+    public static final FaultFilter ALL = new FaultFilter(Wanted.ALL, Set.of(), Set.of(), Set.of());
+
+    /** The kinds of incident that the released {@link Incident.Type} lacks. */
+    public enum Own { STALLED_VOTER_CHANGE }
 
     public FaultFilter {
         things = new Wanted(things.kinds(), things.name().filter(name -> !name.equals("*")), things.broker(), things.principal());
         types = Set.copyOf(types);
         breaks = Set.copyOf(breaks);
+        own = Set.copyOf(own);
     }
 
     /** A restore, a wipe or a split concerns every node and every kind of thing, so only other kinds of break leave it out. */
@@ -34,11 +38,12 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kin
 
     /** A stall stops the quorum, as the lack of a leader does. */
     boolean wants(Stall stall) {
-        return wantsKind(Incident.Type.NO_QUORUM_LEADER, Set.of(Kind.CONTROLLER, Kind.CLUSTER));
+        return own.contains(Own.STALLED_VOTER_CHANGE)
+            || wantsKind(Incident.Type.NO_QUORUM_LEADER, Set.of(Kind.CONTROLLER, Kind.CLUSTER));
     }
 
     boolean wants(Change change) {
-        return (types.isEmpty() ? things : named(things.broker())).wants(change);
+        return (types.isEmpty() && own.isEmpty() ? things : named(things.broker())).wants(change);
     }
 
     boolean wants(Incident incident) {
@@ -74,7 +79,7 @@ public record FaultFilter(Wanted things, Set<Incident.Type> types, Set<Break.Kin
     }
 
     private boolean wantsKind(Incident.Type type, Set<Kind> kinds) {
-        boolean wantsAll = types.isEmpty() && breaks.isEmpty() && things.kinds().isEmpty();
+        boolean wantsAll = types.isEmpty() && breaks.isEmpty() && own.isEmpty() && things.kinds().isEmpty();
         return wantsAll || types.contains(type) || !Collections.disjoint(kinds, things.kinds());
     }
 

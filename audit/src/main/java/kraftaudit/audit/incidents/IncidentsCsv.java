@@ -81,8 +81,8 @@ public final class IncidentsCsv {
             Branch main = cluster.cluster().main().orElseThrow();
             OptionalLong untilOffset = stall.isOngoing() ? OptionalLong.empty()
                 : OptionalLong.of(new LogEnds(cluster.cluster(), main).at(stall.until() - 1));
-            cells.text(cluster.clusterId()).number(++rank).text("STALLED_VOTER_CHANGE").text("false").time(began)
-                .time(stall.isOngoing() ? -1 : stall.until()).number(stall.record().offset()).number(untilOffset)
+            cells.text(cluster.clusterId()).number(++rank).text(FaultFilter.Own.STALLED_VOTER_CHANGE.name()).text("false")
+                .time(began).time(stall.isOngoing() ? -1 : stall.until()).number(stall.record().offset()).number(untilOffset)
                 .text((stall.isFinal() ? Status.PROVEN : Status.UNPROVEN).name()).empty(1).number(0).number(0).number(0)
                 .text(StallWords.outage(stall)).number(0).empty(2).time(began).empty(1).end();
         }

@@ -19,6 +19,7 @@ import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.replay.members.Concern;
 import kraftaudit.replay.nodes.Absence;
@@ -84,7 +85,10 @@ public record Unrecorded(Blame blame, List<Integer> nodes, Interval during, bool
         Interval afterLog = Interval.since(analysis.last().timestamp());
         List<Integer> asking = Members.of(analysis).askingInVain();
         if (Members.of(analysis).waitingLeader().isPresent()) {
-            // The stall is an incident by itself.
+            // A stall is an incident by itself.
+            if (ChangeVerdicts.ongoingStall(analysis).isEmpty() && afterLog.overlaps(analysis.times())) {
+                faults.add(new Unrecorded(Blame.NONE, List.of(), afterLog, true, "the leader cannot commit anything at the end"));
+            }
             return faults.stream().distinct().toList();
         }
         if ((QuorumEnd.of(analysis).isLeaderless() || asking.isEmpty() && Members.of(analysis).hasLostQuorum())

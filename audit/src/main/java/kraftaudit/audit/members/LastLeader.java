@@ -17,10 +17,10 @@ record LastLeader(Analysis analysis) {
     /** A leader whose own removal is committed in time resigns before it writes for this long. */
     private static final long RESIGNS_WITHIN_MS = 2000;
 
-    /** Its id, if it still leads and a stalled change keeps it from committing anything. */
+    /** Its id, if it still leads and a voter change keeps it from committing anything. */
     OptionalInt waiting() {
         Optional<Stall> stall = ChangeVerdicts.ongoingStall(analysis);
-        boolean isSeenWaiting = stall.filter(Stall::leaderStillWaits).isPresent();
+        boolean isSeenWaiting = ChangeVerdicts.ofMain(analysis).filter(ChangeVerdicts::leaderStillWaits).isPresent();
         // With one voter, a leader never misses a majority.
         boolean neverResigns = stall.filter(one -> one.after().ids().size() == 1).isPresent();
         return id().stream().filter(id -> isSeenWaiting && mayRun(id) || neverResigns && goesOnWithoutVote(id)).findFirst();

@@ -11,11 +11,13 @@ import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
 import kraftaudit.audit.stalls.SignWords;
 import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.ProofNames;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 
@@ -26,7 +28,7 @@ public final class AnswerWords {
     private AnswerWords() {
     }
 
-    /** Such as {@code 1, 2, 4 (committed by then, as the text logs show)}. */
+    /** Such as {@code 1, 2, 4 (as the text logs show)}. */
     public static String withReason(QuorumAnswer answer) {
         return voters(answer) + " (" + reason(answer) + ")";
     }
@@ -94,7 +96,10 @@ public final class AnswerWords {
         if (answer.asked() == Asked.PRESENT && answer.committed().source().isPresent() && !isOfBothLogs) {
             answer.change().map(AnswerWords::outcome).ifPresent(clauses::add);
         }
-        answer.committed().provisos().forEach(proviso -> clauses.add(ProvisoWords.clause(proviso, answer.committed())));
+        for (Proviso proviso : answer.committed().provisos()) {
+            // How far the answer reaches comes before how certain it is.
+            clauses.add(proviso instanceof Proviso.AsOf ? 0 : clauses.size(), ProvisoWords.clause(proviso, answer.committed()));
+        }
         return clauses.stream().filter(clause -> !clause.isEmpty()).collect(Collectors.joining("; "));
     }
 
@@ -133,21 +138,21 @@ public final class AnswerWords {
         VoterAnswer source = answer.committed().source().orElseThrow();
         String word = SourceWords.howShown(answer.committed());
         if (answer.certainty() == Certainty.SPLIT) {
-            String origin = answer.asked() == Asked.PRESENT ? SourceWords.briefly(source) : "";
+            String origin = answer.asked() == Asked.PRESENT ? SourceWords.briefly(answer.committed()) : "";
             return origin.isEmpty() ? IN_ONE_LOG : IN_ONE_LOG + ", " + origin;
         } else if (answer.asked() == Asked.HIGH_WATERMARK) {
             return word;
         } else if (answer.asked() == Asked.PRESENT) {
             boolean isFromLogStart = answer.committed().proviso(Proviso.Since.class).isEmpty() && SourceWords.isUnchanged(source);
-            String origin = isFromLogStart ? SourceWords.UNCHANGED : SourceWords.briefly(source);
+            String origin = isFromLogStart ? SourceWords.UNCHANGED : SourceWords.briefly(answer.committed());
             return origin.isEmpty() ? word : word + ", " + origin;
         }
         return answer.committed().timeBasis().map(basis -> switch (basis) {
             case LATER_RECORD -> "proven by the records until then";
-            case TEXT_LOGS -> "committed by then, as the text logs show";
-            case ACKNOWLEDGEMENTS -> "committed; a majority had acknowledged them by then";
-            case FETCH_TIMEOUT -> "committed; the time is likely, by the leader's fetch timeout";
-        }).orElse("committed; no copied record changes them before that time");
+            case TEXT_LOGS -> "as the text logs show";
+            case ACKNOWLEDGEMENTS -> "acknowledged by a majority by then";
+            case FETCH_TIMEOUT -> "likely by then, judging by the leader's fetch timeout";
+        }).orElse("no copied record changes them before that time");
     }
 
     private static String outcome(Change change) {
@@ -186,6 +191,25 @@ public final class AnswerWords {
         return range.atLeast() == 0 ? "at most " + most : "between " + Names.number(range.atLeast()) + " and " + most;
     }
 
+    /** A sentence on what the lower bound of a range assumes; empty if a proof or a text log shows it. */
+    public static Optional<String> lowerBound(HighWatermark range) {
+        return range.restsOn().filter(bound -> bound.restsOn().isAssumed())
+            .map(bound -> "The lower bound of the high watermark assumes that " + assumption(bound) + ".");
+    }
+
+    private static String assumption(Bounds.AtLeast bound) {
+        String keepsUp = "a majority that fetches also keeps up, and that the leader resigns without one";
+        if (bound instanceof Bounds.Trailing trailing && trailing.term().isOnlyVoter()) {
+            return "the only voter flushed each record within " + TimeWords.lasted(Bounds.SLOWEST_FETCH_MS);
+        } else if (bound instanceof Bounds.Trailing trailing) {
+            boolean isAssumed = trailing.term().timeout() < trailing.term().longest();
+            return keepsUp + " (fetch timeout " + TimeWords.lasted(trailing.term().timeout())
+                + (isAssumed ? ", Kafka's default; add server.properties to confirm it)" : ")");
+        }
+        return bound.restsOn() == Bounds.Basis.FETCH_TIMEOUT ? keepsUp
+            : "the followers kept up, and did not get those records and all later ones in one last fetch";
+    }
+
     /** A sentence on the high watermark of a time, or on one that was asked for and is not proven to have been reached. */
     public static Optional<String> highWatermark(QuorumAnswer answer) {
         HighWatermark range = answer.highWatermark();
@@ -216,16 +240,17 @@ public final class AnswerWords {
         };
     }
 
-    /** What Kafka can have broken without a trace, if only such evidence shows that the voters were committed by then. */
+    /** Sentences on what the voters rest on, and for a time also the lower bound of its high watermark. */
     public static List<String> assumptions(QuorumAnswer answer) {
         if (answer.asked() != Asked.TIME) {
             return answer.committed().source().stream().flatMap(source -> SignWords.sentence(source.verdict()).stream()).toList();
         }
-        if (!answer.committed().timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD))) {
-            return List.of();
-        }
         HighWatermark range = answer.highWatermark();
-        return answer.committed().source().orElseThrow().assumptionsUntil(range.proven(), range.logEnd()).stream()
-            .map(one -> "The proof for that time assumes that " + ProofNames.of(one) + ".").toList();
+        List<String> sentences = new ArrayList<>(lowerBound(range).stream().toList());
+        if (answer.committed().timeBasis().equals(Optional.of(TimeBasis.LATER_RECORD))) {
+            answer.committed().source().orElseThrow().assumptionsUntil(range.proven(), range.logEnd())
+                .forEach(one -> sentences.add("The proof for that time assumes that " + ProofNames.of(one) + "."));
+        }
+        return sentences;
     }
 }

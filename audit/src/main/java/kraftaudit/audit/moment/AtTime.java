@@ -3,25 +3,36 @@ package kraftaudit.audit.moment;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
 import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
+import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.timing.Blackouts;
+import kraftaudit.audit.timing.Commit;
+import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.timing.Skew;
 import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.timing.WrittenChange;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.audit.watermarks.Certainty;
+import kraftaudit.audit.watermarks.LogEnds;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
 
 /**
  * The answer for a time of which a branch has the records. It takes two steps:
  *
  * <ol>
- * <li>{@link RangeAtTime} finds the range of the high watermark. It was at least what the evidence shows to have been committed
- *     by then. It was at most the end of the log, and below any change whose interval had not begun.
+ * <li>{@link Bounds} gives the range of the high watermark.
  * <li>This class looks up the voters in that range. If they are the same throughout, the answer is definite.
  * </ol>
  *
@@ -32,16 +43,27 @@ import kraftaudit.replay.VoterSpan;
 final class AtTime {
     private final BranchHistory history;
     private final long time;
-    private final RangeAtTime range;
+    private final CommitTimes times;
+    private final Skew skew;
+    private final Bounds.Range range;
     private final HighWatermark bounds;
+    /** The log cannot have been longer, even if the leader's clock was wrong. */
+    private final long latestLogEnd;
+    private final Optional<Stall> stall;
     private final LeaderAtTime leader;
 
     AtTime(BranchHistory history, long time) throws IOException {
         this.history = history;
         this.time = time;
-        range = new RangeAtTime(history, time);
-        bounds = range.bounds();
-        leader = new LeaderAtTime(history, time, range.skew(), bounds.logEnd());
+        LogEnds logEnds = history.watermarks().logEnds();
+        times = CommitTimes.of(history.analysis(), history.branch());
+        skew = times.skewAt(time);
+        latestLogEnd = logEnds.at(time + skew.ahead());
+        range = times.at(time);
+        bounds = HighWatermark.of(range, range.atLeast(Bounds.Basis.PROOF), logEnds.at(time));
+        stall = Stalls.of(history.analysis()).at(logEnds.at(time - skew.behind()), time)
+            .filter(stalled -> history.branch().isMain() && range.atMost() <= stalled.record().offset());
+        leader = new LeaderAtTime(history, time, skew, bounds.logEnd());
     }
 
     /** Empty if the records of that time were lost, or if the branch had not yet left the main one. */
@@ -52,10 +74,6 @@ final class AtTime {
         }
         VoterAnswer latest = atUpperBound.get();
         Committed committed = committed(latest).with(provisos());
-        if (committed.timeBasis().equals(Optional.of(TimeBasis.ACKNOWLEDGEMENTS))) {
-            committed = committed.with(range.acknowledgements().filter(sign -> !sign.assumed().isEmpty())
-                .<Proviso>map(Proviso.FetchedAgain::new).stream().toList());
-        }
         Optional<Change> change = change(committed, latest);
         return Optional.of(new QuorumAnswer(Asked.TIME, Optional.of(history.branch()), committed, change,
             leader.currentVoters(change, latest), leader.leadership(), bounds, history.clusterIdCheck(bounds.atMost())));
@@ -69,10 +87,24 @@ final class AtTime {
             return atUpperBound;
         }
         if (heldAtLowerBound(latest)) {
-            return atUpperBound.timedBy(range.basisFrom(firstSpanOf(latest).from()));
+            return timed(atUpperBound, firstSpanOf(latest).from());
         }
         Certainty certainty = atUpperBound.certainty().isCommitted() ? Certainty.CHANGING : atUpperBound.certainty();
-        return new Committed(certainty, candidates(latest), atUpperBound.source(), Optional.empty(), atUpperBound.provisos());
+        return new Committed(certainty, candidates(latest), atUpperBound.source(), atUpperBound.provisos());
+    }
+
+    /** The time rests on the strongest evidence for these voters, unless only a text log rules out the next ones. */
+    private Committed timed(Committed voters, long firstHighWatermark) {
+        Optional<Commit> reached = range.reaching(firstHighWatermark).filter(Commit.class::isInstance).map(Commit.class::cast);
+        boolean holdsBackChange = range.hold().flatMap(Bounds.AtMost::line).isPresent()
+            && history.branch().state().voters().at(latestLogEnd - 1).offset() >= range.atMost();
+        Stream<TimeBasis> upper = holdsBackChange ? Stream.of(TimeBasis.TEXT_LOGS) : Stream.empty();
+        Committed timed = voters
+            .timedBy(Stream.concat(reached.map(Commit::basis).stream(), upper).max(Comparator.naturalOrder()));
+        if (reached.orElse(null) instanceof Commit.ByAcknowledgements acknowledged && !acknowledged.sign().assumed().isEmpty()) {
+            return timed.with(List.of(new Proviso.FetchedAgain(acknowledged.sign())));
+        }
+        return timed;
     }
 
     private boolean heldAtLowerBound(VoterAnswer voters) {
@@ -107,8 +139,8 @@ final class AtTime {
 
     /** The change that was in progress. */
     private Optional<Change> change(Committed committed, VoterAnswer latest) throws IOException {
-        if (range.stall().isPresent()) {
-            return range.stall().map(Change::of);
+        if (stall.isPresent()) {
+            return stall.map(Change::of);
         }
         boolean isDefinite = committed.candidates().size() < 2;
         if (isDefinite) {
@@ -119,22 +151,24 @@ final class AtTime {
         if (committed.certainty() == Certainty.UNDECIDED) {
             return Optional.of(Change.pending(latest.verdict(), to));
         }
-        long offset = firstSpanOf(latest).from() - 1;
-        return Optional.of(new Change(Change.State.TAKING_EFFECT, to, Optional.empty(), range.intervalOfChangeAt(offset),
-            latest.verdict().isFinal()));
+        VoterSpan first = firstSpanOf(latest);
+        Optional<TookEffect> effect = first.record().filter(record -> record.kind() == Cause.Kind.RECORD)
+            .map(record -> times.intervalOf(WrittenChange.of(record, first.voters().orElseThrow())));
+        return Optional.of(new Change(Change.State.TAKING_EFFECT, to, Optional.empty(), effect, latest.verdict().isFinal()));
     }
 
     private List<Proviso> provisos() throws IOException {
         List<Proviso> provisos = new ArrayList<>();
         history.silentEndAt(time).ifPresent(provisos::add);
-        if (provisos.isEmpty() && !range.isFollowedByProvenRecord()) {
+        // If the next record is committed, no other leader can have committed anything by then that these copies lack.
+        if (provisos.isEmpty() && !history.branch().isProven(latestLogEnd)) {
             provisos.add(Proviso.Plain.MAY_MISS_A_CHANGE);
         }
         if (leader.leadership().isEmpty() && history.branch().isMain() && isInBlackout()) {
             provisos.add(Proviso.Plain.IN_BLACKOUT);
         }
-        if (range.skew().widest() > 0) {
-            provisos.add(new Proviso.ClocksDisagree(range.skew()));
+        if (skew.widest() > 0) {
+            provisos.add(new Proviso.ClocksDisagree(skew));
         }
         return provisos;
     }

@@ -89,13 +89,12 @@ final class BranchHistory {
 
     private Committed committed(VoterAnswer voters, Certainty certainty) {
         if (voters.ids().isEmpty()) {
-            return new Committed(Certainty.UNKNOWN, List.of(), Optional.of(voters), Optional.empty(),
-                List.of(new Proviso.NotNamed(voters.span())));
+            return new Committed(Certainty.UNKNOWN, List.of(), Optional.of(voters), List.of(new Proviso.NotNamed(voters.span())));
         }
         List<Proviso> provisos = new ArrayList<>();
         aboutOtherLog(voters).ifPresent(provisos::add);
         voters.actedOn().map(Proviso.LeaderActedOn::new).ifPresent(provisos::add);
-        return new Committed(certainty, List.of(voters.ids().get()), Optional.of(voters), Optional.empty(), provisos);
+        return new Committed(certainty, List.of(voters.ids().get()), Optional.of(voters), provisos);
     }
 
     /** The span of an answer and those before it that have the same nodes, the oldest first. */

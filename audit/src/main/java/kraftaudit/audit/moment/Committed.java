@@ -2,6 +2,7 @@ package kraftaudit.audit.moment;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.watermarks.Certainty;
@@ -14,16 +15,21 @@ import kraftaudit.audit.watermarks.VoterAnswer;
  * @param source     the record, checkpoint or static list that names the last of them, with its proofs
  * @param timeBasis  for a time, the weakest evidence that the answer needs; empty if no copied record changes the voters before
  *                   it
+ * @param since      for the present, by when their change had taken effect; empty if no copy has its record
  */
 public record Committed(Certainty certainty, List<List<Integer>> candidates, Optional<VoterAnswer> source,
-    Optional<TimeBasis> timeBasis, List<Proviso> provisos) {
+    Optional<TimeBasis> timeBasis, List<Proviso> provisos, OptionalLong since) {
     public Committed {
         candidates = List.copyOf(candidates);
         provisos = List.copyOf(provisos);
     }
 
+    Committed(Certainty certainty, List<List<Integer>> candidates, Optional<VoterAnswer> source, List<Proviso> provisos) {
+        this(certainty, candidates, source, Optional.empty(), provisos, OptionalLong.empty());
+    }
+
     static Committed unknown(Certainty certainty, List<Proviso> why) {
-        return new Committed(certainty, List.of(), Optional.empty(), Optional.empty(), why);
+        return new Committed(certainty, List.of(), Optional.empty(), why);
     }
 
     /** The voters, unless there are several candidates or none. */
@@ -39,7 +45,7 @@ public record Committed(Certainty certainty, List<List<Integer>> candidates, Opt
     /** These voters, or those of a change that is open. */
     Committed or(List<List<Integer>> later) {
         List<List<Integer>> all = Stream.concat(Stream.of(candidates.get(0)), later.stream()).toList();
-        return new Committed(Certainty.UNDECIDED, all, source, timeBasis, provisos);
+        return new Committed(Certainty.UNDECIDED, all, source, timeBasis, provisos, since);
     }
 
     public <T extends Proviso> Optional<T> proviso(Class<T> type) {
@@ -47,10 +53,15 @@ public record Committed(Certainty certainty, List<List<Integer>> candidates, Opt
     }
 
     Committed timedBy(Optional<TimeBasis> basis) {
-        return new Committed(certainty, candidates, source, basis, provisos);
+        return new Committed(certainty, candidates, source, basis, provisos, since);
+    }
+
+    Committed inEffectBy(long time) {
+        return new Committed(certainty, candidates, source, timeBasis, provisos, OptionalLong.of(time));
     }
 
     Committed with(List<Proviso> more) {
-        return new Committed(certainty, candidates, source, timeBasis, Stream.concat(provisos.stream(), more.stream()).toList());
+        return new Committed(certainty, candidates, source, timeBasis, Stream.concat(provisos.stream(), more.stream()).toList(),
+            since);
     }
 }

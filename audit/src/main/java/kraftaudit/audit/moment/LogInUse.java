@@ -52,7 +52,8 @@ record LogInUse(Analysis analysis) {
     }
 
     private static Committed withOnly(Committed voters, Proviso proviso) {
-        return new Committed(voters.certainty(), voters.candidates(), voters.source(), Optional.empty(), List.of(proviso));
+        return new Committed(voters.certainty(), voters.candidates(), voters.source(), Optional.empty(), List.of(proviso),
+            voters.since());
     }
 
     private static List<Integer> lastVotersOf(CopyHistory copy) {

@@ -10,6 +10,7 @@ import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
 import kraftaudit.audit.stalls.StallOutages;
 import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.timing.WrittenChange;
 import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.ChangeVerdict;
@@ -19,10 +20,13 @@ import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.StaticVoters;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.VoterSet;
 
 /**
  * The answer for the end of a branch. It has the voters at the end of the committed log, which {@link ChangeVerdicts} finds. The
@@ -43,7 +47,7 @@ final class Present {
         cluster = analysis.cluster();
         branch = history.branch();
         verdicts = history.watermarks().verdicts();
-        committedEnd = verdicts.committedEnd();
+        committedEnd = verdicts.endOfPresentVoters();
     }
 
     QuorumAnswer answer() {
@@ -54,16 +58,10 @@ final class Present {
         Optional<Change> change = verdicts.ongoingStall().map(Change::of).or(() -> open.stream().reduce((earlier, last) -> last));
         Committed voters = committed.flatMap(VoterAnswer::ids).isPresent() ? known(committed.get(), open)
             : unknown(committed, written);
-        HighWatermark range = range(logEnd);
+        HighWatermark range = HighWatermark.of(CommitTimes.of(analysis, branch).present(), branch.exposedEnd(), logEnd);
         return new QuorumAnswer(Asked.PRESENT, Optional.of(branch), voters, change,
             written.flatMap(VoterAnswer::ids), history.leaderOf(Leaders.latestEpoch(cluster, branch)), range,
             history.clusterIdCheck(range.atMost()));
-    }
-
-    private HighWatermark range(long logEnd) {
-        long atLeast = Math.max(branch.exposedEnd(), Math.min(logEnd, verdicts.reached()));
-        return new HighWatermark(branch.exposedEnd(), atLeast, Math.max(atLeast, Math.min(logEnd, verdicts.highestPossible())),
-            logEnd);
     }
 
     /** The open changes to other nodes. A later change is no proof if a leader may have queued it, so there can be several. */
@@ -101,12 +99,15 @@ final class Present {
         List<Proviso> provisos = new ArrayList<>();
         otherList(committed).ifPresent(provisos::add);
         // Other files can show that the log went on after the end of every copy.
-        if (LaterRecords.areLikely(cluster, branch.asConfigured(committed.span()).voters())) {
+        Optional<VoterSet> configured = branch.asConfigured(committed.span()).voters();
+        if (LaterRecords.areLikely(cluster, configured)) {
             provisos.add(Proviso.Plain.END_IS_MISSING);
         }
+        if (configured.filter(voters -> LaterRecords.needNoCopiedVoter(cluster, voters)).isPresent()) {
+            new LogClock(cluster, branch).end().ifPresent(last -> provisos.add(new Proviso.AsOf(last)));
+        }
         VoterAnswer source = firstOfSame(committed);
-        afterStall(source).ifPresent(provisos::add);
-        Committed voters = history.sinceTheirChange(source).with(provisos);
+        Committed voters = dated(history.sinceTheirChange(source), source.span()).with(provisos);
         List<List<Integer>> later = open.stream().filter(change -> change.state() == Change.State.UNDECIDED).map(Change::to)
             .distinct().toList();
         if (!later.isEmpty() && voters.certainty().isCommitted()) {
@@ -116,12 +117,24 @@ final class Present {
         return new LogInUse(analysis).qualify(voters);
     }
 
-    private Optional<Proviso> afterStall(VoterAnswer source) {
-        return StallOutages.of(analysis.whole()).stream()
-            .filter(stall -> branch.isMain() && !stall.isOngoing() && stall.record().offset() + 1 == source.span().from())
-            .findFirst().map(stall -> new Proviso.AfterStall(
-                CommitTimes.of(analysis, branch).intervalOf(WrittenChange.of(stall.record(), stall.after())),
-                stall.record().timestamp()));
+    /** As in the tables, other nodes are the voters from the end of the interval of their change. */
+    private Committed dated(Committed voters, VoterSpan span) {
+        Optional<Cause> record = span.record().filter(cause -> cause.kind() == Cause.Kind.RECORD);
+        if (record.isEmpty()) {
+            return voters;
+        }
+        long written = record.get().timestamp();
+        boolean changesNodes = history.onBranchOrMain(span.from() - 1).filter(before -> !before.bootstrap())
+            .flatMap(VoterAnswer::ids).filter(before -> !voters.voters().equals(Optional.of(before))).isPresent();
+        if (!changesNodes) {
+            return voters.inEffectBy(written);
+        }
+        TookEffect effect = CommitTimes.of(analysis, branch)
+            .intervalOf(WrittenChange.of(record.get(), span.voters().orElseThrow()));
+        boolean hadStalled = branch.isMain()
+            && StallOutages.of(analysis.whole()).stream().anyMatch(stall -> stall.record().equals(record.get()));
+        return voters.inEffectBy(effect.until().orElse(effect.from().orElse(written)))
+            .with(hadStalled ? List.of(new Proviso.AfterStall(effect, written)) : List.of());
     }
 
     /** Says why the voters are unknown, and names the last ones that were written. */

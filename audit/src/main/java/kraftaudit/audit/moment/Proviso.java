@@ -29,6 +29,10 @@ public sealed interface Proviso {
         STAYED_STOPPED
     }
 
+    /** No majority of the voters was copied, so the copies only show the quorum as of their last record. */
+    record AsOf(long time) implements Proviso {
+    }
+
     /** The change to these voters had stalled, so they hold only from the end of its interval on. */
     record AfterStall(TookEffect effect, long written) implements Proviso {
     }

@@ -14,6 +14,8 @@ final class ProvisoWords {
     static String clause(Proviso proviso, Committed committed) {
         if (proviso instanceof Proviso.Plain plain) {
             return plain(plain);
+        } else if (proviso instanceof Proviso.AsOf last) {
+            return "as of " + TimeWords.second(last.time()) + ", because no majority of the voters was copied";
         } else if (proviso instanceof Proviso.NoRecords none) {
             return none.where().why();
         } else if (proviso instanceof Proviso.NotNamed unnamed) {
@@ -28,7 +30,7 @@ final class ProvisoWords {
         } else if (proviso instanceof Proviso.ClocksDisagree clocks) {
             return "the nodes' clocks differ by about " + TimeWords.lasted(clocks.skew().widest());
         } else if (proviso instanceof Proviso.AfterStall late) {
-            return "that change stalled, and took effect " + EffectWords.briefly(late.effect(), late.written());
+            return "that change had stalled since " + TimeWords.second(late.written(), committed.since().orElse(-1));
         } else if (proviso instanceof Proviso.FetchedAgain fetched) {
             return "this assumes that " + SignWords.assumption(fetched.sign()).orElseThrow();
         } else if (proviso instanceof Proviso.Since since) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.timing.TookEffect;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.audit.watermarks.Certainty;
 import kraftaudit.audit.watermarks.ChangeVerdict;
 import kraftaudit.audit.watermarks.Outside;
@@ -45,15 +46,26 @@ public record QuorumAnswer(Asked asked, Optional<Branch> branch, Committed commi
      * The range in which the high watermark was.
      *
      * @param proven  the part of the lower bound that is proven; 0 if nothing is
-     * @param atLeast the lower bound, which can rest on a text log or a timeout
+     * @param atLeast the lower bound
      * @param atMost  the upper bound, unless later records are missing from the copies
      * @param logEnd  where the copied log ended
+     * @param restsOn the strongest evidence for the lower bound; empty if that is 0, or was asked for
      */
-    public record HighWatermark(long proven, long atLeast, long atMost, long logEnd) {
-        static final HighWatermark UNKNOWN = new HighWatermark(0, 0, 0, 0);
+    public record HighWatermark(long proven, long atLeast, long atMost, long logEnd, Optional<Bounds.AtLeast> restsOn) {
+        static final HighWatermark UNKNOWN = exactly(0, 0);
 
         static HighWatermark exactly(long asked, long proven) {
-            return new HighWatermark(proven, asked, asked, asked);
+            return new HighWatermark(proven, asked, asked, asked, Optional.empty());
+        }
+
+        static HighWatermark of(Bounds.Range range, long proven, long logEnd) {
+            return new HighWatermark(proven, range.atLeast(), range.atMost(), logEnd,
+                range.reaching(Math.max(1, range.atLeast())));
+        }
+
+        /** Whether the lower bound assumes something. */
+        public boolean isAssumed() {
+            return restsOn.filter(bound -> bound.restsOn().isAssumed()).isPresent();
         }
     }
 

@@ -17,19 +17,21 @@ final class SourceWords {
     private SourceWords() {
     }
 
-    /** The word for committed voters. */
+    /** What shows that voters are committed. */
     static String howShown(Committed committed) {
-        boolean needsSign = committed.source().orElseThrow().verdict().sign().isPresent();
-        return committed.certainty() == Certainty.PROVEN && !needsSign ? "proven" : "committed";
+        if (committed.certainty() == Certainty.PROVEN) {
+            return "proven";
+        }
+        return committed.source().orElseThrow().verdict().sign().map(SignWords::shownBy).orElse("shown by a later change");
     }
 
     /** Such as {@code last set at 2026-12-01 02:13:07Z}; empty for a checkpoint. */
-    static String briefly(VoterAnswer source) {
-        if (source.span().source() == VoterSource.STATIC) {
+    static String briefly(Committed committed) {
+        if (committed.source().orElseThrow().span().source() == VoterSource.STATIC) {
             return "static quorum";
         }
-        return source.span().record().filter(record -> record.kind() == Cause.Kind.RECORD && TimeWords.isTime(record.timestamp()))
-            .map(record -> "last set at " + TimeWords.second(record.timestamp())).orElse("");
+        return committed.since().stream().filter(TimeWords::isTime).mapToObj(time -> "last set at " + TimeWords.second(time))
+            .findFirst().orElse("");
     }
 
     /** Whether the checkpoint with which the copied log begins already has these voters. */

@@ -1,5 +1,8 @@
 package kraftaudit.audit.quorum;
 
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -11,6 +14,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.Committed;
+import kraftaudit.audit.moment.Proviso;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumAnswer.Leadership;
 import kraftaudit.audit.moment.QuorumHistory;
@@ -22,6 +26,8 @@ import kraftaudit.replay.Branch;
 
 /** Connects the list of voter changes and the released types with {@link QuorumHistory}, which uses neither. */
 public final class QuorumAnswers {
+    private static final DateTimeFormatter WITH_MILLIS = new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
+
     private QuorumAnswers() {
     }
 
@@ -61,6 +67,8 @@ public final class QuorumAnswers {
             answer.leader().stream().mapToInt(Leadership::epoch).findFirst(),
             hasRange ? OptionalLong.of(range.atLeast()) : OptionalLong.empty(),
             hasRange ? OptionalLong.of(range.atMost()) : OptionalLong.empty(),
-            ClusterIdSpan.Result.valueOf(answer.clusterIdCheck().name()), AnswerWords.withReason(answer));
+            ClusterIdSpan.Result.valueOf(answer.clusterIdCheck().name()), AnswerWords.withReason(answer),
+            range.restsOn().map(bound -> bound.restsOn().name()),
+            committed.proviso(Proviso.AsOf.class).map(last -> WITH_MILLIS.format(Instant.ofEpochMilli(last.time()))));
     }
 }

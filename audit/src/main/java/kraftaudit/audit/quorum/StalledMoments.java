@@ -4,18 +4,15 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.timing.CommitTimes;
-import kraftaudit.audit.timing.TookEffect;
-import kraftaudit.audit.timing.WrittenChange;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.Cause;
-import kraftaudit.replay.copy.Step;
-import kraftaudit.replay.copy.VoterSet;
 
 /** Finds the voter change that held, or may have held, the high watermark below the end of the log at a moment. */
 public final class StalledMoments {
@@ -30,7 +27,7 @@ public final class StalledMoments {
     public static Optional<Stall> at(Analysis analysis, Moment moment) throws IOException {
         CaptureHistory cluster = analysis.cluster();
         if (moment.equals(Moment.END)) {
-            return ChangeVerdicts.ongoingStall(cluster);
+            return ChangeVerdicts.ongoingStall(analysis);
         }
         OptionalLong time = lastMillisecond(cluster, moment);
         return time.isEmpty() ? Optional.empty() : Stalls.of(analysis).at(moment.highWatermark(cluster), time.getAsLong());
@@ -49,23 +46,25 @@ public final class StalledMoments {
         }
         long logEnd = moment.highWatermark(cluster);
         long uncommitted = ChangeVerdicts.ofMain(analysis).orElseThrow().firstUncommitted();
-        if (uncommitted < logEnd) {
-            return OptionalLong.of(uncommitted);
+        if (uncommitted < logEnd || time.isEmpty()) {
+            return uncommitted < logEnd ? OptionalLong.of(uncommitted) : OptionalLong.empty();
         }
         Branch main = cluster.main().get();
-        Step<VoterSet> last = main.state().voters().at(logEnd - 1);
-        Cause record = last.cause();
-        boolean isChange = record.kind() == Cause.Kind.RECORD && record.offset() >= ChangeVerdicts.FIRST_BATCH_END;
-        if (time.isEmpty() || !isChange || last.value().isEmpty()) {
-            return OptionalLong.empty();
-        }
-        TookEffect effect = CommitTimes.of(analysis, main).intervalOf(WrittenChange.of(record, last.value().get()));
-        return effect.hasEndedBy(time.getAsLong()) ? OptionalLong.empty() : OptionalLong.of(record.offset());
+        Cause last = main.state().voters().at(logEnd - 1).cause();
+        boolean isOpen = last.kind() == Cause.Kind.RECORD && last.offset() >= ChangeVerdicts.FIRST_BATCH_END
+            && CommitTimes.of(analysis, main).at(time.getAsLong()).atLeast() <= last.offset();
+        return isOpen ? OptionalLong.of(last.offset()) : OptionalLong.empty();
     }
 
-    private static OptionalLong lastMillisecond(CaptureHistory cluster, Moment moment) throws IOException {
-        OptionalLong time = moment.equals(Moment.END) ? OptionalLong.empty() : moment.time(cluster);
-        boolean isWholeSecond = time.isPresent() && !(moment instanceof Moment.Before) && moment.unit().toMillis() == 1000;
-        return isWholeSecond ? OptionalLong.of(time.getAsLong() + 999) : time;
+    /** The last millisecond of a time, which includes a whole second; empty for an offset and for the end. */
+    public static OptionalLong lastMillisecond(CaptureHistory cluster, Moment moment) throws IOException {
+        OptionalLong time = moment.time(cluster);
+        if (time.isEmpty() || moment instanceof Moment.Before || moment.unit().toMillis() != 1000) {
+            return time;
+        }
+        // The second in which the log ends is one of the log.
+        long start = time.getAsLong();
+        long end = LogSpan.of(cluster).orElseThrow().end().toEpochMilli();
+        return OptionalLong.of(start <= end ? Math.min(end, start + 999) : start + 999);
     }
 }

@@ -33,6 +33,7 @@ final class DescribeEvidence {
             Stream.concat(AnswerWords.highWatermark(quorum).stream(), AnswerWords.assumptions(quorum).stream())
                 .forEach(sentence -> page.line(2, 6, sentence));
         } else {
+            AnswerWords.lowerBound(quorum.highWatermark()).ifPresent(sentence -> page.line(2, 6, sentence));
             highWatermark(page, answer, quorum);
         }
         committed(page, answer, quorum, part);

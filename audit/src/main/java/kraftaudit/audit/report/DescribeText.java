@@ -13,6 +13,7 @@ import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.answers.Description;
 import kraftaudit.audit.answers.NodeState;
 import kraftaudit.audit.moment.AnswerWords;
+import kraftaudit.audit.moment.Proviso;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
@@ -116,7 +117,7 @@ public final class DescribeText {
         // Kafka would have listed no committed voters while its leader did not know the high watermark.
         String voters = answer.committed() instanceof Description.Empty ? "last known committed voters" : "committed voters";
         String subject = switch (quorum.asked()) {
-            case PRESENT -> "The " + voters + " are ";
+            case PRESENT -> "The " + voters + (quorum.committed().proviso(Proviso.AsOf.class).isPresent() ? " were " : " are ");
             case TIME -> "At that time, the " + voters + " were ";
             case HIGH_WATERMARK -> "At high watermark " + Names.number(answer.highWatermark()) + ", the " + voters
                 + (quorum.certainty() == Certainty.STALLED ? " would be " : " were ");
@@ -136,7 +137,7 @@ public final class DescribeText {
             .orElse(between && answer.leaderEpoch().isEmpty() ? "none" : UNKNOWN));
         field(page, "LeaderEpoch", answer.leaderEpoch().isPresent() ? Integer.toString(answer.leaderEpoch().getAsInt())
             : UNKNOWN);
-        highWatermark(page, answer, quorum, part);
+        highWatermark(page, answer, quorum);
         boolean idsOnly = part == Part.BOTH;
         if (!idsOnly) {
             field(page, "MaxFollowerLag", text(answer.maxFollowerLag()));
@@ -151,33 +152,32 @@ public final class DescribeText {
             .toList()));
     }
 
-    private static void highWatermark(Page page, Description answer, QuorumAnswer quorum, Part part) {
+    private static void highWatermark(Page page, Description answer, QuorumAnswer quorum) {
         QuorumAnswer.HighWatermark range = quorum.highWatermark();
         if (answer.answered().isEmpty()) {
             field(page, "HighWatermark", UNKNOWN);
             return;
         }
-        boolean isTime = quorum.asked() == QuorumAnswer.Asked.TIME;
-        field(page, "HighWatermark", isTime ? range.atMost() + (range.atLeast() < range.atMost() ? " (at most)" : "")
-            : answer.highWatermark() + bound(answer, quorum));
-        long possible = Math.min(answer.bounds().durableEnd(), range.atMost());
+        if (quorum.asked() == QuorumAnswer.Asked.HIGH_WATERMARK) {
+            field(page, "HighWatermark", answer.highWatermark() + bound(answer, quorum));
+        } else if (range.atLeast() < range.atMost()) {
+            field(page, "HighWatermark", range.atLeast() + " to " + range.atMost() + " (Kafka does not store the exact value)");
+        } else {
+            boolean isLogged = quorum.stall().filter(Stall::isExact).isPresent();
+            field(page, "HighWatermark", range.atMost() + (isLogged ? " (as its leader logged it)" : ""));
+        }
+        long replicated = answer.bounds().durableEnd();
         if (quorum.stall().isPresent()) {
             page.line(NAME, NAME, "(not above " + quorum.stall().get().highWatermark() + " while the voter change is stalled)");
-        } else if (answer.asked().isEmpty() && part == Part.BOTH && possible > answer.highWatermark()) {
-            page.line(NAME, NAME, "(it may have reached " + possible + ": the earlier records can no longer be lost)");
+        } else if (quorum.asked() == QuorumAnswer.Asked.PRESENT && range.atLeast() <= replicated && replicated < range.atMost()) {
+            page.line(NAME, NAME, "(only the records below " + replicated + " are known to be on a majority)");
         }
     }
 
-    /** What the files show of the present high watermark, or of one that was asked for. */
+    /** What the files show of a high watermark that was asked for. */
     private static String bound(Description answer, QuorumAnswer quorum) {
-        if (quorum.asked() == QuorumAnswer.Asked.PRESENT && quorum.stall().filter(Stall::isExact).isPresent()) {
-            return " (as its leader logged it)";
-        }
         if (answer.exposed() || answer.highWatermark() == 0) {
-            return answer.asked().isEmpty() ? " (at least; Kafka does not store the exact value)" : "";
-        }
-        if (quorum.asked() == QuorumAnswer.Asked.PRESENT && answer.highWatermark() <= quorum.highWatermark().atLeast()) {
-            return " (at least; Kafka does not store the exact value)";
+            return "";
         }
         return mayNotBeReached(answer, quorum) ? " (if it was reached)"
             : " (these records are final; a leader is shown to have reached " + answer.bounds().exposedEnd() + ")";

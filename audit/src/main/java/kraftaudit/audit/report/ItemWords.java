@@ -3,6 +3,7 @@ package kraftaudit.audit.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Item;
@@ -23,6 +24,8 @@ final class ItemWords {
         } else if (item.kind().isFinding()) {
             String place = item.locator().isEmpty() ? "" : " [at " + item.locator().text() + "]";
             return capital(item.kind().words()) + ": " + item.label() + "." + place;
+        } else if (item.kind() == Kind.UNPROVEN && item.status().equals(Optional.of(Status.PROVEN))) {
+            return capital(item.label()) + ".";
         } else if (item.kind() == Kind.UNPROVEN) {
             return item.offsetTo() - item.offsetFrom() == 1 ? "The record at offset " + item.offsetFrom() + " is not proven."
                 : "The records at offsets " + item.offsetFrom() + " to " + (item.offsetTo() - 1) + " are not proven.";

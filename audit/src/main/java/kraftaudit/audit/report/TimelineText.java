@@ -141,8 +141,7 @@ public final class TimelineText {
     private static String meaning(Look look) {
         return switch (look) {
             case COMMITTED, VOTERS, LEVEL, EPOCH, NEXT_EPOCH -> "in force";
-            case LOG -> TimelineSvg.words(Look.PROVEN);
-            case LOG_UNPROVEN -> TimelineSvg.words(Look.UNPROVEN);
+            case UNPROVEN -> "not known to be committed";
             case DEAD_BRANCH -> TimelineSvg.words(Look.LOST);
             default -> TimelineSvg.words(look);
         };

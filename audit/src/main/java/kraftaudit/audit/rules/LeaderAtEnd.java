@@ -169,7 +169,8 @@ final class LeaderAtEnd {
             : English.and(AbsenceWords.clauses(causes, nodes::name));
         String when = (causes.stream().allMatch(cause -> time - cause.from() < TOGETHER_MS) ? " at " : ", the last one at ")
             + TimeWords.second(time);
-        Assessment deserted = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, "The quorum has no leader: " + what + when + ".")
+        Assessment deserted = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN,
+                "The quorum " + outage(analysis) + ": " + what + when + ".")
             .about(involved).at(time).needs(next).needs(afterKills(Histories.of(analysis), quorum.down()));
         List<String> evidence = causes.stream().flatMap(failure -> AbsenceWords.evidence(failure, nodes::name).stream())
             .toList();

@@ -10,6 +10,14 @@ public final class SignWords {
     private SignWords() {
     }
 
+    /** What stands beside the voters that it shows to be committed. */
+    public static String shownBy(CommitSign sign) {
+        if (sign instanceof CommitSign.Acknowledged acknowledged) {
+            return acknowledged.followers().isEmpty() ? "written by the only voter" : "acknowledged by a majority";
+        }
+        return "shown by a text log";
+    }
+
     /** A clause without the files and the assumption. */
     public static String briefly(CommitSign sign) {
         if (sign instanceof CommitSign.Acknowledged acknowledged) {
@@ -36,7 +44,7 @@ public final class SignWords {
     public static Optional<String> sentence(ChangeVerdict verdict) {
         return verdict.sign().filter(CommitSign.Acknowledged.class::isInstance).map(CommitSign.Acknowledged.class::cast)
             .flatMap(SignWords::assumption)
-            .map(clause -> "The commit of that voter change assumes that " + clause + ". A server.log would show that.");
+            .map(clause -> "The commit of these voters assumes that " + clause + ". A server.log would show that.");
     }
 
     /** A clause; empty if text logs rule that out. */

@@ -33,9 +33,10 @@ public final class StallOutages {
             .anyMatch(silence -> silence.from().epoch() == stall.record().epoch());
     }
 
-    /** Whether the incident began during the stall, in which no heartbeat of a broker is answered. */
+    /** Whether brokers were fenced during the stall, in which no heartbeat is answered, and went on without a restart. */
     public static boolean fenced(Stall stall, Incident incident) {
-        return incident.type() == Incident.Type.BROKERS_DOWN && during(stall).overlaps(Interval.at(incident.began()));
+        return incident.type() == Incident.Type.BROKERS_DOWN && during(stall).overlaps(Interval.at(incident.began()))
+            && incident.of(Episode.Type.BROKER_DOWN).stream().allMatch(Episode::isStall);
     }
 
     /** Whether the incident is about a node that the stall waited for, and that was away meanwhile. */

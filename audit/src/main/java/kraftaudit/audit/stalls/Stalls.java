@@ -12,6 +12,7 @@ import kraftaudit.audit.timing.CommitTimes;
 import kraftaudit.audit.timing.SilentEnd;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.timing.WrittenChange;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.audit.watermarks.ChangeVerdict;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Stall;
@@ -22,14 +23,10 @@ import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 
 /**
- * The voter changes of the main branch that have stalled, now or earlier. {@link ChangeVerdicts} knows the stalls that stopped
- * voters or a leader's text log show. The interval of a change adds how long it waited, and the stalls that only show in the late
- * lines of its followers.
+ * The voter changes of the main branch that have stalled, now or earlier. A stall is an upper bound of the high watermark that
+ * outlasts a healthy wait.
  */
 public final class Stalls {
-    /** A healthy change waits for one round of fetches, which is no stall. */
-    private static final long NOTICEABLE_MS = 1000;
-
     /** By the offset of the record. */
     private final NavigableMap<Long, Stall> stalls = new TreeMap<>();
 
@@ -69,20 +66,20 @@ public final class Stalls {
         WrittenChange change = WrittenChange.of(record, after);
         TookEffect effect = times.intervalOf(change);
         Optional<Stall> logged = verdict.stall();
-        if (!effect.wasHeldUp() || !effect.beginsAfter(record.timestamp() + NOTICEABLE_MS)) {
-            return logged.filter(stall -> stall.sign() == Stall.Sign.STEPPED_DOWN && stall.lasted() > NOTICEABLE_MS);
+        if (!effect.wasHeldUp() || !effect.beginsAfter(record.timestamp() + Bounds.LONGEST_HEALTHY_WAIT_MS)) {
+            // If the clocks disagree, the interval can begin too early to show what the leader logged.
+            return logged.filter(stall -> stall.sign() == Stall.Sign.STEPPED_DOWN
+                && stall.lasted() > Bounds.LONGEST_HEALTHY_WAIT_MS);
         }
         long until = effect.from().orElseThrow();
         if (logged.isPresent()) {
             Stall stall = logged.get();
-            List<Integer> waitsFor = stall.waitsFor().isEmpty() ? ids(times.lateVoters(change, stall.until() - NOTICEABLE_MS))
-                : stall.waitsFor();
+            List<Integer> waitsFor = stall.waitsFor().isEmpty() ? ids(lateVoters(times, stall)) : stall.waitsFor();
             return Optional.of(new Stall(record, before, after, stall.highWatermark(), waitsFor, stall.isFinal(), stall.sign(),
                 stall.line(), until, false, stall.nextElection()));
         }
-        List<CommitTimes.LateVoter> late = times.lateVoters(change, until);
-        return Optional.of(new Stall(record, before, after, record.offset(), ids(late), verdict.isFinal(), Stall.Sign.LATE_VOTERS,
-            late.stream().map(voter -> voter.line().toString()).findFirst(), until, false, Optional.empty()));
+        return times.bounds().lastBelow(record.offset()).map(hold -> new Stall(record, before, after, hold.highWatermark(),
+            ids(times.lateVoters(change, until)), verdict.isFinal(), hold.sign(), hold.line(), until, false, Optional.empty()));
     }
 
     private static List<Integer> ids(List<CommitTimes.LateVoter> late) {
@@ -91,8 +88,12 @@ public final class Stalls {
 
     /** The voters that completed the majority at the end of a stall. */
     public static List<CommitTimes.LateVoter> lateVoters(Analysis analysis, Stall stall) {
-        return stall.isOngoing() ? List.of() : CommitTimes.of(analysis, analysis.cluster().main().orElseThrow())
-            .lateVoters(WrittenChange.of(stall.record(), stall.after()), stall.until() - NOTICEABLE_MS);
+        return stall.isOngoing() ? List.of()
+            : lateVoters(CommitTimes.of(analysis, analysis.cluster().main().orElseThrow()), stall);
+    }
+
+    private static List<CommitTimes.LateVoter> lateVoters(CommitTimes times, Stall stall) {
+        return times.lateVoters(WrittenChange.of(stall.record(), stall.after()), stall.until() - Bounds.LONGEST_HEALTHY_WAIT_MS);
     }
 
     /** In the order of the log. */

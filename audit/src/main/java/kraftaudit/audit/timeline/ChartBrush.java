@@ -129,7 +129,7 @@ final class ChartBrush {
             ink.stroke(Symbol.LEADER.colour(ink), 15, y - 3, 25, y - 3);
             ink.stroke(Symbol.COMMITTED.colour(ink), 15, y + KEY_LINE - 3, 25, y + KEY_LINE - 3);
             ink.fill(14, y + 2 * KEY_LINE - 7, 12, 8, committedColour(ink));
-            for (String words : List.of("leader's log end", "high watermark, at least", "proven later")) {
+            for (String words : List.of("leader's log end", "high watermark, at least", "committed by the end")) {
                 pen.text(30, y, words, Pen.Type.DETAIL, Pen.Align.LEFT);
                 y += KEY_LINE;
             }

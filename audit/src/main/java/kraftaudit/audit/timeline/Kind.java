@@ -12,9 +12,9 @@ public enum Kind {
     // ---- quorum ----
     /** A leader epoch on one branch, with its leader if the log names it. */
     EPOCH("epoch"),
-    /** Offsets proven committed. */
-    PROVEN("proven committed"),
-    /** Offsets that a copy holds but nothing proves committed. */
+    /** Offsets that are final and committed. */
+    PROVEN("committed"),
+    /** Offsets that a copy holds but that are not known to be committed. Their status says whether they are final. */
     UNPROVEN("not proven"),
     /** A proof: from the high watermark that it proves to the log end at which it first shows. */
     PROOF("proof"),

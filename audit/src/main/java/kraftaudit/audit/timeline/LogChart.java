@@ -17,10 +17,12 @@ import kraftaudit.audit.controllers.Shortfall;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.stalls.Stalls;
+import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.timing.DatedProofs;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.Names;
-import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -32,11 +34,12 @@ import kraftaudit.replay.lineage.Generation;
  * What the chart of the metadata log shows: how far the log went, and what is known of its high watermark. Kafka does not store
  * the high watermark, so the files only give bounds. Times are in milliseconds since 1970.
  *
- * @param reached      the lower bounds of the high watermark, in the order in which they rose
- * @param committedEnd the records below it are proven committed by now, although no file says since when
+ * @param behind       by how much a leader's clock may have been behind
+ * @param committedEnd the records below it are committed by now, even if no file says since when
  * @param sides        records that are not in the present log
  */
-record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stalled> stalls, List<Side> sides, List<Drop> drops) {
+record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List<Stalled> stalls, List<Side> sides,
+    List<Drop> drops) {
     /** A place on both axes. */
     record Place(double time, double offset) {
         double on(Axis axis) {
@@ -51,13 +54,13 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
             if (place < from.on(axis) || place > until.on(axis)) {
                 return Double.NaN;
             }
-            double end = axis == Axis.OFFSET ? place : Math.min(Math.floor(clock.offsetAt(place)) + 1, until.offset());
+            double end = axis == Axis.OFFSET ? place : writtenBy(place);
             return holds.test((long) Math.max(0, Math.ceil(end) - 1)) ? end : Double.NaN;
         }
-    }
 
-    /** From a place on, the high watermark was at least this. */
-    record Reached(Place from, long highWatermark) {
+        long writtenBy(double time) {
+            return (long) Math.min(Math.floor(clock.offsetAt(time)) + 1, until.offset());
+        }
     }
 
     /** Between two places, the high watermark was at most this. */
@@ -89,7 +92,8 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
         Clock clock = clocks.main();
         Stretch log = stretch(main, clock, main.held().startOffset(), clock.last());
         ChangeVerdicts verdicts = new ChangeVerdicts(history, main);
-        return new LogChart(log, LowerBounds.proven(history, clock), Math.min(verdicts.committedEnd(), main.held().endOffset()),
+        Bounds proven = new Bounds(DatedProofs.bounds(history, main), List.of());
+        return new LogChart(log, proven, 0, verdicts.present().atLeast(),
             verdicts.ongoingStall().stream().map(stall -> stalled(stall, log)).toList(), sides(history, clocks, List.of()),
             List.of());
     }
@@ -109,8 +113,9 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
             }
         }
         List<Stalled> stalls = Stalls.of(analysis).all().stream().map(stall -> stalled(stall, copied.log)).toList();
-        return new LogChart(copied.log, LowerBounds.withLogged(copied.reached, table, clocks.main()), copied.committedEnd, stalls,
-            sides, drops);
+        CommitTimes times = CommitTimes.of(analysis, analysis.cluster().main().orElseThrow());
+        return new LogChart(copied.log, times.bounds(), times.widestSkew().behind(), times.present().atLeast(), stalls, sides,
+            drops);
     }
 
     /** The end of the present log at a place; NaN if the files do not show it. */
@@ -125,8 +130,9 @@ record LogChart(Stretch log, List<Reached> reached, long committedEnd, List<Stal
 
     /** The high watermark was at least this at a place; 0 if nothing shows more. */
     long atLeast(Axis axis, double place) {
-        int after = Sorted.first(reached.size(), i -> reached.get(i).from().on(axis) > place);
-        return after == 0 ? 0 : reached.get(after - 1).highWatermark();
+        long time = (long) (axis == Axis.TIME ? place : log.clock().timeAt(Math.floor(place) - 1));
+        long end = axis == Axis.TIME ? log.writtenBy(time) : (long) place;
+        return bounds.at(time - behind, time, earlier -> earlier == time ? end : log.writtenBy(earlier)).atLeast();
     }
 
     // ---- the present log ----

@@ -7,7 +7,7 @@ import kraftaudit.replay.Status;
  * that can meet on one lane never differ by colour alone: they have another shape, height or outline, or words on them.
  */
 public enum Look {
-    COMMITTED(Form.BAR, '=', "voter, proven committed", "#d6e4f1", "#b4cbe0", "#23405a", "#3f6688"),
+    COMMITTED(Form.BAR, '=', "committed voter", "#d6e4f1", "#b4cbe0", "#23405a", "#3f6688"),
     PENDING(Form.BAR, '/', "appended, not proven", "#f0f5fa", "#9dbbd6", "#14222f", "#41698b"),
     PENDING_REMOVAL(Form.DASHED, '\\', "removal not proven", "#f0f5fa", "#9dbbd6", "#14222f", "#41698b"),
     LOST(Form.BAR, 'x', "lost", "#fdecea", "#c0392b", "#4a1d19", "#ff7a6b"),
@@ -18,11 +18,11 @@ public enum Look {
     UNKNOWN(Form.BAR, '?', "unknown", "#f7f8fa", "#b6bec7", "#1b2129", "#6b7682"),
     EPOCH(Form.BAR, '0', "leader epoch", "#eaedf1", "#c3ced8", "#252c35", "#46525e"),
     NEXT_EPOCH(Form.BAR, '0', "leader epoch", "#dde2e8", "#c3ced8", "#323b46", "#46525e"),
-    PROVEN(Form.BAR, '#', "proven committed", "#eef2f5", "#8fa6b8", "#1b2229", "#6f8799"),
+    PROVEN(Form.BAR, '#', "committed", "#eef2f5", "#8fa6b8", "#1b2229", "#6f8799"),
     UNPROVEN(Form.BAR, '.', "not proven", "#f7f8fa", "#b6bec7", "#1b2129", "#6b7682"),
     PROOF(Form.HIDDEN, Look.NO_SIGN, "proof", "#8fa6b8", "#8fa6b8", "#6f8799", "#6f8799"),
-    LOG(Form.BAR, '#', "held, proven committed", "#e6eaee", "#cfd6dd", "#2a323b", "#414b56"),
-    LOG_UNPROVEN(Form.BAR, '.', "held, not proven", "#f7f8fa", "#b6bec7", "#1b2129", "#6b7682"),
+    LOG(Form.BAR, '*', "final: it can no longer be lost", "#e6eaee", "#cfd6dd", "#2a323b", "#414b56"),
+    LOG_UNPROVEN(Form.BAR, ':', "not known to be final", "#f7f8fa", "#b6bec7", "#1b2129", "#6b7682"),
     /** Records of a copy that were lost. */
     DEAD_BRANCH(Form.THIN, 'x', "dead branch", "#a3adb7", "#a3adb7", "#79838d", "#79838d"),
     OTHER_BRANCH(Form.BAR, '/', "other branch", "#fdeee2", "#bc4c00", "#3a2210", "#f0883e"),

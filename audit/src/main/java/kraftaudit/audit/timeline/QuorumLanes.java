@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.answers.Leader;
+import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -34,9 +36,10 @@ final class QuorumLanes {
             lanes.add(epochs(history, branch, clocks));
         }
         history.main().ifPresent(main -> {
-            String detail = "at least " + main.provenEnd() + " of " + main.held().endOffset();
-            lanes.add(new Lane(Subject.of(Subject.Type.PROVEN), PROVEN, detail, clocks.of(main), extents(main, clocks),
-                chart.get()));
+            LogChart drawn = chart.get();
+            String detail = "at least " + drawn.committedEnd() + " of " + main.held().endOffset();
+            lanes.add(new Lane(Subject.of(Subject.Type.PROVEN), PROVEN, detail, clocks.of(main),
+                extents(history, main, clocks, drawn.committedEnd()), drawn));
             lanes.add(new Lane(Subject.of(Subject.Type.PROOFS), PROVEN, "proofs", detail, "", clocks.of(main), proofs(main)));
         });
         return lanes;
@@ -83,7 +86,7 @@ final class QuorumLanes {
             clocks.of(branch), items);
     }
 
-    private static List<Item> extents(Branch main, Clocks clocks) {
+    private static List<Item> extents(CaptureHistory history, Branch main, Clocks clocks, long committed) {
         List<Item> items = new ArrayList<>();
         long start = main.held().startOffset();
         long end = main.held().endOffset();
@@ -98,15 +101,23 @@ final class QuorumLanes {
         for (EpochRange loose : main.undecidedBeforeGaps()) {
             if (loose.baseOffset() > start) {
                 items.add(new Item(Kind.PROVEN, start, loose.baseOffset(), -1, -1, Optional.of(Status.PROVEN),
-                    "proven committed below " + loose.baseOffset(), Locator.offset(copy, loose.baseOffset() - 1)));
+                    "committed below " + loose.baseOffset(), Locator.offset(copy, loose.baseOffset() - 1)));
             }
             start = loose.endOffset();
             items.add(new Item(Kind.UNPROVEN, loose.baseOffset(), start, -1, -1, Optional.of(Status.UNPROVEN),
                 "undecided: the leader changed in the gap that follows", Locator.offset(copy, loose.baseOffset())));
         }
-        if (held > start) {
-            items.add(new Item(Kind.PROVEN, start, held, -1, -1, Optional.of(Status.PROVEN),
-                "proven committed below " + proven + (held == proven ? " · " + kinds : ""), Locator.offset(copy, held - 1)));
+        long onlyFinal = Math.max(start, Math.min(held, committed));
+        if (onlyFinal > start) {
+            items.add(new Item(Kind.PROVEN, start, onlyFinal, -1, -1, Optional.of(Status.PROVEN),
+                "committed below " + Math.min(proven, committed), Locator.offset(copy, onlyFinal - 1)));
+        }
+        if (held > onlyFinal) {
+            String why = ChangeVerdicts.ongoingStall(history).map(stall -> "not committed, because " + StallWords.clause(stall))
+                .orElse("not known to be committed");
+            items.add(new Item(Kind.UNPROVEN, onlyFinal, held, -1, -1, Optional.of(Status.PROVEN),
+                "the records from offset " + onlyFinal + " to " + (held - 1) + " can no longer be lost, but are " + why,
+                Locator.offset(copy, onlyFinal)));
         }
         if (held < proven) {
             items.add(new Item(Kind.UNPROVEN, Math.max(held, start), proven, -1, -1, Optional.of(Status.UNPROVEN),
@@ -127,8 +138,8 @@ final class QuorumLanes {
             Optional<Evidence> evidence = proof.evidence().stream().findFirst();
             String copies = proof.evidence().stream().map(Evidence::copy).distinct().collect(Collectors.joining(" "));
             items.add(new Item(Kind.PROOF, proof.endOffset(), shown, -1, proof.timestamp(), Optional.of(Status.PROVEN),
-                proof.kind() + " by " + (copies.isEmpty() ? "the person who runs the audit" : copies) + ": committed below "
-                + proof.endOffset(),
+                proof.kind() + " by " + (copies.isEmpty() ? "the person who runs the audit" : copies) + ": "
+                + (proof.kind().exposed() ? "committed" : "final") + " below " + proof.endOffset(),
                 evidence.map(Places::locator).orElse(Locator.offset("", proof.endOffset() - 1))));
         }
         return items;

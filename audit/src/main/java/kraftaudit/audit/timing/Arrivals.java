@@ -6,14 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import kraftaudit.audit.watermarks.Bounds;
 
 /** When the new voters got the record of a change, as far as their text logs show it. */
 final class Arrivals {
-    /** A follower reports a record in its next fetch, which it sends at once. That gets as long as the record took. */
-    private static final long QUICKEST_REPORT_MS = 500;
-    /** Kafka's default controller.quorum.request.timeout.ms. */
-    private static final long SLOWEST_REPORT_MS = 2000;
-
     private final WrittenChange change;
     private final long written;
     private final int followersNeeded;
@@ -40,7 +36,7 @@ final class Arrivals {
         List<Long> lateFirst = logged.stream().filter(Witness.Arrival::isFirst).map(Witness.Arrival::earliest)
             .sorted(Comparator.reverseOrder()).toList();
         int dispensable = followers - followersNeeded;
-        return lateFirst.size() > dispensable ? Math.max(written, lateFirst.get(dispensable)) : written;
+        return dispensable >= 0 && lateFirst.size() > dispensable ? Math.max(written, lateFirst.get(dispensable)) : written;
     }
 
     /** The followers that lacked the record until a time, as their first lines about it show. */
@@ -76,10 +72,10 @@ final class Arrivals {
         return majority().stream().flatMap(List::stream).mapToLong(arrival -> Math.max(written, arrival.latest())).max();
     }
 
-    /** The commit by the next fetches of that majority, which must exist. */
+    /** The commit by the next fetches of that majority, which must exist. A fetch gets as long as the record took. */
     Commit nextFetches() {
         long complete = majorityLoggedBy().orElseThrow();
-        long report = Math.min(SLOWEST_REPORT_MS, Math.max(QUICKEST_REPORT_MS, complete - written));
+        long report = Math.min(Bounds.SLOWEST_FETCH_MS, Math.max(Bounds.NEXT_FETCH_MS, complete - written));
         return new Commit.ByMajority(change.offset() + 1, complete + report,
             majority().orElseThrow().stream().map(Witness.Arrival::line).toList());
     }

@@ -4,17 +4,30 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.audit.watermarks.CommitSign;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.cluster.LogLine;
 
 /** Evidence that the high watermark had reached a value by a time on the leader's clock. */
-public sealed interface Commit {
+public sealed interface Commit extends Bounds.AtLeast {
+    @Override
     long highWatermark();
 
+    @Override
     long time();
 
     TimeBasis basis();
+
+    @Override
+    default Bounds.Basis restsOn() {
+        return switch (basis()) {
+            case LATER_RECORD -> Bounds.Basis.PROOF;
+            case TEXT_LOGS -> Bounds.Basis.TEXT_LOG;
+            case ACKNOWLEDGEMENTS -> Bounds.Basis.ACKNOWLEDGEMENTS;
+            case FETCH_TIMEOUT -> Bounds.Basis.FETCH_TIMEOUT;
+        };
+    }
 
     /** At the same time, the stronger evidence wins. */
     static Optional<Commit> earliest(Stream<Commit> commits) {

@@ -1,30 +1,34 @@
 package kraftaudit.audit.timing;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.reconfiguration.CheckedZones;
+import kraftaudit.audit.watermarks.Acknowledgements;
+import kraftaudit.audit.watermarks.Bounds;
+import kraftaudit.audit.watermarks.Bounds.AtLeast;
+import kraftaudit.audit.watermarks.Bounds.AtMost;
+import kraftaudit.audit.watermarks.Ceiling;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.CommitSign;
 import kraftaudit.audit.watermarks.Elected;
 import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
-import kraftaudit.replay.Proof;
 import kraftaudit.replay.Series;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
@@ -37,8 +41,8 @@ import kraftaudit.replay.traces.RaftMessage;
 import kraftaudit.replay.traces.VoterDisks;
 
 /**
- * What the records and the text logs of one branch show about the times of its commits. A {@link Witness} is the text log of one
- * node. {@link ChangeInterval} dates a voter change from this.
+ * Reads the dated {@link Bounds} of one branch from its records, its text logs and its settings. A {@link Witness} is the text
+ * log of one node. {@link ChangeBounds} has the bounds around a voter change, and {@link Terms} those between the changes.
  */
 public final class CommitTimes {
     private final Analysis analysis;
@@ -48,9 +52,10 @@ public final class CommitTimes {
     private final List<Witness> witnesses = new ArrayList<>();
     private final Map<Integer, Elected> leaders;
     private final LeaderClocks clocks;
-    /** By their end offsets. Each is the first one in the log that reaches so far. */
-    private final NavigableMap<Long, Proof> firstProofs = new TreeMap<>();
-    private final Map<WrittenChange, TookEffect> effects = new ConcurrentHashMap<>();
+    private final Map<OptionalInt, FetchTimeout> timeouts = new ConcurrentHashMap<>();
+    /** The voter changes of this branch that were committed. */
+    private final Set<WrittenChange> committed = new HashSet<>();
+    private final Bounds bounds;
 
     private CommitTimes(Analysis analysis, Branch branch) {
         this.analysis = analysis;
@@ -70,11 +75,51 @@ public final class CommitTimes {
         }
         leaders = Leaders.all(analysis, branch);
         clocks = new LeaderClocks(cluster, branch, witnesses, epoch -> leaderOf(OptionalInt.of(epoch)));
-        for (Proof proof : DatedProofs.of(branch).sorted(Comparator.comparingLong(Proof::shownAt)).toList()) {
-            if (firstProofs.ceilingKey(proof.endOffset()) == null) {
-                firstProofs.put(proof.endOffset(), proof);
+        bounds = readBounds();
+    }
+
+    private Bounds readBounds() {
+        List<AtLeast> lower = new ArrayList<>(verdicts.present().lower());
+        lower.addAll(DatedProofs.bounds(analysis.cluster(), branch));
+        witnesses.stream().flatMap(Witness::commits).forEach(lower::add);
+        List<AtMost> upper = new ArrayList<>(verdicts.present().hold().stream().toList());
+        witnesses.stream().flatMap(Witness::resignations).flatMap(line -> afterResignation(line).stream()).forEach(upper::add);
+
+        List<Long> offsets = new ArrayList<>(verdicts.unprovenChanges());
+        List<ChangeBounds> ofCommitted = new ArrayList<>();
+        for (Step<VoterSet> step : branch.state().voters().steps()) {
+            if (step.cause().kind() == Cause.Kind.RECORD && step.value().isPresent()) {
+                WrittenChange change = WrittenChange.of(step.cause(), step.value().get());
+                ChangeBounds own = new ChangeBounds(this, change);
+                offsets.add(step.offset());
+                upper.addAll(own.upper());
+                if (verdicts.of(step.cause(), step.value().get()).isCommitted()) {
+                    committed.add(change);
+                    ofCommitted.add(own);
+                }
             }
         }
+        Bounds seen = new Bounds(lower.stream().filter(bound -> !bound.restsOn().isAssumed()).toList(), upper);
+        ofCommitted.forEach(change -> lower.addAll(change.lower(seen)));
+        Terms terms = new Terms(analysis, branch, this, records);
+        terms.acknowledgedAtEnd().ifPresent(lower::add);
+        return new Bounds(lower, upper, terms.all(), offsets);
+    }
+
+    /** A leader that steps down logs its last high watermark. Nobody can raise that until the next one is elected. */
+    private Optional<AtMost> afterResignation(NodeLog.RaftLine line) {
+        RaftMessage.Left left = (RaftMessage.Left) line.message();
+        OptionalLong lastRecord = records.lastOf(left.epoch());
+        if (!branch.isMain() || lastRecord.isEmpty()
+            || !branch.held().epochAt(left.highWatermark() - 1).equals(OptionalInt.of(left.epoch()))) {
+            return Optional.empty();
+        }
+        boolean isLastWord = left.highWatermark() >= verdicts.present().atLeast() && branch.lastVoters()
+            .filter(voters -> new Ceiling(analysis.cluster(), branch).excludesLaterLeader(left.epoch(), lastRecord.getAsLong(),
+                voters)).isPresent();
+        long until = isLastWord ? Bounds.END
+            : Leaders.nextElection(branch, left.epoch()).map(RecordAt::timestamp).orElse(lastRecord.getAsLong());
+        return Optional.of(new AtMost(left.highWatermark(), until, Stall.Sign.STEPPED_DOWN, Optional.of(line.line().toString())));
     }
 
     /** Worked out once for each branch. */
@@ -103,28 +148,58 @@ public final class CommitTimes {
         return clocks.at(time);
     }
 
-    /** The highest high watermark that the records until a time prove, when the log had this end. */
-    public Optional<Commit> provenBy(long time, long logEnd) {
-        Stream<Proof> own = DatedProofs.of(branch).filter(proof -> proof.shownAt() < logEnd);
-        return Stream.concat(own, ofOtherBranches()).filter(proof -> proof.timestamp() <= time)
-            .filter(proof -> proof.endOffset() <= logEnd).max(Comparator.comparingLong(Proof::endOffset))
-            .map(Commit.ByRecord::new);
+    /** The most by which any leader's clock may have been wrong. */
+    public Skew widestSkew() {
+        return clocks.widest();
     }
 
-    private Stream<Proof> ofOtherBranches() {
-        return analysis.cluster().branches().stream().filter(other -> branch.isMain() && !other.isMain())
-            .flatMap(DatedProofs::beforeFork);
+    public Bounds bounds() {
+        return bounds;
     }
 
-    /** The highest high watermark that a node had logged by a time, when the log had this end. */
-    public Optional<Commit> loggedBy(long time, long logEnd) {
-        return witnesses.stream().flatMap(witness -> witness.highestBy(time, logEnd).stream())
-            .max(Comparator.comparingLong(Commit::highWatermark));
+    /** The range of the high watermark at a time. If the clocks disagree, it allows for each of them. */
+    public Bounds.Range at(long time) {
+        Skew skew = skewAt(time);
+        return bounds.at(time - skew.behind(), time + skew.ahead(), Watermarks.of(analysis, branch).logEnds()::orZero);
     }
 
-    /** When a change took effect, provided that it was committed. */
+    /** The range at the end of the copies. It never includes a voter change that is not committed. */
+    public Bounds.Range present() {
+        Watermarks watermarks = Watermarks.of(analysis, branch);
+        Bounds.Range range = bounds.at(Bounds.END, Bounds.END,
+            time -> time == Bounds.END ? Math.max(0, watermarks.end()) : watermarks.logEnds().orZero(time));
+        long limit = Math.max(verdicts.present().atLeast(), verdicts.firstUncommitted());
+        return range.atLeast() <= limit ? range : new Bounds.Range(verdicts.present().lower(), range.hold(), range.atMost());
+    }
+
+    /** When a change took effect, provided that it was committed. Its record can be gone, if a text log shows it. */
     public TookEffect intervalOf(WrittenChange change) {
-        return effects.computeIfAbsent(change, first -> new ChangeInterval(this, change).find());
+        long offset = change.offset();
+        Bounds known = committed.contains(change) || change.time().isEmpty() ? bounds : withOwnBounds(change);
+        Optional<Commit> by = known.firstAbove(offset).filter(Commit.class::isInstance).map(Commit.class::cast);
+        if (change.time().isEmpty()) {
+            // Only a checkpoint has the new voters. Their record was written after the last earlier one that is copied.
+            return withSkew(lastRecordBelow(offset), by, false);
+        }
+        long written = change.time().getAsLong();
+        long begins = known.lastBelow(offset).map(AtMost::until).filter(until -> until != Bounds.END).orElse(written);
+        // The next leader's clock can be behind, so that its proof seems older than the change.
+        long from = Math.min(Math.max(written, begins), by.map(Commit::time).orElse(Long.MAX_VALUE));
+        return withSkew(OptionalLong.of(from), by, begins > written);
+    }
+
+    private Bounds withOwnBounds(WrittenChange change) {
+        ChangeBounds own = new ChangeBounds(this, change);
+        List<AtLeast> lower = new ArrayList<>(bounds.firstAbove(change.offset()).stream().toList());
+        lower.addAll(own.lower(new Bounds(lower, own.upper())));
+        return new Bounds(lower, own.upper());
+    }
+
+    /** Where the clocks disagree, the beginning moves back here, and {@link TookEffect#until} moves the end forward. */
+    private TookEffect withSkew(OptionalLong from, Optional<Commit> by, boolean wasHeldUp) {
+        Skew skew = LongStream.concat(from.stream(), by.stream().mapToLong(Commit::time)).mapToObj(this::skewAt)
+            .reduce(Skew.NONE, Skew::orWider);
+        return new TookEffect(from.stream().map(time -> time - skew.ahead()).findFirst(), by, wasHeldUp, skew);
     }
 
     /** The followers that only got a change at or after a time, the earliest first. */
@@ -139,21 +214,12 @@ public final class CommitTimes {
 
     // ---- the evidence about one change ----
 
-    /** The earliest proof or logged high watermark that covers an offset. */
-    Optional<Commit> firstCommitAbove(long offset) {
-        Stream<Proof> own = Stream.ofNullable(firstProofs.higherEntry(offset)).map(Map.Entry::getValue);
-        Stream<Commit> proven = Stream.concat(own, ofOtherBranches().filter(proof -> proof.endOffset() > offset))
-            .map(Commit.ByRecord::new);
-        Stream<Commit> logged = witnesses.stream().flatMap(witness -> witness.firstAbove(offset).stream());
-        return Commit.earliest(Stream.concat(proven, logged));
-    }
-
     boolean wasSeenCommitted(long offset, int epoch) {
         return witnesses.stream().anyMatch(witness -> witness.sawCommitted(offset, epoch));
     }
 
     /** The time of the last copied record below an offset. */
-    OptionalLong lastRecordBelow(long offset) {
+    private OptionalLong lastRecordBelow(long offset) {
         boolean hasEarlier = !branch.held().isEmpty() && branch.held().startOffset() < offset;
         return records.at(hasEarlier ? Math.min(offset, branch.held().endBelow(offset)) - 1 : -1);
     }
@@ -168,15 +234,14 @@ public final class CommitTimes {
         return records.at(change.offset() + 1, change.epoch().orElse(-1));
     }
 
-    /** The last time at which its leader's text log shows that the change was not committed yet. */
-    OptionalLong endOfStall(WrittenChange change) {
-        return stepOf(change).flatMap(step -> verdicts.of(step.cause(), step.value().orElseThrow()).stall()).stream()
-            .mapToLong(Stall::until).findFirst();
+    /** The wait that its leader logged, or that the copies show. */
+    Optional<Stall> stallOf(WrittenChange change) {
+        return stepOf(change).flatMap(step -> verdicts.of(step.cause(), step.value().orElseThrow()).stall());
     }
 
     Optional<CommitSign.Acknowledged> acknowledgementsOf(WrittenChange change) {
-        return stepOf(change)
-            .flatMap(step -> verdicts.acknowledged(step.cause(), step.value().orElseThrow(), leaderOf(change.epoch())));
+        return stepOf(change).flatMap(step -> Acknowledgements.of(analysis.cluster(), branch, step.cause(),
+            step.value().orElseThrow(), leaderOf(change.epoch())));
     }
 
     /** Empty unless this branch has the record of the change. */
@@ -186,15 +251,15 @@ public final class CommitTimes {
             && step.value().isPresent());
     }
 
-    FetchTimeout timeoutOf(WrittenChange change) {
-        return FetchTimeout.of(analysis, leaderOf(change.epoch()), change.voters());
+    FetchTimeout timeoutOf(OptionalInt leader) {
+        return timeouts.computeIfAbsent(leader, first -> FetchTimeout.of(analysis, leader));
     }
 
     Arrivals arrivalsOf(WrittenChange change) {
         return new Arrivals(change, leaderOf(change.epoch()), ofVoters(change));
     }
 
-    private OptionalInt leaderOf(OptionalInt epoch) {
+    OptionalInt leaderOf(OptionalInt epoch) {
         return epoch.stream().filter(leaders::containsKey).map(known -> leaders.get(known).id()).findFirst();
     }
 

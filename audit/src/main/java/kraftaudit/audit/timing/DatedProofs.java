@@ -1,8 +1,11 @@
 package kraftaudit.audit.timing;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.ProofKind;
 
@@ -16,12 +19,15 @@ public final class DatedProofs {
     private DatedProofs() {
     }
 
-    public static Stream<Proof> of(Branch branch) {
-        return branch.proofs().stream().filter(proof -> BY_RECORDS.contains(proof.kind()) && proof.timestamp() >= 0);
+    /** In the order of the log. A record that was lost later still proves what had been committed before its fork. */
+    public static List<Commit> bounds(CaptureHistory cluster, Branch branch) {
+        Stream<Proof> ofOthers = cluster.branches().stream().filter(other -> branch.isMain() && !other.isMain())
+            .flatMap(other -> of(other).filter(proof -> proof.isFirm() && proof.endOffset() <= other.forkOffset().orElse(0)));
+        return Stream.concat(of(branch), ofOthers).sorted(Comparator.comparingLong(Proof::shownAt))
+            .<Commit>map(Commit.ByRecord::new).toList();
     }
 
-    /** A record that was lost later still proves what had been committed before its branch left the main one. */
-    public static Stream<Proof> beforeFork(Branch other) {
-        return of(other).filter(proof -> proof.isFirm() && proof.endOffset() <= other.forkOffset().orElse(0));
+    private static Stream<Proof> of(Branch branch) {
+        return branch.proofs().stream().filter(proof -> BY_RECORDS.contains(proof.kind()) && proof.timestamp() >= 0);
     }
 }

@@ -9,11 +9,14 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.SettingValue;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.traces.RaftMessage;
 
 /**
  * The controller.quorum.fetch.timeout.ms of a leader.
  *
- * @param isAssumed whether no copied settings show it
+ * @param millis    the longest that it can have been
+ * @param isAssumed whether neither the leader's settings nor its text log show it
  */
 public record FetchTimeout(long millis, boolean isAssumed) {
     private static final String KEY = "controller.quorum.fetch.timeout.ms";
@@ -21,13 +24,20 @@ public record FetchTimeout(long millis, boolean isAssumed) {
     /** Assuming the default would date a stalled change too early wherever the timeout was raised. */
     private static final FetchTimeout GENEROUS = new FetchTimeout(30_000, true);
 
-    /** The longest value in the leader's settings, or else in those of the other voters. */
-    static FetchTimeout of(Analysis analysis, OptionalInt leader, List<Integer> voters) {
-        OptionalLong known = longest(analysis, leader.stream().boxed().toList());
-        if (known.isEmpty()) {
-            known = longest(analysis, voters);
+    /** The longest value that the leader has had. If that is unknown, the other controllers probably have the same. */
+    static FetchTimeout of(Analysis analysis, OptionalInt leader) {
+        OptionalLong own = longest(analysis, leader.stream().boxed().toList());
+        if (own.isPresent()) {
+            return new FetchTimeout(own.getAsLong(), false);
         }
-        return known.isPresent() ? new FetchTimeout(known.getAsLong(), false) : GENEROUS;
+        List<Integer> others = analysis.settings().entrySet().stream().filter(node -> node.getValue().isController())
+            .map(Map.Entry::getKey).toList();
+        return longest(analysis, others).stream().mapToObj(millis -> new FetchTimeout(millis, true)).findFirst().orElse(GENEROUS);
+    }
+
+    /** For the range of the high watermark between two voter changes. No verdict rests on this value. */
+    long likely() {
+        return this == GENEROUS ? DEFAULT_MS : millis;
     }
 
     /** How long a leader goes on without fetches from a majority, as in Kafka's LeaderState.timeUntilCheckQuorumExpires. */
@@ -37,10 +47,15 @@ public record FetchTimeout(long millis, boolean isAssumed) {
 
     private static OptionalLong longest(Analysis analysis, List<Integer> nodes) {
         Map<Integer, ServerSettings> latest = analysis.settings();
-        Stream<ServerSettings> logged = nodes.stream().flatMap(node -> analysis.textLogs().ofNode(node).stream())
-            .flatMap(log -> log.processes().stream()).flatMap(process -> process.settings().stream());
-        return Stream.concat(nodes.stream().filter(latest::containsKey).map(latest::get), logged)
-            .flatMap(settings -> valueIn(settings).stream()).mapToLong(Long::longValue).max();
+        List<NodeLog> logs = nodes.stream().flatMap(node -> analysis.textLogs().ofNode(node).stream()).toList();
+        Stream<ServerSettings> logged = logs.stream().flatMap(log -> log.processes().stream())
+            .flatMap(process -> process.settings().stream());
+        Stream<Long> set = Stream.concat(nodes.stream().filter(latest::containsKey).map(latest::get), logged)
+            .flatMap(settings -> valueIn(settings).stream());
+        // A rotated log has no settings, but a node logs the timeout whenever it begins to follow a leader.
+        Stream<Long> followed = logs.stream().flatMap(log -> log.raftLines().stream()).filter(line -> !line.mayBeForged())
+            .map(line -> line.message() instanceof RaftMessage.Followed follows ? follows.fetchTimeout() : 0L);
+        return Stream.concat(set, followed).mapToLong(Long::longValue).filter(millis -> millis > 0).max();
     }
 
     private static Optional<Long> valueIn(ServerSettings settings) {

@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -59,6 +60,12 @@ final class LeaderClocks {
             }
         }
         return widest;
+    }
+
+    Skew widest() {
+        return IntStream.range(0, terms.size())
+            .mapToObj(i -> byElections(i).orWider(byTextLogs(terms.get(i).epoch(), terms.get(i).first())))
+            .reduce(Skew.NONE, Skew::orWider);
     }
 
     /** The time without a leader hides a part of the difference, so this is only its minimum. */

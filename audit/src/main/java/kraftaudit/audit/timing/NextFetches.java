@@ -2,6 +2,7 @@ package kraftaudit.audit.timing;
 
 import java.util.List;
 import kraftaudit.audit.reconfiguration.Sighting;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
 import kraftaudit.replay.copy.CopyHistory;
@@ -15,7 +16,7 @@ import kraftaudit.replay.traces.RaftMessage;
  * @param copies those of the node
  */
 record NextFetches(List<RaftLine> lines, List<CopyHistory> copies, Branch branch, RecordTimes records) {
-    /** @param logged when it logged the record, on the leader's clock */
+    /** @param logged by when it logged the record, on the leader's clock */
     NextFetch after(Sighting sighting, long logged) {
         long offset = sighting.record().offset();
         long loaded = -1;
@@ -50,6 +51,6 @@ record NextFetches(List<RaftLine> lines, List<CopyHistory> copies, Branch branch
     }
 
     private boolean isWrittenAfter(long offset, long time) {
-        return records.at(offset).orElse(-1) > time;
+        return Bounds.neededAnotherFetch(records.at(offset).orElse(-1), time);
     }
 }

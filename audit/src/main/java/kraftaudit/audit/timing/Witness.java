@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.reconfiguration.NodeReplay;
 import kraftaudit.audit.reconfiguration.Sighting;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog.RaftLine;
@@ -88,9 +90,15 @@ final class Witness {
         return node;
     }
 
-    /** The first high watermark that it logged above an offset. */
-    Optional<Commit> firstAbove(long offset) {
-        return highWatermarks.stream().filter(logged -> logged.highWatermark() > offset).findFirst().flatMap(this::commit);
+    /** The high watermarks that it logged, as far as its clock can date them. */
+    Stream<Commit> commits() {
+        return highWatermarks.stream().flatMap(logged -> commit(logged).stream());
+    }
+
+    /** The lines with which it stopped leading. */
+    Stream<RaftLine> resignations() {
+        return lines.stream()
+            .filter(line -> !line.mayBeForged() && line.message() instanceof RaftMessage.Left left && left.led());
     }
 
     /** Whether it logged that the leader of an epoch had committed an offset. */
@@ -98,25 +106,20 @@ final class Witness {
         return highWatermarks.stream().anyMatch(logged -> logged.highWatermark() > offset && logged.epoch() == epoch);
     }
 
-    /** The highest high watermark that it had logged by a time, when the log had this end. */
-    Optional<Commit> highestBy(long time, long logEnd) {
-        List<HighWatermarkLine> highestFirst = highWatermarks.stream()
-            .filter(logged -> logged.highWatermark() <= logEnd && logged.line().time().millis() <= time)
-            .sorted(Comparator.comparingLong(HighWatermarkLine::highWatermark).reversed()).toList();
-        for (HighWatermarkLine logged : highestFirst) {
-            Optional<Commit> commit = commit(logged).filter(dated -> dated.time() <= time);
-            if (commit.isPresent()) {
-                return commit;
-            }
-        }
-        return Optional.empty();
-    }
-
     private Optional<Commit> commit(HighWatermarkLine logged) {
-        long time = logged.line().time().millis();
+        long time = latest(logged.line());
         long lag = Math.min(time - records.at(logged.highWatermark() - 1).orElse(time), lag(logged.epoch(), time).orElse(0));
         return lag < -TOLERANCE_MS ? Optional.empty()
-            : Optional.of(new Commit.Logged(logged.highWatermark(), time - Math.min(0, lag), logged.line().line()));
+            : Optional.of(new Commit.Logged(logged.highWatermark(), time + behindByAtMost(lag), logged.line().line()));
+    }
+
+    private static long latest(RaftLine line) {
+        return line.time().millis() + line.time().inexact();
+    }
+
+    /** A line that precedes its record shows that the clock is behind, and by at least how much. */
+    private static long behindByAtMost(long lag) {
+        return lag < 0 ? Bounds.HIDDEN_SKEW_MS - lag : 0;
     }
 
     /** Its first line about a change whose time is known. */
@@ -128,14 +131,14 @@ final class Witness {
 
     private Optional<Arrival> arrival(Sighting sighting, long written) {
         long time = sighting.line().time().millis();
-        long lag = Math.min(time - written, lag(sighting.epoch(), time).orElse(Long.MAX_VALUE));
+        long lag = Math.min(latest(sighting.line()) - written, lag(sighting.epoch(), time).orElse(Long.MAX_VALUE));
         boolean isFirst = sighting.epoch() >= 0 && isCompleteBetween(written, time);
         if (lag < -TOLERANCE_MS) {
             return Optional.empty();
         }
         long earliest = time - Math.max(0, lag);
-        return Optional.of(new Arrival(node, earliest, time - Math.min(0, lag), sighting.epoch(), isFirst,
-            nextFetches.after(sighting, earliest), sighting.line().line()));
+        return Optional.of(new Arrival(node, earliest, latest(sighting.line()) + behindByAtMost(lag), sighting.epoch(), isFirst,
+            nextFetches.after(sighting, latest(sighting.line()) - lag), sighting.line().line()));
     }
 
     private boolean isCompleteBetween(long from, long until) {
@@ -146,7 +149,7 @@ final class Witness {
     /** The shortest delay between a record of an epoch and this node's line about it, among the lines near a time. */
     OptionalLong lag(int epoch, long near) {
         return echoes.getOrDefault(epoch, List.of()).stream().filter(line -> Math.abs(line.time().millis() - near) <= NEAR_MS)
-            .flatMapToLong(line -> timeOfSubject(line, epoch).stream().map(written -> line.time().millis() - written))
+            .flatMapToLong(line -> timeOfSubject(line, epoch).stream().map(written -> latest(line) - written))
             .filter(delay -> delay >= -NEAR_MS).min();
     }
 

@@ -24,11 +24,6 @@ import kraftaudit.replay.traces.VoterDisks;
  * out, if the batch was written after the line about the record.
  */
 public final class Acknowledgements {
-    /** A follower that falls out of a running epoch may have been slow. Kafka's default request timeout is this long. */
-    private static final long SLOW_FETCH_MS = 2000;
-    /** Without a majority, a leader resigns within this time, unless its fetch timeout is above 30 seconds. */
-    private static final long LONGEST_PATIENCE_MS = 45_000;
-
     private final CaptureHistory cluster;
     private final Branch branch;
     private final Cause record;
@@ -71,7 +66,7 @@ public final class Acknowledgements {
         }
         List<Integer> ids = first.stream().map(Follower::id).sorted().toList();
         long by = first.stream().mapToLong(Follower::lastBatch).max().orElse(record.timestamp());
-        List<Integer> assumed = ids.stream().filter(id -> !logged.fetched().containsKey(id)).toList();
+        List<Integer> assumed = ids.stream().filter(id -> !isLogged(id)).toList();
         return Optional.of(new CommitSign.Acknowledged(ids, by, assumed));
     }
 
@@ -80,7 +75,7 @@ public final class Acknowledgements {
         for (CopyHistory copy : cluster.series().of(voter.id())) {
             if (VoterDisks.isOf(voter, copy.id()) && copy.held().sharedEnd(branch.held()) > record.offset() + 1) {
                 Optional<EpochSpan> own = lastOfEpoch(copy);
-                if (own.isPresent() && isFromItsLeader(voter, copy, own.get()) && fetchedAgain(voter, own.get())) {
+                if (own.isPresent() && isFromItsLeader(voter, copy) && fetchedAgain(voter, own.get())) {
                     return Optional.of(new Follower(voter.id(), own.get().lastTimestamp()));
                 }
             }
@@ -95,19 +90,12 @@ public final class Acknowledgements {
     }
 
     /** A follower with records of a later epoch can have got all of them from the later leader, unless it is that leader. */
-    private boolean isFromItsLeader(Voter voter, CopyHistory copy, EpochSpan own) {
+    private boolean isFromItsLeader(Voter voter, CopyHistory copy) {
         int next = Sorted.first(copy.epochs().size(), i -> copy.epochs().get(i).epoch() > record.epoch());
         if (next == copy.epochs().size()) {
             return true;
         }
-        boolean ledNext = copy.epochs().get(next).leaderChange().filter(election -> election.leaderId() == voter.id())
-            .isPresent();
-        return ledNext || own.lastTimestamp() - record.timestamp() > LONGEST_PATIENCE_MS && hasSeveralVoters();
-    }
-
-    /** With one voter, a leader never resigns. */
-    private boolean hasSeveralVoters() {
-        return branch.state().voters().at(record.offset()).value().stream().allMatch(set -> set.voters().size() > 1);
+        return copy.epochs().get(next).leaderChange().filter(election -> election.leaderId() == voter.id()).isPresent();
     }
 
     private boolean fetchedAgain(Voter voter, EpochSpan own) {
@@ -115,14 +103,23 @@ public final class Acknowledgements {
         if (logged.heldUp().filter(leader -> leader.time() >= lastBatch).isPresent()) {
             return false;
         }
-        if (logged.fetched().containsKey(voter.id())) {
-            return lastBatch > logged.fetched().get(voter.id());
+        if (isLogged(voter.id())) {
+            return Bounds.neededAnotherFetch(lastBatch, logged.fetched().get(voter.id()));
         }
-        boolean keptUp = leadersLastBatch() - lastBatch <= SLOW_FETCH_MS;
-        boolean isLongAfter = lastBatch - record.timestamp() > SLOW_FETCH_MS;
-        // A leader that removes itself resigns as soon as that is committed. If it wrote on, its followers were behind.
+        boolean keptUp = leadersLastBatch() - lastBatch <= Bounds.SLOWEST_FETCH_MS;
+        boolean isLongAfter = lastBatch - record.timestamp() > Bounds.SLOWEST_FETCH_MS;
         boolean removesLeader = leader.stream().anyMatch(id -> !voters.ids().contains(id));
-        return removesLeader ? keptUp && !isLongAfter : keptUp || isLongAfter;
+        if (removesLeader && isLongAfter) {
+            // Such a leader resigns as soon as the change is committed. If it wrote on, its followers were behind.
+            return false;
+        }
+        return keptUp || isLongAfter;
+    }
+
+    /** A line that is dated well before its record has a wrong clock, and says nothing. */
+    private boolean isLogged(int follower) {
+        return logged.fetched().containsKey(follower)
+            && logged.fetched().get(follower) + Bounds.HIDDEN_SKEW_MS >= record.timestamp();
     }
 
     private long leadersLastBatch() {

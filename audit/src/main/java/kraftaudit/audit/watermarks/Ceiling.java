@@ -13,11 +13,11 @@ import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.EmptiedVoters;
 
 /** The highest high watermark that a leader of the main branch can have reached, given what the stopped voters hold. */
-final class Ceiling {
+public final class Ceiling {
     private final CaptureHistory cluster;
     private final Branch main;
 
-    Ceiling(CaptureHistory cluster, Branch main) {
+    public Ceiling(CaptureHistory cluster, Branch main) {
         this.cluster = cluster;
         this.main = main;
     }
@@ -52,20 +52,19 @@ final class Ceiling {
             && copy.held().endOffset() <= record.offset() && EmptiedVoters.formatted(copy) < record.timestamp());
     }
 
-    /** Whether the copies rule out that a later leader than that of a record has had a majority of its voters. */
-    boolean excludesLaterLeader(Cause record, VoterSet voters) {
-        long epochEnd = main.held().endOfEpoch(record.epoch(), Long.MAX_VALUE - 1);
-        if (mostHeldByMajority(voters, record.timestamp()) <= epochEnd) {
+    /** Whether the copies rule out that a later leader than that of an epoch has had a majority of these voters since a time. */
+    public boolean excludesLaterLeader(int epoch, long since, VoterSet voters) {
+        long epochEnd = main.held().endOfEpoch(epoch, Long.MAX_VALUE - 1);
+        if (mostHeldByMajority(voters, since) <= epochEnd) {
             return true;
         }
         // Running nodes are copied one after another. So they only count if nothing shows a later leader at all.
-        long uncopied = voters.voters().stream().filter(voter -> cluster.series().copiesOf(voter).isEmpty()).count();
-        return isLastEpoch(record, voters) && uncopied < voters.majority();
+        return isLastEpoch(epoch, voters) && !LaterRecords.needNoCopiedVoter(cluster, voters);
     }
 
-    /** Whether no file shows records of a later epoch than that of a record. */
-    boolean isLastEpoch(Cause record, VoterSet voters) {
-        boolean isLast = cluster.copies().stream().allMatch(copy -> copy.held().lastEpoch().orElse(-1) <= record.epoch());
+    /** Whether no file shows records of a later epoch. */
+    boolean isLastEpoch(int epoch, VoterSet voters) {
+        boolean isLast = cluster.copies().stream().allMatch(copy -> copy.held().lastEpoch().orElse(-1) <= epoch);
         return isLast && !LaterRecords.areLikely(cluster, Optional.of(voters));
     }
 

@@ -2,9 +2,9 @@ package kraftaudit.audit.watermarks;
 
 /** How well the committed voters of a moment are known. What its time rests on is another question. */
 public enum Certainty {
-    /** These voters were committed, and a proof shows that they can no longer be lost. */
+    /** A proof shows that these voters were committed, and the records after them are final. */
     PROVEN,
-    /** A {@link CommitSign} shows that these voters were committed, but no proof shows that their record is final. */
+    /** A {@link CommitSign} shows that these voters were committed, but no proof does. */
     COMMITTED,
     /** This time is within the interval in which a committed change took effect. */
     CHANGING,

@@ -29,6 +29,11 @@ public final class LaterRecords {
             || leader(history, voters).isPresent();
     }
 
+    /** Whether the voters that were not copied are a majority, which can have gone on without a trace in the copies. */
+    public static boolean needNoCopiedVoter(CaptureHistory history, VoterSet voters) {
+        return voters.voters().stream().filter(voter -> history.series().copiesOf(voter).isEmpty()).count() >= voters.majority();
+    }
+
     /** The names of the copies that entered an epoch of which no copy has a record, by the first such epoch of each. */
     public static Map<LeaderEpochs.Start, List<String>> enteredEpochs(CaptureHistory history) {
         int last = lastEpoch(history);

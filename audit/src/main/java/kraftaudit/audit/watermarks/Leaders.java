@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
+import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
@@ -53,6 +54,13 @@ public final class Leaders {
             }
         }
         return leaders;
+    }
+
+    /** The record with which the next leader followed the last record of an epoch. */
+    public static Optional<RecordAt> nextElection(Branch branch, int epoch) {
+        long epochEnd = branch.held().endOfEpoch(epoch, Long.MAX_VALUE - 1);
+        return branch.state().events().from(epochEnd).stream().findFirst().map(LogState.Sourced::event)
+            .filter(Event.LeaderChange.class::isInstance).map(Event::at).filter(at -> at.offset() == epochEnd);
     }
 
     /** The leader that a copy's quorum-state names. */

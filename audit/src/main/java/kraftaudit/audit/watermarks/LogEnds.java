@@ -25,6 +25,15 @@ public final class LogEnds {
         return firstAfter(time).orElse(branch.held().endOffset());
     }
 
+    /** The same for a lower bound, which is 0 if a file is gone. The rules about files report that. */
+    public long orZero(long time) {
+        try {
+            return at(time);
+        } catch (IOException gone) {
+            return 0;
+        }
+    }
+
     /** Empty if the branch has the records of a time. */
     public Optional<Outside> outside(long time) throws IOException {
         LogClock clock = new LogClock(cluster, branch);

@@ -128,7 +128,7 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
             return Certainty.COMMITTED;
         }
         if (below == Status.PROVEN) {
-            return Certainty.PROVEN;
+            return verdict.sign().isPresent() ? Certainty.COMMITTED : Certainty.PROVEN;
         }
         // Otherwise another leader can still replace the records after the change, with a change of its own among them.
         return isPassed && below == Status.UNPROVEN ? Certainty.COMMITTED : Certainty.UNDECIDED;

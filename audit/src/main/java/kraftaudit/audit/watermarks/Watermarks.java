@@ -108,7 +108,7 @@ public final class Watermarks {
         Optional<StaticList.Basis> sourceOfStaticList = epochs.basis(span, highWatermark);
         Optional<List<Integer>> olderVotersOfLeader = epochs.actedOn(span, highWatermark);
         return new VoterAnswer(branch, span, below, isExposed, rival, isBootstrap, sourceOfStaticList, olderVotersOfLeader,
-            verdict, nodesAreKnown(span), span.to() <= verdicts.reached());
+            verdict, nodesAreKnown(span), span.to() <= verdicts.present().atLeast());
     }
 
     private boolean nodesAreKnown(VoterSpan span) {
@@ -120,7 +120,7 @@ public final class Watermarks {
         return same.isPresent();
     }
 
-    Optional<VoterSpan> spanAt(long highWatermark) {
+    public Optional<VoterSpan> spanAt(long highWatermark) {
         return Optional.ofNullable(spans.floorEntry(highWatermark)).map(Map.Entry::getValue)
             .filter(span -> highWatermark <= span.to());
     }

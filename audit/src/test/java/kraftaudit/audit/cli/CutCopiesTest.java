@@ -91,7 +91,7 @@ class CutCopiesTest {
     void anEmptyCheckpointProvesNothing() throws IOException {
         copy("lost-voter-change", "node1", "node4");
         Files.createFile(folder.resolve("node1").resolve(LOG).resolve("00000000000000000058-0000000001.checkpoint"));
-        assertTrue(Ran.run("audit", folder.toString()).flat().contains("Committed voters 1, 2, 3 (last known"));
+        assertTrue(Ran.run("audit", folder.toString()).flat().matches(".*Committed voters 1, 2, 3 \\([^)]*last known.*"));
     }
 
     @Test

@@ -130,7 +130,7 @@ class ExplainCommandTest {
     @Test
     void votersAtATime() {
         String sample = Samples.folder("lost-voter-change").toString();
-        assertTrue(Ran.run("voters", "--at", "2026-11-29T20:06:54.500Z", sample).out().contains("between 12 and 44"),
+        assertTrue(Ran.run("voters", "--at", "2026-11-29T20:06:54.500Z", sample).out().contains("between 39 and 44"),
             Ran.run("voters", "--at", "2026-11-29T20:06:54.500Z", sample).out());
         assertEquals(0, Ran.run("describe", "--at", "end", sample).code());
         assertEquals(2, Ran.run("voters", "--at", "now", sample).code());

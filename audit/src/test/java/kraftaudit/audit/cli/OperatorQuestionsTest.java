@@ -21,7 +21,8 @@ class OperatorQuestionsTest {
     @Test
     void votersThatWereOnlyWrittenComeWithTheLastKnownOnes() {
         String answer = Ran.run("voters", "--at", "end", LOST + "/node1").flat();
-        assertTrue(answer.contains("Latest committed voters: 1, 2, 3 (last known; a change to 1, 2, 3, 4"), answer);
+        assertTrue(answer.matches(".*Latest committed voters: 1, 2, 3 \\(as of [^)]*last known; a change to 1, 2, 3, 4.*"),
+            answer);
         assertTrue(answer.startsWith("Committed voters at high watermark 58: 1, 2, 3, 4 (undecided)"), answer);
     }
 

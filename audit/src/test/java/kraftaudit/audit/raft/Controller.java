@@ -202,7 +202,8 @@ final class Controller {
             disk.noteAppend();
         }
         if (RaftClients.leads(now.client())) {
-            history.truth().advance(history.events().now(), now.client().highWatermark().orElse(0), now.records());
+            history.truth().advance(history.events().now(), clock.milliseconds(), now.client().highWatermark().orElse(0),
+                now.records());
         }
         if (diesAfterPoll) {
             kill(true);

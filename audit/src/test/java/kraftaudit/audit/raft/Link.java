@@ -42,6 +42,7 @@ final class Link implements NetworkChannel {
     private int correlationId;
     private int latency = 1;
     private boolean isCutOff;
+    private boolean losesAnswers;
 
     private record Call(RaftRequest.Outbound request, int process, CompletableFuture<RaftResponse.Inbound> answer) {
     }
@@ -68,13 +69,18 @@ final class Link implements NetworkChannel {
         latency = millis;
     }
 
+    void loseAnswers() {
+        losesAnswers = true;
+    }
+
     void repair() {
+        losesAnswers = false;
         isCutOff = false;
         latency = 1;
     }
 
     boolean isHealthy() {
-        return !isCutOff && latency == 1;
+        return !isCutOff && !losesAnswers && latency == 1;
     }
 
     @Override
@@ -126,7 +132,7 @@ final class Link implements NetworkChannel {
                 reply.accept(delay, unreachable(key));
             } else if (key != ApiKeys.API_VERSIONS) {
                 target.handle(request.data(), response -> {
-                    if (reaches(target)) {
+                    if (reaches(target) && !losesAnswers) {
                         reply.accept(delay, inMemory(response, target.disk()));
                     }
                 });

@@ -45,6 +45,8 @@ final class Operator {
         double dice = random.nextDouble();
         if (dice < 0.45) {
             any(Controller::leads).ifPresent(this::changeVoters);
+        } else if (dice < 0.55 && history.scenario().kind() == Kind.MAJORITY_BEHIND) {
+            holdFollowersBack();
         } else if (dice < 0.7) {
             any(Controller::isUp).ifPresent(this::strike);
         } else {
@@ -64,6 +66,28 @@ final class Operator {
             history.events().after(random.nextInt(6),
                 () -> any(Controller::isUp).filter(any -> isAtWork).ifPresent(this::strike));
         }
+    }
+
+    private void holdFollowersBack() {
+        boolean losesAnswers = random.nextBoolean();
+        history.say("all followers " + (losesAnswers ? "lose their answers" : "get a slow link"));
+        for (Controller node : history.controllers().stream().filter(one -> one.isUp() && !one.leads()).toList()) {
+            if (losesAnswers) {
+                node.link().loseAnswers();
+            } else {
+                node.link().slowDown(450);
+            }
+        }
+    }
+
+    /** The followers are frozen for a part of the fetch timeout, so the change stalls, and then goes through. */
+    void changeVotersOnceMore() {
+        history.say("the followers freeze for a moment");
+        List<Controller> followers = history.controllers().stream().filter(one -> one.isUp() && !one.leads()).toList();
+        followers.stream().filter(any -> random.nextBoolean()).forEach(Controller::freeze);
+        int frozen = random.nextInt(history.scenario().fetchTimeout());
+        history.events().after(frozen / 3, () -> any(Controller::leads).ifPresent(this::changeVoters));
+        history.events().after(frozen, () -> followers.forEach(Controller::thaw));
     }
 
     private void strike(Controller node) {

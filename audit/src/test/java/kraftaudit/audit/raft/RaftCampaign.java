@@ -3,6 +3,7 @@ package kraftaudit.audit.raft;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.function.LongFunction;
 import kraftaudit.audit.raft.Score.Logs;
 import kraftaudit.audit.raft.Score.Question;
 import kraftaudit.audit.raft.Score.Result;
@@ -15,7 +16,9 @@ import kraftaudit.audit.raft.Score.Result;
 public final class RaftCampaign {
     private static final int HISTORIES_PER_FALSE_OUTCOME = 1000;
     private static final int HISTORIES_PER_FALSE_OUTCOME_WITHOUT_LOGS = 150;
+    private static final int HISTORIES_PER_WRONG_INTERVAL = 500;
     private static final int SECONDS_PER_WRONG_ONE = 2000;
+    private static final double NARROW_SHARE = 0.98;
 
     private RaftCampaign() {
     }
@@ -24,33 +27,56 @@ public final class RaftCampaign {
         long first = Long.parseLong(arguments[0]);
         int count = Integer.parseInt(arguments[1]);
         if (arguments.length > 2) {
-            RaftHistory.Played history = RaftHistory.play(first, Path.of(arguments[2]));
+            RaftHistory.Played history = RaftHistory.play(first, Kind.of(first), Path.of(arguments[2]));
             System.out.println(history.scenario());
             history.story().forEach(System.out::println);
             return;
         }
-        Score score = judge(first, count);
+        Score score = judge(first, count, Kind::of);
         System.out.print(score);
         boolean holds = score.cases(Result.WRONG).isEmpty();
         for (Logs logs : Logs.values()) {
-            Set<Long> falseOutcomes = score.seedsWithFalseOutcome(logs);
-            int seconds = score.count(Question.VOTERS_AT_A_TIME, logs, Result.values());
-            int wrong = score.count(Question.VOTERS_AT_A_TIME, logs, Result.WRONG, Result.WRONG_AS_ASSUMED);
-            int open = score.count(Question.VOTERS_AT_A_TIME, logs, Result.OPEN_IN_A_WORKING_QUORUM);
-            System.out.printf("logs %s: a false outcome in %d of %d histories %s; of %d seconds, %d are wrong, and %d open in a "
-                + "working quorum%n", logs, falseOutcomes.size(), count, falseOutcomes, seconds, wrong, open);
-            int limit = logs == Logs.NONE ? HISTORIES_PER_FALSE_OUTCOME_WITHOUT_LOGS : HISTORIES_PER_FALSE_OUTCOME;
-            holds &= falseOutcomes.size() * limit <= count && wrong * SECONDS_PER_WRONG_ONE <= seconds;
+            holds &= printHistories(score, logs, count);
+            for (Kind kind : Kind.values()) {
+                holds &= printSeconds(score, logs, kind) || kind.breaksAssumption();
+            }
         }
         System.exit(holds ? 0 : 1);
     }
 
-    static Score judge(long first, int count) throws Exception {
+    private static boolean printHistories(Score score, Logs logs, int count) {
+        Set<Long> falseOutcomes = score.seedsWithFalseOutcome(logs);
+        Set<Long> wrongIntervals = score.seedsWithWrong(logs, Question.INTERVAL_OF_A_CHANGE);
+        int working = score.count(Question.NARROW_RANGE, logs, Result.values());
+        int narrow = score.count(Question.NARROW_RANGE, logs, Result.RIGHT);
+        System.out.printf("logs %s: of %d histories, %d have a false outcome %s, and %d a wrong interval %s; of %d seconds, %d "
+            + "have open voters; of %d in a working quorum, %d have open voters, and %d a narrow range%n", logs, count,
+            falseOutcomes.size(), falseOutcomes, wrongIntervals.size(), wrongIntervals,
+            score.count(Question.VOTERS_AT_A_TIME, logs, Result.values()),
+            score.count(Question.VOTERS_AT_A_TIME, logs, Result.OPEN, Result.OPEN_IN_A_WORKING_QUORUM), working,
+            score.count(Question.VOTERS_AT_A_TIME, logs, Result.OPEN_IN_A_WORKING_QUORUM), narrow);
+        int limit = logs == Logs.NONE ? HISTORIES_PER_FALSE_OUTCOME_WITHOUT_LOGS : HISTORIES_PER_FALSE_OUTCOME;
+        long unexpected = wrongIntervals.stream().filter(seed -> !Kind.of(seed).breaksAssumption()).count();
+        return falseOutcomes.size() * limit <= count && unexpected * HISTORIES_PER_WRONG_INTERVAL <= count
+            && narrow >= NARROW_SHARE * working;
+    }
+
+    private static boolean printSeconds(Score score, Logs logs, Kind kind) {
+        int seconds = score.count(kind, Question.VOTERS_AT_A_TIME, logs, Result.values());
+        int voters = score.count(kind, Question.VOTERS_AT_A_TIME, logs, Result.WRONG, Result.WRONG_AS_ASSUMED);
+        int ranges = score.count(kind, Question.RANGE_OF_THE_HIGH_WATERMARK, logs, Result.WRONG, Result.WRONG_AS_ASSUMED);
+        System.out.printf("    %s: of %d seconds, %d have a wrong range, %d of them with wrong voters; %d of %d are narrow%n",
+            kind, seconds, ranges, voters, score.count(kind, Question.NARROW_RANGE, logs, Result.RIGHT),
+            score.count(kind, Question.NARROW_RANGE, logs, Result.values()));
+        return Math.max(voters, ranges) * SECONDS_PER_WRONG_ONE <= seconds;
+    }
+
+    static Score judge(long first, int count, LongFunction<Kind> kinds) throws Exception {
         Score score = new Score();
         for (long seed = first; seed < first + count; seed++) {
             Path folder = Files.createTempDirectory("raft");
             try {
-                RaftJudge.judge(RaftHistory.play(seed, folder), score);
+                RaftJudge.judge(RaftHistory.play(seed, kinds.apply(seed), folder), score);
             } catch (RuntimeException failed) {
                 throw new IllegalStateException("seed " + seed, failed);
             } finally {

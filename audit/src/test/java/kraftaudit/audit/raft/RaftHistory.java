@@ -23,6 +23,7 @@ import org.apache.kafka.common.Uuid;
 /** Plays the history of one seed, and copies its nodes. */
 public final class RaftHistory {
     private static final int SPARE_CONTROLLERS = 2;
+    private static final int LONGEST_MS = 600_000;
 
     private final Random random;
     private final Scenario scenario;
@@ -51,10 +52,10 @@ public final class RaftHistory {
         }
     }
 
-    private RaftHistory(long seed, Path disks) {
+    private RaftHistory(long seed, Kind kind, Path disks) {
         // Neighbouring seeds would give a Random similar first values.
         random = new Random(new SplittableRandom(seed).nextLong());
-        scenario = Scenario.of(random);
+        scenario = Scenario.of(random, kind);
         clusterId = newId().toString();
         operator = new Operator(this);
         truth = new Truth(IntStream.rangeClosed(1, scenario.voters()).boxed().toList());
@@ -66,11 +67,15 @@ public final class RaftHistory {
 
     /** @param folder gets the copies. Kafka syncs every append, so the nodes run in memory where the system offers that */
     public static Played play(long seed, Path folder) throws IOException {
+        return play(seed, Kind.USUAL, folder);
+    }
+
+    public static Played play(long seed, Kind kind, Path folder) throws IOException {
         KafkaLogging.install();
         Path memory = Path.of("/dev/shm");
         Path disks = Files.createTempDirectory(Files.isWritable(memory) ? memory : Files.createDirectories(folder), "raft");
         try {
-            return new RaftHistory(seed, disks).playAndCopy(seed, folder.resolve("copies"));
+            return new RaftHistory(seed, kind, disks).playAndCopy(seed, folder.resolve("copies"));
         } finally {
             delete(disks);
         }
@@ -82,13 +87,14 @@ public final class RaftHistory {
         operator.begin();
         // Kafka applies its retention once a minute.
         int least = scenario.has(Scenario.Feature.RETENTION) ? 75_000 : 15_000;
-        events.runFor(least + random.nextInt(30 * scenario.fetchTimeout()));
+        events.runFor(least + random.nextInt(Math.min(LONGEST_MS, 30 * scenario.fetchTimeout())));
         end();
 
         long firstCopied = events.now();
         List<Controller> copied = new ArrayList<>(controllers.stream().filter(Controller::hasRun).toList());
         Collections.shuffle(copied, random);
-        for (Controller node : copied.subList(scenario.has(Scenario.Feature.MISSING_COPY) ? 1 : 0, copied.size())) {
+        int missing = scenario.has(Scenario.Feature.MISSING_COPY) ? 1 : 0;
+        for (Controller node : copied.subList(scenario.kind() == Kind.ONE_COPY ? copied.size() - 1 : missing, copied.size())) {
             events.runFor(scenario.copyingGap());
             copy(node, copies.resolve("node" + node.id()));
         }
@@ -113,6 +119,10 @@ public final class RaftHistory {
         if (!scenario.has(Scenario.Feature.COPIED_IN_TURN)) {
             operator.leave();
         }
+        if (scenario.kind() == Kind.IDLE_STALLS) {
+            operator.changeVotersOnceMore();
+            events.runFor(2L * scenario.fetchTimeout());
+        }
         if (scenario.ending() == Scenario.Ending.STOPPED_IN_ORDER) {
             controllers.forEach(Controller::stop);
             events.runFor(6000);
@@ -126,7 +136,7 @@ public final class RaftHistory {
         say(node + " is copied");
         node.disk().copyTo(target.resolve("data"));
         if (!scenario.has(Scenario.Feature.MISSING_TEXT_LOGS) || random.nextBoolean()) {
-            node.log().copyTo(target.resolve("logs/server.log"));
+            node.log().copyTo(target.resolve("logs/server.log"), scenario.kind() == Kind.WHOLE_SECONDS);
         }
         Path settings = Files.write(target.resolve("server.properties"), settingsOf(node.id()).entrySet().stream()
             .map(setting -> setting.getKey() + "=" + setting.getValue()).toList());
@@ -152,6 +162,10 @@ public final class RaftHistory {
         } else {
             settings.put("controller.quorum.bootstrap.servers", controllers.stream().map(one -> Link.hostAndPortOf(one.id()))
                 .collect(Collectors.joining(",")));
+        }
+        if (scenario.kind() == Kind.MAJORITY_BEHIND) {
+            // Each fetch brings one batch, so a slow link builds up a backlog.
+            settings.put("controller.quorum.fetch.max.bytes", "1");
         }
         if (scenario.has(Scenario.Feature.AUTO_JOIN)) {
             settings.put("controller.quorum.auto.join.enable", "true");

@@ -7,6 +7,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -22,6 +23,7 @@ import kraftaudit.audit.answers.Reconfigurations;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.moment.EffectWords;
+import kraftaudit.audit.moment.Proviso;
 import kraftaudit.audit.moment.QuorumAnswer;
 import kraftaudit.audit.moment.QuorumHistory;
 import kraftaudit.audit.quorum.QuorumAnswers;
@@ -34,10 +36,12 @@ import kraftaudit.audit.stalls.Stalls;
 import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.watermarks.Certainty;
+import kraftaudit.audit.watermarks.CommitSign;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.LogClock;
+import kraftaudit.replay.nodes.Interval;
 
 /**
  * Compares our answers for a history with what Kafka's leaders had committed: with its whole text logs, with logs that lack the
@@ -98,7 +102,9 @@ final class RaftJudge {
     }
 
     private void judge() throws IOException {
-        for (long time = history.began() + FIRST_QUESTION_MS; time < history.lastCopied(); time += 1000) {
+        // With a long timeout, everything takes longer.
+        long step = history.scenario().kind() == Kind.LONG_TIMEOUT ? 3000 : 1000;
+        for (long time = history.began() + FIRST_QUESTION_MS; time < history.lastCopied(); time += step) {
             judgeTime(time, answers.atTime(time).get(0));
         }
         List<Reconfiguration> written = Reconfigurations.of(report.analysis()).all().stream()
@@ -116,10 +122,10 @@ final class RaftJudge {
             + truth.votersBetween(time, time) + " at high watermark " + truth.highWatermarkAt(time);
         List<List<Integer>> candidates = answer.committed().candidates();
         Result wrong = answer.isProvenByRecords() ? Result.WRONG : Result.WRONG_AS_ASSUMED;
-        Result result = truth.isSettledAt(time) ? Result.OPEN_IN_A_WORKING_QUORUM
-                : Result.OPEN;
+        Result result = truth.isSettledAt(time) ? Result.OPEN_IN_A_WORKING_QUORUM : Result.OPEN;
+        Interval meant = meantBy(time);
         if (!candidates.isEmpty() && !candidates.contains(List.<Integer>of())
-            && Collections.disjoint(candidates, truth.votersBetween(time - tolerance, time + tolerance))) {
+            && Collections.disjoint(candidates, truth.votersBetween(meant.first(), meant.last()))) {
             result = wrong;
         } else if (candidates.size() == 1) {
             result = Result.RIGHT;
@@ -127,12 +133,39 @@ final class RaftJudge {
         add(Question.VOTERS_AT_A_TIME, result, detail);
 
         QuorumAnswer.HighWatermark range = answer.highWatermark();
-        boolean isInRange = range.atLeast() <= truth.highWatermarkAt(time + tolerance)
-            && truth.highWatermarkAt(time - tolerance) <= range.atMost();
-        boolean isProofWrong = range.proven() > truth.highWatermarkAt(time + tolerance);
-        add(Question.RANGE_OF_THE_HIGH_WATERMARK,
-            isInRange ? Result.RIGHT : isProofWrong ? Result.WRONG : Result.WRONG_AS_ASSUMED,
-            () -> range + " " + detail.get());
+        judgeRange(Question.RANGE_OF_THE_HIGH_WATERMARK, answer, meant, detail);
+        if (truth.isSettledAt(time)) {
+            long required = truth.highWatermarkAt(meant.first() - 3L * history.scenario().fetchTimeout());
+            add(Question.NARROW_RANGE, range.atLeast() >= required ? Result.RIGHT : Result.OPEN_IN_A_WORKING_QUORUM,
+                () -> range + " " + detail.get());
+        }
+    }
+
+    /** The times that a time on the leader's clock can stand for. */
+    private Interval meantBy(long time) {
+        if (history.scenario().kind() != Kind.CLOCKS_SLIGHTLY_OFF) {
+            return new Interval(time - tolerance, time + tolerance);
+        }
+        LongSummaryStatistics ahead = truth.clocksAround(time, tolerance);
+        return new Interval(time - ahead.getMax() - TOLERANCE_MS, time - ahead.getMin() + TOLERANCE_MS);
+    }
+
+    /** Each bound is judged by what the answer says that it rests on. */
+    private void judgeRange(Question question, QuorumAnswer answer, Interval meant, Supplier<String> detail) {
+        QuorumAnswer.HighWatermark range = answer.highWatermark();
+        long lowest = truth.highWatermarkAt(meant.first());
+        long highest = truth.highWatermarkAt(meant.last());
+        boolean mayLackRecords = answer.asked() == QuorumAnswer.Asked.PRESENT ? history.scenario().lacksCopies()
+            : answer.committed().provisos().contains(Proviso.Plain.MAY_MISS_A_CHANGE) || answer.isInSilentEnd();
+        Result result = Result.RIGHT;
+        if (range.proven() > highest || range.atLeast() > highest && !range.isAssumed()) {
+            result = Result.WRONG;
+        } else if (range.atLeast() > highest) {
+            result = Result.WRONG_AS_ASSUMED;
+        } else if (range.atMost() < lowest) {
+            result = mayLackRecords ? Result.WRONG_AS_ASSUMED : Result.WRONG;
+        }
+        add(question, result, () -> range + " " + detail.get());
     }
 
     private void judgeChange(Reconfiguration change) {
@@ -143,8 +176,10 @@ final class RaftJudge {
 
         Optional<TookEffect> effect = QuorumAnswers.effectOf(change, report.analysis());
         if (effect.isPresent() && commit.isPresent()) {
-            boolean isInside = !effect.get().beginsAfter(commit.getAsLong() + tolerance)
-                && !effect.get().hasEndedBy(commit.getAsLong() - tolerance - 1);
+            // The same difference between the clocks, in the other direction.
+            Interval meant = meantBy(commit.getAsLong());
+            boolean isInside = !effect.get().beginsAfter(2 * commit.getAsLong() - meant.first())
+                && !effect.get().hasEndedBy(2 * commit.getAsLong() - meant.last() - 1);
             boolean isProven = effect.get().by().filter(by -> by.basis() == TimeBasis.LATER_RECORD).isPresent()
                 && !effect.get().wasHeldUp();
             add(Question.INTERVAL_OF_A_CHANGE, isInside ? Result.RIGHT : isProven ? Result.WRONG : Result.WRONG_AS_ASSUMED,
@@ -167,7 +202,14 @@ final class RaftJudge {
         if (isCalledCommitted == commit.isPresent() || isRepeated) {
             return Result.RIGHT;
         }
-        return isCalledCommitted && change.evidence().contains("this assumes that") ? Result.WRONG_AS_ASSUMED : Result.WRONG;
+        boolean isAssumed = answers.atHighWatermark(change.offset().orElseThrow() + 1).stream().anyMatch(RaftJudge::isAssumed);
+        return isCalledCommitted && isAssumed ? Result.WRONG_AS_ASSUMED : Result.WRONG;
+    }
+
+    private static boolean isAssumed(QuorumAnswer answer) {
+        return answer.committed().source().flatMap(voters -> voters.verdict().sign())
+            .filter(sign -> sign instanceof CommitSign.Acknowledged acknowledged && !acknowledged.assumed().isEmpty())
+            .isPresent();
     }
 
     /** A stall says that the change was not committed before its end. */
@@ -181,16 +223,24 @@ final class RaftJudge {
     private void judgePresent(List<Reconfiguration> written) throws IOException {
         Branch main = report.cluster().main().orElseThrow();
         long lastRecord = new LogClock(report.cluster(), main).end().orElse(history.began()) - tolerance;
-        long from = history.scenario().has(Scenario.Feature.MISSING_COPY) ? Math.min(lastRecord, history.firstCopied())
-            : history.firstCopied();
+        long from = history.scenario().lacksCopies() ? Math.min(lastRecord, history.firstCopied()) : history.firstCopied();
         Set<List<Integer>> truths = truth.votersBetween(from, history.lastCopied());
         QuorumAnswer present = answers.present();
-        Result wrong = AnswerWords.assumptions(present).isEmpty() ? Result.WRONG : Result.WRONG_AS_ASSUMED;
+        Result wrong = isAssumed(present) ? Result.WRONG_AS_ASSUMED : Result.WRONG;
         Result result = present.committed().voters().isPresent() ? Result.RIGHT : Result.OPEN;
         if (!present.committed().candidates().isEmpty() && Collections.disjoint(present.committed().candidates(), truths)) {
             result = wrong;
         }
         add(Question.PRESENT_VOTERS, result, () -> AnswerWords.withReason(present) + "; true: " + truths);
+        judgeRange(Question.PRESENT_RANGE, present, new Interval(from, history.lastCopied()),
+            () -> "true: " + truth.highWatermarkAt(history.lastCopied()));
+        boolean isStale = Collections.disjoint(present.committed().candidates(),
+            truth.votersBetween(history.firstCopied(), history.lastCopied()));
+        if (isStale && result != wrong && !present.committed().candidates().isEmpty()) {
+            boolean saysSo = present.committed().proviso(Proviso.AsOf.class).isPresent()
+                || present.committed().provisos().contains(Proviso.Plain.END_IS_MISSING);
+            add(Question.STALE_PRESENT, saysSo ? Result.RIGHT : Result.WRONG, () -> AnswerWords.withReason(present));
+        }
 
         Optional<List<Integer>> requested = written.stream().filter(change -> change.outcome() != Reconfiguration.Outcome.LOST)
             .map(Reconfiguration::after).reduce((earlier, later) -> later).filter(voters -> !truths.contains(voters));
@@ -211,6 +261,7 @@ final class RaftJudge {
     }
 
     private void add(Question question, Result result, Supplier<String> detail) {
-        score.add(history.seed(), question, logs, result, () -> history.scenario().features() + " " + detail.get());
+        score.add(history.seed(), history.scenario().kind(), question, logs, result,
+            () -> history.scenario().features() + " " + detail.get());
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import kraftaudit.audit.raft.Score.Logs;
 import kraftaudit.audit.raft.Score.Question;
 import kraftaudit.audit.raft.Score.Result;
@@ -25,12 +26,18 @@ class RaftJudgeTest {
     @Sampled
     @Test
     void noClaimIsFalse() throws Exception {
-        Score score = RaftCampaign.judge(Sweep.seed(0), Sweep.of(HISTORIES));
+        Score score = RaftCampaign.judge(Sweep.seed(0), Sweep.of(HISTORIES), Kind::of);
         assertEquals(List.of(), score.cases(Result.WRONG));
         for (Logs logs : Logs.values()) {
             assertEquals(Set.of(), score.seedsWithFalseOutcome(logs), score::toString);
             int seconds = score.count(Question.VOTERS_AT_A_TIME, logs, Result.values());
-            assertTrue(score.count(Question.VOTERS_AT_A_TIME, logs, Result.WRONG_AS_ASSUMED) * 2000 <= seconds, score::toString);
+            for (Question question : List.of(Question.VOTERS_AT_A_TIME, Question.RANGE_OF_THE_HIGH_WATERMARK)) {
+                int wrong = Stream.of(Kind.values()).filter(kind -> !kind.breaksAssumption())
+                    .mapToInt(kind -> score.count(kind, question, logs, Result.WRONG_AS_ASSUMED)).sum();
+                assertTrue(wrong * 2000 <= seconds, score::toString);
+            }
+            int working = score.count(Question.NARROW_RANGE, logs, Result.values());
+            assertTrue(score.count(Question.NARROW_RANGE, logs, Result.RIGHT) >= 0.98 * working, score::toString);
             assertTrue(score.count(Question.VOTERS_AT_A_TIME, logs, Result.RIGHT) * 2 > seconds, score::toString);
             assertTrue(score.count(Question.OUTCOME_OF_A_CHANGE, logs, Result.RIGHT) > 0, score::toString);
         }
@@ -44,7 +51,7 @@ class RaftJudgeTest {
     @ParameterizedTest
     @ValueSource(longs = {300_385, 300_909, 400_052, 400_175})
     void thePresentIsRightBesideAWaitingChange(long seed) throws Exception {
-        Score score = RaftCampaign.judge(seed, 1);
+        Score score = RaftCampaign.judge(seed, 1, any -> Kind.USUAL);
         for (Logs logs : Logs.values()) {
             assertEquals(Set.of(), score.seedsWithFalseOutcome(logs), score::toString);
         }

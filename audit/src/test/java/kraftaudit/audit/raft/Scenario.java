@@ -15,7 +15,7 @@ import java.util.Set;
  * @param copyingGap   the time between the copies of two running nodes, in milliseconds
  */
 public record Scenario(int voters, int fetchTimeout, double danger, Set<Feature> features, int skew, int copyingGap,
-    Ending ending) {
+    Ending ending, Kind kind) {
 
     public enum Feature {
         /** The nodes write checkpoints, and retention deletes the segments below them. */
@@ -37,7 +37,7 @@ public record Scenario(int voters, int fetchTimeout, double danger, Set<Feature>
     /** The state of the nodes when they are copied. */
     public enum Ending { RUNNING, STOPPED_IN_ORDER, POWER_LOSS }
 
-    static Scenario of(Random random) {
+    static Scenario of(Random random, Kind kind) {
         Set<Feature> features = EnumSet.noneOf(Feature.class);
         if (random.nextBoolean()) {
             Arrays.stream(Feature.values()).filter(feature -> random.nextInt(4) == 0).forEach(features::add);
@@ -50,9 +50,21 @@ public record Scenario(int voters, int fetchTimeout, double danger, Set<Feature>
         int fetchTimeout = List.of(2000, 2000, 5000, 10_000).get(random.nextInt(4));
         double danger = List.of(0.0, 0.2, 0.5).get(random.nextInt(3));
         Ending ending = features.contains(Feature.COPIED_IN_TURN) ? Ending.RUNNING : Ending.values()[random.nextInt(3)];
-        return new Scenario(voters, fetchTimeout, danger, features,
-            features.contains(Feature.SKEWED_CLOCKS) ? random.nextInt(5000) : 0,
-            features.contains(Feature.COPIED_IN_TURN) ? random.nextInt(3000) : 0, ending);
+        int skew = features.contains(Feature.SKEWED_CLOCKS) ? random.nextInt(5000) : 0;
+        int copyingGap = features.contains(Feature.COPIED_IN_TURN) ? random.nextInt(3000) : 0;
+        if (kind == Kind.LONG_TIMEOUT) {
+            fetchTimeout = List.of(20_000, 30_000, 60_000).get(random.nextInt(3));
+        } else if (kind == Kind.CLOCKS_SLIGHTLY_OFF) {
+            skew = 500;
+        } else if (kind == Kind.IDLE_STALLS) {
+            features.add(Feature.NO_NO_OPS);
+        }
+        return new Scenario(voters, fetchTimeout, danger, features, skew, copyingGap, ending, kind);
+    }
+
+    /** Whether the copies can lack the present. */
+    boolean lacksCopies() {
+        return has(Feature.MISSING_COPY) || kind == Kind.ONE_COPY;
     }
 
     public boolean has(Feature feature) {

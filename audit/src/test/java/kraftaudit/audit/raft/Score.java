@@ -2,6 +2,7 @@ package kraftaudit.audit.raft;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,15 +13,22 @@ import java.util.function.Supplier;
 
 /** Counts how our answers compare with the truth. */
 final class Score {
-    private static final int EXAMPLES = 4;
+    private static final int EXAMPLES = Integer.getInteger("examples", 4);
 
     private final Map<Key, Integer> counts = new TreeMap<>(Comparator.comparing(Key::question).thenComparing(Key::logs)
         .thenComparing(Key::result));
+    private final Map<Kind, Map<Key, Integer>> byKind = new EnumMap<>(Kind.class);
     /** The first case of each seed. */
     private final Map<Key, Map<Long, String>> cases = new HashMap<>();
 
     enum Question {
-        VOTERS_AT_A_TIME, RANGE_OF_THE_HIGH_WATERMARK, INTERVAL_OF_A_CHANGE, OUTCOME_OF_A_CHANGE, STALL, PRESENT_VOTERS, CHECK
+        VOTERS_AT_A_TIME, RANGE_OF_THE_HIGH_WATERMARK,
+        /** Whether the lower bound is at most three fetch timeouts old, in a working quorum. */
+        NARROW_RANGE,
+        INTERVAL_OF_A_CHANGE, OUTCOME_OF_A_CHANGE, STALL, PRESENT_VOTERS, PRESENT_RANGE,
+        /** Whether an answer for the present says that the copies may be older, where they are. */
+        STALE_PRESENT,
+        CHECK
     }
 
     /** Which text logs the copies have. */
@@ -39,16 +47,22 @@ final class Score {
     private record Key(Question question, Logs logs, Result result) {
     }
 
-    void add(long seed, Question question, Logs logs, Result result, Supplier<String> detail) {
+    void add(long seed, Kind kind, Question question, Logs logs, Result result, Supplier<String> detail) {
         Key key = new Key(question, logs, result);
         counts.merge(key, 1, Integer::sum);
+        byKind.computeIfAbsent(kind, first -> new HashMap<>()).merge(key, 1, Integer::sum);
         if (result != Result.RIGHT) {
-            cases.computeIfAbsent(key, first -> new TreeMap<>()).computeIfAbsent(seed, first -> detail.get());
+            cases.computeIfAbsent(key, first -> new TreeMap<>()).computeIfAbsent(seed, first -> kind + " " + detail.get());
         }
     }
 
     int count(Question question, Logs logs, Result... results) {
         return Arrays.stream(results).mapToInt(result -> counts.getOrDefault(new Key(question, logs, result), 0)).sum();
+    }
+
+    int count(Kind kind, Question question, Logs logs, Result... results) {
+        Map<Key, Integer> ofKind = byKind.getOrDefault(kind, Map.of());
+        return Arrays.stream(results).mapToInt(result -> ofKind.getOrDefault(new Key(question, logs, result), 0)).sum();
     }
 
     /** A line for each seed and question with a result. */
@@ -60,8 +74,12 @@ final class Score {
 
     /** The seeds in which an outcome, the present or a verdict is false. */
     Set<Long> seedsWithFalseOutcome(Logs logs) {
+        return seedsWithWrong(logs, Question.OUTCOME_OF_A_CHANGE, Question.PRESENT_VOTERS, Question.CHECK);
+    }
+
+    Set<Long> seedsWithWrong(Logs logs, Question... questions) {
         Set<Long> seeds = new TreeSet<>();
-        for (Question question : List.of(Question.OUTCOME_OF_A_CHANGE, Question.PRESENT_VOTERS, Question.CHECK)) {
+        for (Question question : questions) {
             for (Result result : List.of(Result.WRONG, Result.WRONG_AS_ASSUMED)) {
                 seeds.addAll(cases.getOrDefault(new Key(question, logs, result), Map.of()).keySet());
             }

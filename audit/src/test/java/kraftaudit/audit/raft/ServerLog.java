@@ -45,8 +45,9 @@ final class ServerLog {
         return text.isEmpty();
     }
 
-    void copyTo(Path file) throws IOException {
+    void copyTo(Path file, boolean inWholeSeconds) throws IOException {
         Files.createDirectories(file.getParent());
-        Files.setLastModifiedTime(Files.writeString(file, text), FileTime.fromMillis(modified));
+        CharSequence copied = inWholeSeconds ? text.toString().replaceAll("(?m)^(\\[[-0-9 :]{19}),[0-9]{3}]", "$1]") : text;
+        Files.setLastModifiedTime(Files.writeString(file, copied), FileTime.fromMillis(modified));
     }
 }

@@ -2,6 +2,7 @@ package kraftaudit.audit.raft;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
@@ -21,6 +22,8 @@ public final class Truth {
     private final NavigableMap<Long, Long> highWatermarks = new TreeMap<>(Map.of(0L, 0L));
     /** By offset. The voters of a new cluster have the offset -1 too. */
     private final NavigableMap<Long, List<Integer>> voters = new TreeMap<>();
+    /** How far the clock of the leader was ahead at each move. */
+    private final NavigableMap<Long, Long> clocks = new TreeMap<>(Map.of(0L, 0L, Long.MAX_VALUE, 0L));
     private List<ReplicaKey> lastRecorded = List.of();
 
     Truth(List<Integer> firstVoters) {
@@ -28,12 +31,13 @@ public final class Truth {
     }
 
     /** Notes the high watermark of a leader, and reads the records that it has newly committed. */
-    void advance(long time, long highWatermark, RaftLog log) {
+    void advance(long time, long leadersTime, long highWatermark, RaftLog log) {
         long next = highWatermarks.lastEntry().getValue();
         if (highWatermark <= next) {
             return;
         }
         highWatermarks.put(time, highWatermark);
+        clocks.put(time, leadersTime - time);
         while (next < highWatermark) {
             for (RecordBatch batch : log.read(next, Isolation.UNCOMMITTED, Integer.MAX_VALUE).records.batches()) {
                 if (batch.isControlBatch() && batch.lastOffset() < highWatermark) {
@@ -60,6 +64,12 @@ public final class Truth {
 
     public long highWatermarkAt(long time) {
         return highWatermarks.floorEntry(time).getValue();
+    }
+
+    /** How far ahead the clocks of the leaders were that committed something around a time. */
+    LongSummaryStatistics clocksAround(long time, long margin) {
+        return clocks.subMap(clocks.floorKey(time - margin), true, clocks.ceilingKey(time + margin), true).values().stream()
+            .mapToLong(Long::longValue).summaryStatistics();
     }
 
     /** The node ids of the committed voters at a high watermark. */

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -18,11 +17,10 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.figures.Symbol;
-import kraftaudit.audit.moment.QuorumAnswer;
-import kraftaudit.audit.quorum.QuorumAnswers;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.stalls.Stalls;
-import kraftaudit.audit.timing.TimeBasis;
+import kraftaudit.audit.timing.CommitTimes;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
@@ -147,13 +145,16 @@ class LogChartTest {
         Timeline timeline = timeline(Files.isDirectory(path) ? path : Captures.unpacked(path));
         Set<Long> bounds = new HashSet<>();
         for (long time = timeline.clock().first(); time < timeline.clock().last(); time += 700) {
-            QuorumAnswer answer = QuorumAnswers.of(report).atTime(time).get(0);
-            boolean isOnlyLikely = answer.committed().timeBasis().equals(Optional.of(TimeBasis.FETCH_TIMEOUT));
-            long answered = isOnlyLikely ? answer.highWatermark().proven() : answer.highWatermark().atLeast();
-            assertEquals(answered, chart(timeline).atLeast(Axis.TIME, time));
-            bounds.add(answered);
+            // The picture estimates the times of the records between those that it knows.
+            long drawn = chart(timeline).atLeast(Axis.TIME, time);
+            assertTrue(atLeast(time - 1000) <= drawn && drawn <= atLeast(time + 1000), time + ": " + drawn);
+            bounds.add(drawn);
         }
         assertTrue(bounds.size() > 2, bounds.toString());
+    }
+
+    private long atLeast(long time) throws Exception {
+        return CommitTimes.of(report.analysis(), report.cluster().main().orElseThrow()).at(time).atLeast();
     }
 
     /** Its about.md: leader 1 wrote offsets 52 to 57, which only controller 4 fetched. */
@@ -218,7 +219,8 @@ class LogChartTest {
             new LogChart.Place(clock.timeAt(5_000_000), 5_000_000), new LogChart.Place(clock.timeAt(5_000_010), 5_000_010)),
             List.of("10 records lost"));
         LogChart week = new LogChart(new LogChart.Stretch(clock, offset -> true, new LogChart.Place(start, 0),
-            new LogChart.Place(end, 10_000_000)), List.of(), 10_000_000, List.of(), List.of(lost), List.of());
+            new LogChart.Place(end, 10_000_000)), new Bounds(List.of(), List.of()), 0, 10_000_000, List.of(), List.of(lost),
+            List.of());
         StringBuilder svg = new StringBuilder();
         SvgPen pen = new SvgPen(svg, Palette.LIGHT, "");
         ChartBrush brush = new ChartBrush(week, new Viewport(Axis.TIME, start, end, 800), 200, 0, ChartBrush.HEIGHT);

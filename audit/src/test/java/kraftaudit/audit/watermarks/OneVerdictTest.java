@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.audit.raft.Kind;
 import kraftaudit.audit.raft.RaftHistory;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Sampled;
@@ -48,15 +50,35 @@ class OneVerdictTest {
         assertEquals(new VerdictViews.Result(List.of(), 1), VerdictViews.of(capture, stopped));
     }
 
+    /** Each of these has records that are final, but not committed. Release 0.6.0 fails on all of them. */
+    @Sampled
+    @ParameterizedTest
+    @MethodSource("withOnlyFinalRecords")
+    void noViewCallsARecordCommittedThatIsOnlyFinal(String capture) throws Exception {
+        Path path = ROOT.resolve(capture.split(" ")[0]);
+        Path copies = Files.isDirectory(path) ? path : Captures.unpacked(path).resolve(capture.split(" ")[1]);
+
+        assertEquals(List.of(), CommittedViews.beyond(copies, true));
+    }
+
+    static Stream<String> withOnlyFinalRecords() {
+        return Sweep.share(Stream.of("samples/emergencies/stalled-removal.tar.xz stalled-removal", "samples/unclean-stop",
+            "samples/lost-voter-change", "audit/src/test/voters/removal-stalls.tar.xz removal-stalls/stopped",
+            "audit/src/test/voters/stalling-addition-passes-2.tar.xz stalling-addition-passes-2/copies"));
+    }
+
     @Sampled
     @Test
     void inTheHistoriesOfKafkasOwnClient(@TempDir Path folder) throws Exception {
         long first = Sweep.seed(Long.getLong("seed", 100));
         int compared = 0;
         for (long seed = first; seed < first + Sweep.of(HISTORIES); seed++) {
-            RaftHistory.Played history = RaftHistory.play(seed, folder.resolve("seed-" + seed));
+            RaftHistory.Played history = RaftHistory.play(seed, Kind.of(seed), folder.resolve("seed-" + seed));
             VerdictViews.Result result = VerdictViews.of(history.copies(), history.wasStopped());
             assertEquals(List.of(), result.contradictions(), "seed " + seed);
+            if (history.wasStopped()) {
+                assertEquals(List.of(), CommittedViews.beyond(history.copies(), history.wasStopped()), "seed " + seed);
+            }
             compared += result.compared();
         }
         assertTrue(compared > 0);

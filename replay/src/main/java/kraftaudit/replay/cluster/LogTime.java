@@ -29,6 +29,11 @@ public record LogTime(long written, Optional<ZoneOffset> offset) implements Comp
         return offset.isPresent() ? written - offset.get().getTotalSeconds() * 1000L : written;
     }
 
+    /** How much later the line can have been written. Some layouts, such as Strimzi's, print only whole seconds. */
+    public long inexact() {
+        return written % 1000 == 0 ? 999 : 0;
+    }
+
     @Override
     public int compareTo(LogTime other) {
         return Long.compare(millis(), other.millis());

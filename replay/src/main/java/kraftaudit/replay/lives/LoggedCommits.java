@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
@@ -25,8 +26,9 @@ import kraftaudit.replay.traces.RaftMessage;
  * node's lines only count while the last voters record that it logged is in this log.
  */
 public final class LoggedCommits {
-    /** A leader calls a voter that does not fetch at least this often. */
-    private static final long FIRST_CALL_MS = 5000;
+    /** Failed calls that are closer together than this are one {@link FailedCalls}. */
+    private static final long SHORT_PAUSE_MS = 5000;
+    private static final long JITTER_MS = 1000;
 
     private final Branch main;
     private final NodeLog log;
@@ -106,7 +108,7 @@ public final class LoggedCommits {
         latest = isInThisLog ? Optional.of(new Latest(step.cause(), voters.voters(), line)) : Optional.empty();
         behind = List.of();
         if (isInThisLog && !isStarting && !leads && log.nodeId().isPresent() && line.time().utc().isPresent()) {
-            add(known -> known.withFetch(log.nodeId().getAsInt(), line.time().millis()));
+            add(known -> known.withFetch(log.nodeId().getAsInt(), line.time().millis() + line.time().inexact()));
         }
     }
 
@@ -126,13 +128,15 @@ public final class LoggedCommits {
             return;
         }
         List<Integer> waitsFor = behind.isEmpty() ? silentVoters() : behind;
-        add(known -> known.with(new LoggedProgress.HeldUp(highWatermark, onClockOfRecords(line.time()), steppedDown, waitsFor,
-            line.line().toString())));
+        long inexact = line.time().inexact() + latest.get().line().time().inexact();
+        add(known -> known.with(new LoggedProgress.HeldUp(highWatermark, onClockOfRecords(line.time()), inexact, steppedDown,
+            waitsFor, line.line().toString())));
     }
 
     /** The leader logs the record as it writes it, so the time of a later line needs no time zone. */
     private long onClockOfRecords(LogTime time) {
-        return latest.orElseThrow().record().timestamp() + Math.max(0, time.millis() - latest.get().line().time().millis());
+        LogTime written = latest.orElseThrow().line().time();
+        return latest.get().record().timestamp() + Math.max(0, time.millis() - written.millis() - written.inexact());
     }
 
     /** For a node that still leads at the end of its log. */
@@ -140,13 +144,29 @@ public final class LoggedCommits {
         if (!isOfItsEpoch() || !leads && epoch >= 0 || isStarting) {
             return;
         }
-        for (FailedCalls calls : log.failedCalls()) {
-            boolean beganInTime = calls.first().millis() <= latest.get().line().time().millis() + FIRST_CALL_MS;
-            if (calls.purpose() == FailedCalls.Purpose.QUORUM && beganInTime && latest.get().voters().hasId(calls.peer())) {
-                add(known -> known.with(calls.peer(),
-                    new LoggedProgress.Unreached(onClockOfRecords(calls.last()), calls.line().toString())));
-            }
+        long written = latest.orElseThrow().line().time().millis();
+        for (int voter : latest.get().voters().ids()) {
+            List<FailedCalls> calls = log.failedCalls().stream().filter(spell -> spell.purpose() == FailedCalls.Purpose.QUORUM
+                && spell.peer() == voter && spell.last().millis() >= written).toList();
+            unreached(calls, written).ifPresent(since -> add(known -> known.with(voter, since)));
         }
+    }
+
+    /**
+     * A leader calls a voter that does not fetch twice in each fetch timeout. So the pauses between the failures show that
+     * timeout, and a longer pause shows that the voter answered.
+     */
+    private Optional<LoggedProgress.Unreached> unreached(List<FailedCalls> calls, long written) {
+        long pause = IntStream.range(1, calls.size())
+            .mapToLong(i -> calls.get(i).first().millis() - calls.get(i - 1).last().millis()).max().orElse(0);
+        boolean isRegular = IntStream.range(1, calls.size()).allMatch(i -> calls.get(i).first().equals(calls.get(i).last())
+            && calls.get(i).first().millis() - calls.get(i - 1).first().millis() >= pause - JITTER_MS);
+        long longest = isRegular ? Math.max(SHORT_PAUSE_MS, pause + JITTER_MS) : SHORT_PAUSE_MS;
+        if (calls.isEmpty() || calls.get(0).first().millis() > written + longest) {
+            return Optional.empty();
+        }
+        long until = onClockOfRecords(calls.get(isRegular ? calls.size() - 1 : 0).last());
+        return Optional.of(new LoggedProgress.Unreached(until, until + longest, calls.get(0).line().toString()));
     }
 
     private void steppedDown(NodeLog.RaftLine line, RaftMessage.Left left) {

@@ -39,7 +39,7 @@ final class RaftMessages {
         Pattern.compile("Creating new KRaft snapshot file snapshot 00" + NUMBER + "-" + INT + " ");
     private static final Pattern ENTERED = Pattern.compile("Completed transition to (Leader|FollowerState)\\(.*? epoch=" + INT);
     private static final Phrase LEADS = new Phrase(" Leader(", "(?<= to Leader\\(| from Leader\\()");
-    private static final Phrase FOLLOWS = new Phrase(" to FollowerState(", "");
+    private static final Phrase FOLLOWS = new Phrase(" to FollowerState(", "(?:fetchTimeoutMs=([0-9]{1,10}))?");
     private static final Phrase LEFT = new Phrase(" from ", "(Leader|FollowerState)\\(");
     private static final Phrase EPOCH = new Phrase(" epoch=", "([0-9]{1,9}), ");
     private static final Phrase VOTER_STATES = new Phrase("voterStates={", "");
@@ -170,9 +170,11 @@ final class RaftMessages {
     }
 
     private static Optional<RaftMessage> followed(String entry, int from) {
-        Matcher epoch = EPOCH.after(FOLLOWS.find(entry, from), entry);
+        Matcher follows = FOLLOWS.find(entry, from);
+        Matcher epoch = EPOCH.after(follows, entry);
         return Optional.ofNullable(VOTER_IDS.after(epoch, entry))
-            .map(voters -> new RaftMessage.Followed(Integer.parseInt(epoch.group(1)), ids(voters.group(1))));
+            .map(voters -> new RaftMessage.Followed(Integer.parseInt(epoch.group(1)), ids(voters.group(1)),
+                follows.group(1) == null ? 0 : Long.parseLong(follows.group(1))));
     }
 
     /** A transition also prints the state before it, which is the only place where Kafka logs an epoch's last high watermark. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param passed  the highest high watermark above it that a node logged while this was its latest voters record
  * @param heldUp  the last line in which its leader logged a high watermark that does not include it
- * @param fetched when each follower logged that it had fetched the record, by node id
+ * @param fetched by when each follower logged that it had fetched the record, on its own clock, by node id
  * @param unreached the new voters that its leader has failed to reach ever since it wrote the record, by node id
  */
 public record LoggedProgress(Optional<Passed> passed, Optional<HeldUp> heldUp, Map<Integer, Long> fetched,
@@ -23,15 +23,19 @@ public record LoggedProgress(Optional<Passed> passed, Optional<HeldUp> heldUp, M
     }
 
     /**
-     * @param time        of the line, on the clock that dates the records
+     * @param time        the earliest that the line can have, on the clock that dates the records
+     * @param inexact     how much later it can have been
      * @param steppedDown whether the leader stopped leading with this line
      * @param waitsFor    ids of the voters that the leader missed; empty if no line names them
      */
-    public record HeldUp(long highWatermark, long time, boolean steppedDown, List<Integer> waitsFor, String line) {
+    public record HeldUp(long highWatermark, long time, long inexact, boolean steppedDown, List<Integer> waitsFor, String line) {
     }
 
-    /** @param until the time of the last failed call, on the clock that dates the records */
-    public record Unreached(long until, String line) {
+    /**
+     * @param until    the time of the last failed call, on the clock that dates the records
+     * @param nextCall when the leader would have called again at the latest
+     */
+    public record Unreached(long until, long nextCall, String line) {
     }
 
     public LoggedProgress with(Passed line) {

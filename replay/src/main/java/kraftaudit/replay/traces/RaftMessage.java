@@ -47,8 +47,12 @@ public sealed interface RaftMessage {
     record Led(int epoch, List<Integer> voters) implements RaftMessage {
     }
 
-    /** It began to follow the leader of an epoch, and took these for the voters. In a static quorum, that is its own list. */
-    record Followed(int epoch, List<Integer> voters) implements RaftMessage {
+    /**
+     * It began to follow the leader of an epoch, and took these for the voters. In a static quorum, that is its own list.
+     *
+     * @param fetchTimeout its controller.quorum.fetch.timeout.ms; 0 if the line lacks it
+     */
+    record Followed(int epoch, List<Integer> voters, long fetchTimeout) implements RaftMessage {
     }
 
     /** As the leader, it resigns, because only these voters have fetched for this many milliseconds. */

@@ -114,7 +114,7 @@ final class WrittenLineage {
             case "list" -> new RaftMessage.Led(number.applyAsInt(2), words[3].chars().mapToObj(digit -> digit - '0').toList());
             case "voters" -> new RaftMessage.Voters(new VoterSet(List.of()), number.applyAsInt(2));
             case "lists" -> new RaftMessage.Followed(number.applyAsInt(2),
-                words[3].chars().mapToObj(digit -> digit - '0').toList());
+                words[3].chars().mapToObj(digit -> digit - '0').toList(), 0);
             case "resigns", "leaves" -> new RaftMessage.Left(number.applyAsInt(3), words[1].equals("resigns"),
                 number.applyAsInt(2));
             case "cut" -> new RaftMessage.Truncated(number.applyAsInt(2));

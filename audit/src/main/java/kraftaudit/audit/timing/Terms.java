@@ -1,0 +1,148 @@
+package kraftaudit.audit.timing;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.upgrades.Release;
+import kraftaudit.audit.watermarks.Bounds;
+import kraftaudit.audit.watermarks.Bounds.Term;
+import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.ControllerRegistration;
+
+/** Finds the bounds that need no voter change and no text log: those of leaders that kept writing, and of their followers. */
+final class Terms {
+    /** The line of releases whose leaders resign without a majority. */
+    private static final Release FIRST_THAT_RESIGNS = Release.parse("3.7").orElseThrow();
+
+    private final Analysis analysis;
+    private final Branch branch;
+    private final CommitTimes evidence;
+    private final RecordTimes records;
+    private final Watermarks watermarks;
+
+    Terms(Analysis analysis, Branch branch, CommitTimes evidence, RecordTimes records) {
+        this.analysis = analysis;
+        this.branch = branch;
+        this.evidence = evidence;
+        this.records = records;
+        watermarks = Watermarks.of(analysis, branch);
+    }
+
+    /** One for each stretch of the log that has the same leader and the same voters. */
+    List<Term> all() {
+        List<Term> terms = new ArrayList<>();
+        for (EpochRange range : branch.held().ranges()) {
+            long first = Math.max(range.baseOffset(), branch.forkOffset().orElse(0));
+            if (first < range.endOffset()) {
+                addTerms(range, first, terms);
+            }
+        }
+        return terms;
+    }
+
+    /** Goes back from the last voters of an epoch. The leader's timer keeps running through a change to several voters. */
+    private void addTerms(EpochRange range, long first, List<Term> terms) {
+        OptionalInt leader = evidence.leaderOf(OptionalInt.of(range.epoch()));
+        FetchTimeout timeout = evidence.timeoutOf(leader);
+        boolean resigns = resigns(leader, range.endOffset() - 1);
+        long lastWatched = range.endOffset() - 1;
+        for (long end = range.endOffset(); end > first;) {
+            long from = Math.max(first, branch.state().voters().at(end - 1).offset());
+            Optional<VoterSet> voters = votersAt(end);
+            OptionalLong began = records.at(from);
+            // The leader of a single voter never resigns, even if it has removed itself.
+            boolean isAlone = voters.filter(set -> set.voters().size() == 1).isPresent();
+            boolean applies = isAlone ? leader.stream().allMatch(voters.get()::hasId) : voters.isPresent() && resigns;
+            // What the only voter writes together with a second one waits for that one.
+            OptionalLong lastWrite = records.at(isAlone ? Math.min(end, lastWatched) : lastWatched);
+            if (applies && began.isPresent() && lastWrite.isPresent()) {
+                terms.add(new Term(from, heldByMajority(voters.get()), began.getAsLong(), lastWrite.getAsLong(),
+                    isAlone ? 0 : timeout.likely(), isAlone ? 0 : timeout.millis()));
+            }
+            lastWatched = applies ? lastWatched : from;
+            end = from;
+        }
+    }
+
+    private Optional<VoterSet> votersAt(long highWatermark) {
+        return watermarks.spanAt(highWatermark).flatMap(VoterSpan::voters).filter(set -> !set.voters().isEmpty());
+    }
+
+    /** The metadata.version shows the oldest release that a leader can have had, and its text log the actual one. */
+    private boolean resigns(OptionalInt leader, long offset) {
+        int level = Optional.ofNullable(branch.state().features().get(LogState.METADATA_VERSION))
+            .flatMap(steps -> steps.at(offset).value()).orElse(0);
+        if (level >= ControllerRegistration.FIRST_LEVEL || branch.state().voters().at(offset).value().isPresent()) {
+            return true;
+        }
+        long time = records.at(offset).orElse(-1);
+        return leader.stream().mapToObj(analysis.textLogs()::ofNode).flatMap(Collection::stream)
+            .flatMap(log -> log.processes().stream()).filter(process -> process.first().millis() <= time)
+            .max(Comparator.comparing(KafkaProcess::first)).flatMap(KafkaProcess::release).flatMap(Release::parse)
+            .filter(release -> release.isAtLeast(FIRST_THAT_RESIGNS)).isPresent();
+    }
+
+    /** A voter that was not copied can have everything. */
+    private long heldByMajority(VoterSet voters) {
+        return ofMajority(voters, voter -> copiesOf(voter).mapToLong(this::heldEnd).max().orElse(Long.MAX_VALUE));
+    }
+
+    /** Retention can have left a copy with nothing but later records. */
+    private long heldEnd(CopyHistory copy) {
+        return copy.held().isEmpty() ? Long.MAX_VALUE : copy.held().divergence(branch.held()).orElse(copy.held().endOffset());
+    }
+
+    /**
+     * What a majority had acknowledged to the last leader when it was copied. That leader counts its own log, and a follower has
+     * reported what it got before its last fetch.
+     */
+    Optional<Bounds.AtLeast> acknowledgedAtEnd() {
+        long end = branch.held().endOffset();
+        OptionalInt epoch = branch.held().lastEpoch();
+        Optional<VoterSet> voters = votersAt(end);
+        if (epoch.isEmpty() || voters.isEmpty()) {
+            return Optional.empty();
+        }
+        OptionalInt leader = evidence.leaderOf(epoch);
+        boolean isOnlyVoter = voters.get().voters().size() == 1 && leader.isEmpty();
+        long acknowledged = ofMajority(voters.get(), voter -> isOnlyVoter || leader.equals(OptionalInt.of(voter.id())) ? end
+            : copiesOf(voter).mapToLong(copy -> beforeLastFetch(copy, epoch.getAsInt())).max().orElse(0));
+        // An earlier acknowledgement was counted among other voters, or for another leader.
+        long first = Math.max(branch.held().atOrAbove(end - 1).baseOffset(), branch.state().voters().at(end - 1).offset());
+        boolean followsOpenChange = watermarks.verdicts().firstUncommitted() < acknowledged;
+        return acknowledged > first && !followsOpenChange
+            ? Optional.of(new Bounds.Reached(acknowledged, Bounds.END, Bounds.Basis.ACKNOWLEDGEMENTS)) : Optional.empty();
+    }
+
+    private long beforeLastFetch(CopyHistory follower, int epoch) {
+        long held = follower.held().sharedEnd(branch.held());
+        return records.at(held - 1, epoch).stream()
+            .map(lastBatch -> Math.min(held - 1, watermarks.logEnds().orZero(lastBatch - Bounds.LONGEST_HEALTHY_WAIT_MS)))
+            .findFirst().orElse(0);
+    }
+
+    private Stream<CopyHistory> copiesOf(Voter voter) {
+        return analysis.cluster().series().copiesOf(voter).stream();
+    }
+
+    /** The highest value that a majority has reached, as in Kafka's LeaderState.maybeUpdateHighWatermark. */
+    private static long ofMajority(VoterSet voters, ToLongFunction<Voter> reached) {
+        long[] ascending = voters.voters().stream().mapToLong(reached).sorted().toArray();
+        return ascending[ascending.length - voters.majority()];
+    }
+}

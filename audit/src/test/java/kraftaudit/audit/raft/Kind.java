@@ -1,0 +1,27 @@
+package kraftaudit.audit.raft;
+
+/** What makes a history hard for the model of the high watermark. The campaign scores each kind by itself. */
+public enum Kind {
+    USUAL,
+    /** The fetch timeout is 20, 30 or 60 seconds. */
+    LONG_TIMEOUT,
+    /** Each clock is wrong by up to half a second. */
+    CLOCKS_SLIGHTLY_OFF,
+    /** The text logs have no milliseconds. */
+    WHOLE_SECONDS,
+    /** The leader writes no NoOp records, followers freeze briefly as the voters change, and the end is quiet. */
+    IDLE_STALLS,
+    /** Only one node is copied. */
+    ONE_COPY,
+    /** The followers keep fetching, but their answers get lost, or bring less than the leader writes. */
+    MAJORITY_BEHIND;
+
+    /** Whether it breaks the assumption of the lower bound on purpose. Its wrong answers only have to name that assumption. */
+    boolean breaksAssumption() {
+        return this == MAJORITY_BEHIND;
+    }
+
+    public static Kind of(long seed) {
+        return values()[(int) (seed % values().length)];
+    }
+}

@@ -1,0 +1,133 @@
+package kraftaudit.audit.watermarks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.cli.Ran;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
+import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Captures of real Kafka with unusual settings, layouts or copies. The expected values are from each truth.md or about.md. */
+class HighWatermarkCasesTest {
+    private static final String STALL = "../samples/emergencies/stalled-removal.tar.xz";
+
+    /** The leader logged a wait, and committed the removal 40 ms later. It wrote nothing in the next 20 s. */
+    @Test
+    void aLoggedWaitDoesNotLastInAnIdleQuorum() throws Exception {
+        JsonNode present = quorum(capture("no-noops-false-stall/input"));
+
+        assertEquals("[[1,2,3],[1,2]]", present.get("candidates").toString());
+        assertEquals("UNDECIDED", present.get("change").asText());
+    }
+
+    /** With a fetch timeout of 60 s, the high watermark stayed at 29 until 12:48:12.773. */
+    @ParameterizedTest
+    @ValueSource(strings = {"with-text-logs", "without-text-logs"})
+    void aLeaderWithALongTimeoutWritesOnWithoutCommitting(String folder) throws Exception {
+        String copies = capture("long-timeout-early-commit/" + folder);
+        JsonNode then = quorum(copies, "--at=12:47:50");
+
+        assertEquals("[1,2,3]", then.at("/candidates/0").toString());
+        assertTrue(then.get("highWatermarkAtLeast").asLong() <= 29 && then.get("highWatermarkAtMost").asLong() >= 29);
+        assertEquals("INCOMPLETE", Ran.run("check", "--format=json", "--until=2027-01-04T12:47:50Z", "--expect-voters=1,2",
+            copies).json().findValue("verdict").asText());
+    }
+
+    /** With a fetch timeout of 20 s, the leader called the missing voter only every 10 s. */
+    @Test
+    void rareCallsToAMissingVoterShowAStall() throws Exception {
+        String copies = capture("long-timeout-stall-unseen/input");
+
+        assertEquals("STALLED", quorum(copies).get("change").asText());
+        assertEquals(List.of("STALLED_VOTER_CHANGE"), Ran.run("incidents", "--kind=STALLED_VOTER_CHANGE", "--format=csv", copies)
+            .csv().stream().map(row -> row.get("kind")).toList());
+        assertTrue(Ran.run("audit", copies).flat().contains("Controller 3 still leads"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"44, 2027-01-04T12:50:22.198Z", "73, 2027-01-04T12:50:43.770Z"})
+    void anIntervalAllowsForTheMissingDigits(String offset, Instant committed) throws Exception {
+        CSVRecord change = Ran.run("voters", "--changes", "--format=csv", capture("whole-seconds/input")).csv().stream()
+            .filter(row -> row.get("offset").equals(offset)).findFirst().orElseThrow();
+
+        assertFalse(Instant.parse(change.get("effective_from")).isAfter(committed), change::toString);
+        assertFalse(Instant.parse(change.get("effective_until")).isBefore(committed), change::toString);
+    }
+
+    /** The observer's log ends at 10:00:16. When it was copied, the only voter was controller 2. */
+    @Test
+    void oneCopySaysAsOfWhenItsAnswerHolds() throws Exception {
+        String copy = capture("stale-copy-alone/copies");
+
+        assertTrue(quorum(copy).get("asOf").asText().startsWith("2026-12-01T10:00:16"));
+        for (String command : List.of("voters", "describe")) {
+            assertTrue(Ran.run(command, copy).lines().get(0).contains("as of 2026-12-01 10:00:16Z, because no majority"));
+        }
+        assertTrue(quorum(Samples.folder("unclean-stop").toString()).get("asOf").isNull());
+    }
+
+    /** The last live answer was 77, just before both followers hung with 78 records. */
+    @Test
+    void theFollowersLogsShowHowFarThePresentHasGot() throws Exception {
+        JsonNode answer = Ran.run("describe", "--format=json", "--stopped", Samples.folder("unclean-stop").toString()).json()
+            .at("/clusters/0/answers/0");
+        long atLeast = answer.at("/quorum/highWatermarkAtLeast").asLong();
+
+        // The sample has ten records a second.
+        assertTrue(65 <= atLeast && atLeast <= 77, answer::toString);
+        assertEquals(78, answer.at("/quorum/highWatermarkAtMost").asLong());
+        assertEquals("ACKNOWLEDGEMENTS", answer.at("/quorum/highWatermarkBasis").asText());
+        assertEquals(List.of(13L, 13L), List.of(answer.get("highWatermark").asLong(), answer.get("exposedEnd").asLong()));
+    }
+
+    /** The live high watermark stayed at 46, and all stopped voters together make 77 records final. */
+    @Test
+    void theTimelineDoesNotCallTheRecordsBehindAStallCommitted() throws Exception {
+        List<String> extents = Ran.run("timeline", "--format=csv", "--stopped", STALL).csv().stream()
+            .filter(row -> row.get("kind").endsWith("PROVEN"))
+            .map(row -> row.get("kind") + " " + row.get("offset_from") + " " + row.get("offset_to")).toList();
+
+        assertEquals(List.of("PROVEN 0 46", "UNPROVEN 46 77"), extents);
+        assertTrue(Ran.run("timeline", "--stopped", STALL).flat().contains("the removal of controller 3 has stalled"));
+    }
+
+    /** Controllers 1 and 4 were down, and controller 2 only resigned six seconds after the copies were taken. */
+    @Test
+    void aLeaderThatHasLostItsMajorityStillLeads() throws Exception {
+        String copies = capture("stalling-addition-passes-2/copies");
+
+        assertTrue(Ran.run("audit", copies).flat().startsWith("DOWN The quorum cannot commit anything"));
+        assertTrue(Ran.run("check", copies).flat().contains("since they were written at 2027-01-03 17:53:48Z"));
+    }
+
+    @Test
+    void theFirstScreensNameTheAssumptionOfACommit() throws Exception {
+        String sample = Samples.folder("reconfiguration").toString();
+
+        assertEquals("COMMITTED", quorum(sample).get("certainty").asText());
+        for (String command : List.of("audit", "voters", "check")) {
+            assertTrue(Ran.run(command, sample).flat().contains("in one last fetch"), command);
+        }
+    }
+
+    private static JsonNode quorum(String... arguments) throws Exception {
+        return Ran.run(Stream.concat(Stream.of("describe", "--format=json"), Stream.of(arguments)).toArray(String[]::new)).json()
+            .at("/clusters/0/answers/0/quorum");
+    }
+
+    private static String capture(String folder) throws Exception {
+        String name = folder.substring(0, folder.indexOf('/'));
+        return Captures.unpacked(Path.of("src/test/voters", name + ".tar.xz")).resolve(folder).toString();
+    }
+}
