@@ -36,7 +36,8 @@ final class StartScript {
         + "(exec )?(/etc/(confluent|kafka)/docker/run)?|(/opt/bitnami/scripts/kafka)?/entrypoint\\.sh( \\S*/run\\.sh)?");
     /** The settings whose values are no secrets. */
     private static final Set<String> DEFINED = Definitions.all().stream()
-        .filter(definition -> definition.type() != Definition.Type.PASSWORD).map(Definition::name).collect(Collectors.toSet());
+        .filter(definition -> definition.type() != Definition.Type.PASSWORD).map(Definition::name)
+        .filter(name -> !name.endsWith(".url") && !name.endsWith(".cmd")).collect(Collectors.toSet());
 
     private final Container container;
     private final ImageName name;

@@ -334,7 +334,7 @@ final class MessageReader {
     }
 
     private void text(Field field, Cursor in, int length, FieldVisitor out) {
-        if (hidden(field)) {
+        if (hidden(field) || field.secret == Secret.NAMED && !showSecrets && Secrets.isUrlWithSecret(in, length)) {
             mask(in, length, out);
         } else if (!out.text(in.bytes(), in.index(), length)) {
             invalidText = true;

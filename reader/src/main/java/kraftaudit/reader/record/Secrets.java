@@ -1,17 +1,12 @@
 package kraftaudit.reader.record;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.regex.Pattern;
 import kraftaudit.reader.record.RecordSchema.Field;
 import kraftaudit.reader.record.RecordSchema.Kind;
 import kraftaudit.reader.record.RecordSchema.Secret;
+import kraftaudit.reader.settings.SettingKeys;
 
 /**
  * Which values are printed only on request. For settings the rule is Kafka's: a value is secret unless Kafka defines the
@@ -31,31 +26,9 @@ final class Secrets {
     private Secrets() {
     }
 
-    /** Kafka's definitions, which {@code samples/harness/config-types} writes. Loaded when the first setting is read. */
-    private static final class Defined {
-        /** What comes before a setting for one listener, or for one SASL mechanism of a listener. */
-        static final Pattern OF_LISTENER = Pattern.compile("^listener\\.name\\.[^.]*\\.([^.]+\\.(?=(connections\\.max\\.reauth"
-            + "\\.ms|sasl\\.login\\.class|sasl\\.(login|server)\\.callback\\.handler\\.class)$))?");
-        static final Set<String> SHOWN = shown();
-
-        private static Set<String> shown() {
-            Set<String> shown = new HashSet<>();
-            Set<String> passwords = new HashSet<>();
-            try (InputStream in = Secrets.class.getResourceAsStream("config-types")) {
-                for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
-                    (line.contains(" PASSWORD") ? passwords : shown).add(line.substring(0, line.indexOf(' ')));
-                }
-            } catch (IOException unreadable) {
-                throw new UncheckedIOException(unreadable);
-            }
-            shown.removeAll(passwords);
-            return shown;
-        }
-    }
-
     /** Whether the value of a setting with this name is masked. An example is {@code listener.name.internal.ssl.keystore.key}. */
     static boolean isSecretSetting(String name) {
-        return !Defined.SHOWN.contains(name) && !Defined.SHOWN.contains(Defined.OF_LISTENER.matcher(name).replaceFirst(""));
+        return !SettingKeys.isShown(name);
     }
 
     private static boolean hasOne(List<String> parts, String text) {
@@ -70,6 +43,12 @@ final class Secrets {
     /** Like {@link #isSecretSetting(String)}, for a name in the next {@code length} bytes of a cursor, which does not move. */
     static boolean isSecretSetting(Cursor name, int length) {
         return isSecretSetting(new String(name.bytes(), name.index(), length, StandardCharsets.UTF_8));
+    }
+
+    /** Whether the next {@code length} bytes of a cursor are a URL with a user or a query, either of which can hold a secret. */
+    static boolean isUrlWithSecret(Cursor value, int length) {
+        String text = new String(value.bytes(), value.index(), length, StandardCharsets.ISO_8859_1);
+        return text.contains("://") && hasOne(List.of("@", "?", "#", ";"), text);
     }
 
     /**
