@@ -64,6 +64,7 @@ module kraftaudit.audit {
     opens kraftaudit.audit.incidents to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.logs to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.partitions to com.fasterxml.jackson.databind;
+    opens kraftaudit.audit.original to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.status to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.usage to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.evidence to com.fasterxml.jackson.databind;

@@ -13,6 +13,7 @@ module kraftaudit.reader {
     exports kraftaudit.reader.node;
     exports kraftaudit.reader.record;
     exports kraftaudit.reader.collect to kraftaudit.replay, kraftaudit.audit;
+    exports kraftaudit.reader.deployment to kraftaudit.audit;
     exports kraftaudit.reader.folder to kraftaudit.audit;
     exports kraftaudit.reader.settings to kraftaudit.replay, kraftaudit.audit;
     exports kraftaudit.reader.space to kraftaudit.audit;

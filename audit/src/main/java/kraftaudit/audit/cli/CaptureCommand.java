@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import kraftaudit.audit.changes.NothingFits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.audit.process.ProgressLine;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
@@ -53,6 +55,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     private PrintWriter err;
     private Loader loader = Loader.FROM_FILES;
     private boolean isOfRedactedCopy;
+    private List<OriginalResult> ofOriginal = List.of();
 
     InputOptions input() {
         return input;
@@ -126,13 +129,27 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
 
     /** A table without rows has no room for the notice, so unless the answer is a text, it also goes to stderr. */
     private void tellOfRedaction() {
-        OptionSpec option = spec == null ? null : spec.findOption("--format");
-        String format = option == null ? "text" : option.<Object>getValue().toString().toLowerCase(Locale.ROOT);
-        if (format.equals("text")) {
-            print(new Page(output.style()).line(0, 2, RedactedCopy.NOTICE) + "\n");
-        } else {
-            warnAlways(RedactedCopy.NOTICE);
+        List<String> sentences = new ArrayList<>(List.of(RedactedCopy.NOTICE));
+        if (!tellsUnread()) {
+            ofOriginal.forEach(result -> sentences.add(result.sentence()));
         }
+        if (option("--format").map(format -> format.toString().equalsIgnoreCase("text")).orElse(true)) {
+            Page page = new Page(output.style());
+            sentences.forEach(sentence -> page.line(0, 2, sentence));
+            print(page + "\n");
+        } else {
+            sentences.forEach(this::warnAlways);
+        }
+    }
+
+    private Optional<Object> option(String name) {
+        return Optional.ofNullable(spec).map(given -> given.findOption(name)).map(OptionSpec::getValue);
+    }
+
+    /** A redacted copy cannot tell which command would have shown a result of its original, so it counts for all. */
+    private boolean failsOnOriginal() {
+        return option("--fail-on").orElse(null) instanceof AuditCommand.FailOn failOn
+            && ofOriginal.stream().flatMap(result -> result.severity().stream()).anyMatch(failOn::failsOn);
     }
 
     /** Warns on stderr, even with {@code --quiet}. */
@@ -175,7 +192,8 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         out = stdout;
         err = stderr;
         check();
-        return run(readsTextLogs() ? input.settings() : input.settings().withoutTextLogs());
+        int code = run(readsTextLogs() ? input.settings() : input.settings().withoutTextLogs());
+        return code == ExitCode.NOTHING && failsOnOriginal() ? ExitCode.FINDINGS : code;
     }
 
     /** Finds the files of the capture. */
@@ -236,6 +254,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         long begun = System.nanoTime();
         if (RedactedCopy.is(capture) && !isGiven("--each")) {
             isOfRedactedCopy = true;
+            ofOriginal = OriginalResult.in(capture);
             tellOfRedaction();
         }
         long files = capture.directories().stream().mapToLong(d -> d.files().size()).sum();

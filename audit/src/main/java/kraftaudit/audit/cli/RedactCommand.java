@@ -1,16 +1,29 @@
 package kraftaudit.audit.cli;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.Severity;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.files.OutputFolder;
+import kraftaudit.audit.logs.ChosenLogs;
+import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.audit.process.ProgressLine;
+import kraftaudit.audit.redact.PackedCopy;
 import kraftaudit.audit.redact.Redaction;
 import kraftaudit.audit.redact.RedactionRefused;
 import kraftaudit.audit.redact.Summary;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.reader.capture.FileNames;
+import kraftaudit.reader.stored.StoredFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,7 +35,7 @@ import picocli.CommandLine.Spec;
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit redact --output DIR [options] PATH...",
     description = {"", "Copies the PATHs without credentials and without the messages of topics, and lists what it removed.",
         "The copy gives the same answers, but is no backup. Redact all nodes in one run.", ""},
-    footer = {"", "Examples:", "  kraft-audit redact /captures/incident-42 --output for-the-ticket",
+    footer = {"", "Examples:", "  kraft-audit redact /captures/incident-42 --output ticket.tar.gz",
         "  kraft-audit redact --without-text-logs --output for-the-auditor /srv/evidence"})
 final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
     @Mixin
@@ -33,11 +46,11 @@ final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
     private CommandSpec spec;
 
     @Option(names = {"-o", "--output"}, paramLabel = "DIR", required = true,
-        description = "write the copy into this new or empty folder")
+        description = "write the copy into this new or empty folder, or into a new archive such as ticket.tar.gz")
     private Path folder;
 
     @Option(names = "--without-text-logs",
-        description = "leave the text logs out; otherwise they are masked, which cannot be guaranteed to find every secret")
+        description = "leave the text logs out; otherwise Kafka's entries are copied without possible secrets")
     private boolean withoutTextLogs;
 
     @Override
@@ -49,18 +62,56 @@ final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
     public Integer call() throws Exception {
         InputOptions.named("--output", folder.toString());
         Pipe.Settings settings = input.settings();
+        boolean isPacked = isPacked();
         Summary summary;
         try (OutputFolder writing = OutputFolder.openNew(folder, input.paths()); Archives archives = input.archives();
                 ProgressLine line = new ProgressLine(spec.commandLine().getErr(), System::nanoTime)) {
             Capture capture = CaptureFinder.findWithTextLogsOrSettings(archives.given(input.paths()));
             summary = Redaction.write(capture, settings, !withoutTextLogs, writing,
-                output.progress() ? line : Pipe.Progress.NONE);
-            writing.commit();
+                output.progress() ? line : Pipe.Progress.NONE, RedactCommand::withoutDirectories);
+            if (isPacked) {
+                Files.createDirectories(folder.toAbsolutePath().getParent());
+                PackedCopy.write(writing.unfinished(), folder);
+            } else {
+                writing.commit();
+            }
         } catch (RedactionRefused refused) {
             Failures.problem(spec.commandLine().getErr(), refused.getMessage());
             return ExitCode.INPUT;
         }
         spec.commandLine().getOut().print(summary.screen(folder.toString(), output.style()));
         return ExitCode.NOTHING;
+    }
+
+    private boolean isPacked() throws WrongUsage, IOException {
+        if (Files.isDirectory(folder)) {
+            try (Stream<Path> entries = Files.list(folder)) {
+                Optional<Path> leftover = entries.filter(one -> StoredFiles.isUnfinishedOutput(one.getFileName().toString()))
+                    .findAny();
+                if (leftover.isPresent()) {
+                    throw new WrongUsage("--output: a run that did not finish has left " + leftover.get() + " behind, which can "
+                        + "have secrets; delete it, or give a new folder");
+                }
+            }
+            return false;
+        }
+        String name = String.valueOf(folder.getFileName());
+        boolean isPacked = PackedCopy.isNameOfOne(name);
+        if (isPacked ? Files.exists(folder) : FileNames.isArchive(name)) {
+            throw new WrongUsage("--output: expected a folder or a new archive that ends in .tar.gz or .tar, got " + folder);
+        }
+        return isPacked;
+    }
+
+    /** What decides the exit codes of {@code audit} for settings alone, and of {@code logs}. */
+    private static List<OriginalResult> withoutDirectories(CaptureInput capture) {
+        SettingsAlone settings = SettingsAlone.of(capture, Optional.empty());
+        Optional<Severity> ofLogs = ChosenLogs.of(capture.textLogs(), ChosenLogs.Filter.between(Long.MIN_VALUE, Long.MAX_VALUE))
+            .trouble().stream().map(trouble -> trouble.severity()).min(Comparator.naturalOrder());
+        return Stream.concat(
+            settings.worst().filter(any -> !settings.nodes().isEmpty()).stream()
+                .map(worst -> OriginalResult.of(settings.answer().headline, new OriginalResult.BrokenRule("settings", worst))),
+            ofLogs.stream().map(worst -> OriginalResult.of("The text logs show a problem.",
+                new OriginalResult.BrokenRule("logs", worst)))).toList();
     }
 }

@@ -18,6 +18,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.diagnosis.UnusedSettings;
 import kraftaudit.audit.meaning.RuleId;
+import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Product;
@@ -111,7 +112,8 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
         inForce.forEach(node -> absent.remove(node.id()));
         together.sort(Comparator.comparing(Problem::effect));
         return new SettingsAlone(List.copyOf(nodes), List.copyOf(together), List.copyOf(absent),
-            remarks(capture.capture().others(), files));
+            Stream.concat(remarks(capture.capture().others(), files).stream(),
+                OriginalResult.in(capture.capture()).stream().map(OriginalResult::sentence)).toList());
     }
 
     /** The settings of a dynamic quorum are judged for the releases that have one. The headline says so. */

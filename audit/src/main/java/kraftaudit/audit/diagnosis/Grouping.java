@@ -26,6 +26,7 @@ import kraftaudit.audit.diagnosis.RuleDefaults.Headline;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
@@ -42,6 +43,9 @@ final class Grouping {
     /** They wait until the pressing diagnoses are known. */
     private final List<Look> looks = new ArrayList<>();
 
+    /** What only the original of a redacted copy showed. Nothing that the copy shows may absorb it. */
+    private final List<Group> ofOriginal = new ArrayList<>();
+
     private record Look(Optional<ClusterReport> cluster, Group.Member member) {
     }
 
@@ -53,8 +57,18 @@ final class Grouping {
         this.report = report;
         report.clusters().forEach(cluster -> cluster.findings().forEach(finding -> clusterOf.put(finding, cluster)));
         // A cause stands before what it explains.
-        report.findings().forEach(this::add);
+        report.findings().stream().filter(finding -> !OriginalResult.isRecorded(finding)).forEach(this::add);
         report.clusters().forEach(cluster -> FailedRules.of(report, cluster).ifPresent(failure -> add(cluster, failure)));
+        OriginalResult.in(report.capture()).forEach(this::add);
+    }
+
+    private void add(OriginalResult result) {
+        Group group = group(report.clusters().stream().filter(one -> one.clusterId().equals(result.clusterId())).findFirst()
+            .or(() -> report.clusters().stream().findFirst()), result.assessment());
+        group.add(new Group.Member(result.assessment(), Optional.empty()));
+        report.findings().stream().filter(finding -> OriginalResult.isRecorded(finding)
+            && finding.assessments().contains(result.assessment())).forEach(group::explain);
+        ofOriginal.add(group);
     }
 
     /** Adds something that breaks no rule. */
@@ -218,7 +232,8 @@ final class Grouping {
      * Of what is over, the causes stand before their consequences.
      */
     List<Group> ranked() {
-        List<Group> all = MemberGroups.folded(groups.values().stream().distinct().toList());
+        List<Group> all = MemberGroups.folded(groups.values().stream().distinct().filter(one -> !ofOriginal.contains(one))
+            .toList());
         List<Group> ranked = new ArrayList<>(all);
         for (Group cause : all) {
             if (cause.lead().role() == Role.CAUSE_OF_ALL && ranked.contains(cause)) {
@@ -228,6 +243,7 @@ final class Grouping {
                 ranked.removeAll(following);
             }
         }
+        ranked.addAll(ofOriginal.stream().distinct().toList());
         Map<Incident, Integer> places = new IdentityHashMap<>();
         report.clusters().forEach(cluster -> cluster.analysis().unplanned().forEach(one -> places.put(one, places.size())));
         Map<Group, Urgency> urgencies = new HashMap<>();

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -19,29 +18,30 @@ import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.stored.StoredFiles;
+import kraftaudit.reader.text.Thrown;
 
 /**
- * Masks the secrets of a log entry: the values that the settings of the capture give to passwords and the like, and anything that
- * looks like a credential. A password can contain any character, so the whole rest of the line goes after its name.
+ * Masks the secrets of a log entry for the window: the {@link PrintedSettings}, the values that the settings of the capture give
+ * to passwords, and what looks like a credential in free text.
  */
 public final class Masker {
     public static final String MASK = "(hidden)";
-    /** How the name of a secret ends. */
-    private static final String NAME = "(?:password|passwd|passphrase|pwd|secret|token|credentials?|salt|hmac|authorization"
-        + "|(?:api|access|secret|private|stored|server|keystore)[._-]?key|user[._]info|\\buser_[^\\s=:,;\"'\\\\]{1,100}+)";
-    /** What stands between a name and its value, also where the name is the value of another field. */
-    private static final String IS = "\\\\?[\"']?+(?:[ \\t]{0,8}+(?:[=:]|->)|,?\\s{1,40}+value[\"']?[ \\t]?[=:])[ \\t]{0,8}+";
-    private static final String HAS_NO_VALUE = "(?:null|\\[hidden\\]|\\(redacted\\))(?:[,;)}\\]]|\\s|$)";
+    /** How the name of a secret ends, in lower case and without separators. */
+    private static final String[] ENDINGS = {"password", "passwords", "passwd", "passphrase", "pass", "pwd", "secret", "token",
+        "credential", "credentials", "salt", "hmac", "authbytes", "authorization", "license", "userinfo", "jaasconfig", "apikey",
+        "accesskey", "accountkey", "secretkey", "privatekey", "storedkey", "serverkey", "keystorekey"};
+    private static final String NAME = "(?:pass(?:words?|wd|phrase)|pwd|secret|token|credentials?|authorization"
+        + "|(?:api|access|secret|private)[._-]?key)";
     /** In Kafka's logs, an api key is the number or the name of a kind of request. */
-    private static final String NO_REQUEST = "(?![aA]piKey\\\\?\"?[=:] ?(?:[0-9]{1,3}|[A-Z][A-Z_]{3,40})(?:[,;)}\\s]|$))";
-    /** In each pattern, the secret follows the first group. */
-    private static final List<Pattern> NAMED = compiled(
-        "(" + NO_REQUEST + "(?i:" + NAME + "|jaas[._]config)" + IS + ")(?!" + HAS_NO_VALUE + ").+",
-        "((?i:--[\\w.-]{0,40}?(?:password|secret|token) |password (?=[\"'])|password (?:is|was) (?!null|not |req|inc|inv))).+",
-        "^((?>.*?Invalid value )).+(?= for configuration \\S{0,200}?(?:" + NAME + "|jaas))",
-        "(')[^']++(?=' in JAAS config)");
+    private static final Pattern REQUEST = Pattern.compile("(?:[0-9]{1,3}|[A-Z][A-Z_]{3,40})(?:[,;)}\\s]|$)");
+    /** In each pattern, the secret follows the first group. A topic or a listener with such a name matches none. */
     private static final List<Lookalike> LOOKALIKES = List.of(
-        new Lookalike("(://)[^\\s/:@]{0,200}+:\\S{1,200}(?=@)", "://"),
+        new Lookalike("((?i:" + NAME + ")\\\\?\" ?: ?)(?=\\\\?\").+", "\":", "\" :"),
+        new Lookalike("((?:Authorization|[A-Z]_(?:KEY|PASSWORD|SECRET|TOKEN)): ).+", "ation: ", "KEY: ", "WORD: ", "SECRET: ",
+            "TOKEN: "),
+        new Lookalike("(--[\\w.-]{0,40}?(?:password|secret|token) |[tT]he password (?:is|was) (?!null|not |req|inc|inv)).+", "--",
+            "he password "),
+        new Lookalike("(')[^']++(?=' in JAAS config)", "JAAS"),
         new Lookalike("(\\b(?:Bearer|Basic) )(?![a-z]++(?:\\s|$))[\\w+/=.~-]{8,}+", "Bearer ", "Basic "),
         new Lookalike("()\\beyJ[\\w-]{8,}+\\.[\\w.-]++", "eyJ"),
         new Lookalike("()\\b(?:AKIA|ASIA)[A-Z0-9]{16}\\b", "AKIA", "ASIA"),
@@ -49,20 +49,18 @@ public final class Masker {
         new Lookalike("()\\b(?:gh[oprsu]_|github_pat_|glpat-|xox[abprs]-|hv[bs]\\.)[\\w-]{20,}+", "ghp_", "gho_", "ghr_",
             "ghs_", "ghu_", "github_pat_", "glpat-", "xox", "hvb.", "hvs."),
         new Lookalike("(-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----).+", "-----BEGIN "),
-        // Kafka's own ids are shorter, apart from the one in the name of a partition folder that is set aside.
-        new Lookalike("()(?<![\\w+/.-])(?!/)(?=[A-Za-z+/]*+[0-9])[A-Za-z0-9+/]{32,}+={0,2}+(?!-(?:delete|stray|future))",
-            Masker::hasLongWord));
-    /** Every name of a secret has one of these. Looking for them first spares most lines the slowest patterns. */
-    private static final String[] STEMS = {"pass", "pwd", "secret", "token", "credential", "salt", "hmac", "authorization",
-        "user_", "user.info", "jaas"};
-    /** Or one of these. Many of Kafka's lines have other keys, such as a ReplicaKey. */
-    private static final String[] KEYS = Stream.of("api", "access", "secret", "private", "stored", "server", "keystore")
-        .flatMap(owner -> Stream.of("", ".", "_", "-").map(separator -> owner + separator + "key")).toArray(String[]::new);
-    private static final Pattern NAMES_SECRET = Pattern.compile("(?i)(?:" + NAME + "|jaas[._]config)$");
+        // Kafka's own ids are shorter, apart from the one in the name of a partition folder that is set aside. A long name
+        // of a topic consists of words.
+        new Lookalike("()(?<![\\w+/.-])(?!/|(?:[A-Z]?[a-z]{2,}+[0-9]{0,4}+|V[0-9])++\\b)(?=[A-Za-z+/]*+[0-9])[A-Za-z0-9+/]{32,}+"
+            + "={0,2}+(?!-(?:delete|stray|future))", Masker::hasLongWord));
     private static final Pattern BEGINS_KEY = Pattern.compile("-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----");
-    private static final Pattern SETTING = Pattern.compile(
-        "(?i)" + NAME + IS + "(?=\\\\?\"([^\"\\n]+?)\\\\?\"|'([^'\\n]++)'|([^\\n]++))");
+    /** A key in a file of any syntax, and its value. In a manifest, the key can be the value of another field. */
+    private static final Pattern SETTING = Pattern.compile("(?<![^\\s\"'{,;])([^\\s=:,;\"'\\\\]{1,200}+)\\\\?[\"']?+"
+        + "(?:[ \\t]{0,8}+(?:=|:(?=[\\s\"']))|,?\\s{1,40}+value[\"']?[ \\t]?[=:])[ \\t]{0,8}+"
+        + "(?=\\\\?\"([^\"\\n]+?)\\\\?\"|'([^'\\n]++)'|([^\\n]{1,4000}+))");
     private static final Pattern HAS_SETTINGS = Pattern.compile("(?i).*(?:jaas.*|\\.(?:properties|conf|env))");
+    /** A frame, or the logger after a dump of settings. */
+    private static final Pattern AFTER_MESSAGE = Pattern.compile("\tat .*| \\([\\w.$]++\\)");
     private static final long LARGEST_SETTINGS = 1 << 20;
     /** 1 or 0 for each character of ASCII. */
     private static final int[] IN_BASE64 = IntStream.range(0, 0x80)
@@ -89,22 +87,45 @@ public final class Masker {
 
     /** The values that a text with settings gives to passwords and the like, in each way in which they may be meant. */
     public static List<String> secretsIn(String settings) {
-        return SETTING.matcher(settings).results().flatMap(Masker::values)
+        return SETTING.matcher(settings).results()
+            .filter(one -> namesSecret(one.group(1), settings, one.end()) && !endsWith(one.group(1), "jaasconfig"))
+            .flatMap(Masker::values)
             .filter(value -> value.length() >= ValueFinder.SHORTEST && !value.startsWith("${") && !value.equals("null")).toList();
     }
 
-    /** Whether a setting or a field with this name holds a password or the like. */
+    /** Whether a setting or a field with this name holds a password or the like. No value is kept because this is false. */
     public static boolean namesSecret(String name) {
-        return NAMES_SECRET.matcher(name).find();
+        int last = name.isEmpty() ? 0 : name.charAt(name.length() - 1) | ' ';
+        for (String ending : ENDINGS) {
+            if (ending.charAt(ending.length() - 1) == last && endsWith(name, ending)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The same for a key whose value begins at a position. JAAS has a key for each user. */
+    static boolean namesSecret(String key, String text, int value) {
+        if (key.endsWith("piKey")) {
+            return !REQUEST.matcher(text).region(value, text.length()).lookingAt();
+        }
+        return namesSecret(key) || key.startsWith("user_") && (text.startsWith("\"", value) || text.startsWith("\\\"", value));
+    }
+
+    private static boolean endsWith(String name, String ending) {
+        int left = ending.length();
+        for (int at = name.length() - 1; at >= 0 && left > 0; at--) {
+            char next = name.charAt(at);
+            if (next != '.' && next != '_' && next != '-' && (next | ' ') != ending.charAt(--left)) {
+                return false;
+            }
+        }
+        return left == 0;
     }
 
     /** Whether a private key continues after this line. */
-    public static boolean beginsKey(String line) {
+    private static boolean beginsKey(String line) {
         return line.contains("-----BEGIN ") && BEGINS_KEY.matcher(line).find() && !line.contains("-----END");
-    }
-
-    private static List<Pattern> compiled(String... regexes) {
-        return Stream.of(regexes).map(regex -> Pattern.compile(regex, Pattern.DOTALL)).toList();
     }
 
     /** @throws IOException if the secrets of a file are unknown, because it can no longer be read */
@@ -132,23 +153,23 @@ public final class Masker {
 
     /** Without quotes, a value can end with its line or at a space. Backslashes can be escapes. */
     private static Stream<String> values(MatchResult setting) {
-        String quoted = setting.group(1) == null ? setting.group(2) : setting.group(1);
+        String quoted = setting.group(2) == null ? setting.group(3) : setting.group(2);
         Stream<String> written = quoted != null ? Stream.of(quoted)
-            : Stream.of(setting.group(3).strip(), setting.group(3).strip().split("[\\s;\"']", 2)[0]);
+            : Stream.of(setting.group(4).strip(), setting.group(4).strip().split("[\\s;\"']", 2)[0]);
         return written.flatMap(value -> Stream.of(value, value.replaceAll("\\\\(.)", "$1")));
     }
 
     public String masked(String line) {
-        String lowerCase = line.toLowerCase(Locale.ROOT);
-        boolean mayNameSecret = hasAny(lowerCase, STEMS) || lowerCase.contains("key") && hasAny(lowerCase, KEYS);
+        return masked(List.of(line)).get(0);
+    }
+
+    /** Masks what looks like a credential in text that has no structure. */
+    public static String withoutLookalikes(String line) {
         String text = line;
-        for (Pattern named : mayNameSecret ? NAMED : List.<Pattern>of()) {
-            text = masked(text, named);
-        }
         for (Lookalike lookalike : LOOKALIKES) {
-            text = lookalike.mayBeIn().test(text) ? masked(text, lookalike.pattern()) : text;
+            text = lookalike.mayBeIn().test(text) ? lookalike.pattern().matcher(text).replaceAll("$1" + MASK) : text;
         }
-        return secrets.replaceAll(text, secret -> MASK);
+        return text;
     }
 
     private static boolean hasAny(String line, String... parts) {
@@ -170,18 +191,34 @@ public final class Masker {
         return length == 32;
     }
 
-    private static String masked(String line, Pattern pattern) {
-        return pattern.matcher(line).replaceAll("$1" + MASK);
-    }
-
-    /** The lines of one entry. A private key goes on over several. */
+    /** The lines of one entry. A value or a private key can go on over several, until the stack trace begins. */
     List<String> masked(List<String> lines) {
+        PrintedSettings settings = new PrintedSettings(new Hiding(), Masker::withoutLookalikes);
         List<String> masked = new ArrayList<>();
         boolean inKey = false;
         for (String line : lines) {
-            masked.add(inKey ? MASK : masked(line));
+            boolean endsValue = masked.isEmpty() || AFTER_MESSAGE.matcher(line).matches() || Thrown.parse(line).isPresent();
+            String text = endsValue ? settings.first(line, lines.size() == 1) : settings.next(line, false);
+            masked.add(inKey ? MASK : secrets.replaceAll(text, secret -> MASK));
             inKey = inKey && !line.contains("-----END") || beginsKey(line);
         }
         return masked;
+    }
+
+    private static final class Hiding implements PrintedSettings.Hider {
+        @Override
+        public String value(String key, String value, boolean isInDump) {
+            return MASK;
+        }
+
+        @Override
+        public String rest(String key, String line) {
+            return MASK;
+        }
+
+        @Override
+        public String partOfUrl(String key, String part) {
+            return MASK;
+        }
     }
 }

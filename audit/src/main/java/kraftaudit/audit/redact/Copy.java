@@ -7,11 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.files.OutputFolder;
@@ -26,7 +27,7 @@ final class Copy implements RedactedMonths.Target<OutputRefused> {
     private final OutputFolder folder;
     private final String prefix;
     private final Map<Path, Written> byOriginal = new HashMap<>();
-    private final List<String> names = new ArrayList<>();
+    private final Set<String> names = new LinkedHashSet<>();
 
     private record Written(Path file, Positions positions) {
     }
@@ -49,7 +50,7 @@ final class Copy implements RedactedMonths.Target<OutputRefused> {
     void write(Path original, String name, Content content) throws OutputRefused, IOException {
         Positions positions = new Positions();
         long length = Files.size(original);
-        names.add(inFolder(name));
+        makeRoom(inFolder(name));
         folder.write(inFolder(name), out -> {
             OutputStream buffered = new BufferedOutputStream(out, (int) Math.min(BUFFER, length + 1));
             content.writeTo(buffered, positions);
@@ -70,9 +71,21 @@ final class Copy implements RedactedMonths.Target<OutputRefused> {
     }
 
     /** Writes a file that has no original. */
-    void add(String name, String text) throws OutputRefused {
-        names.add(inFolder(name));
-        folder.write(inFolder(name), text);
+    void add(String name, String text) throws OutputRefused, IOException {
+        addAtTop(inFolder(name), text);
+    }
+
+    /** The same, for a name that is relative to the output folder. */
+    void addAtTop(String name, String text) throws OutputRefused, IOException {
+        makeRoom(name);
+        folder.write(name, text);
+    }
+
+    /** Marks and text logs can be written a second time. */
+    private void makeRoom(String name) throws IOException {
+        if (!names.add(name)) {
+            Files.delete(folder.unfinished().resolve(name));
+        }
     }
 
     /** The output folder only knows files, so it gets one for a moment. */
@@ -95,7 +108,7 @@ final class Copy implements RedactedMonths.Target<OutputRefused> {
     }
 
     /** A name from an archive can have parts that lead out of the folder, or that this system cannot spell. */
-    private String inFolder(String name) {
+    String inFolder(String name) {
         String inside = prefix + Stream.of(name.split("/")).map(part -> part.matches("\\.{0,2}") ? "_" : part.replace('\\', '_'))
             .collect(Collectors.joining("/"));
         try {

@@ -30,19 +30,19 @@ final class LeakSearch {
         overlap = spellings.stream().mapToInt(String::length).max().orElse(0) + ValueFinder.DISTINCT;
     }
 
-    /** Returns the name of the first file in which each value was found. */
-    static Map<String, String> in(Path folder, List<String> names, Collection<String> spellings, LongConsumer progress) {
+    /** Returns the values that each file has, for the files that have any. */
+    static Map<String, Set<String>> in(Path folder, List<String> names, Collection<String> spellings, LongConsumer progress) {
         LeakSearch search = new LeakSearch(names.isEmpty() ? List.of() : spellings);
         List<Set<String>> byFile = names.parallelStream().map(name -> {
             Set<String> values = spellings.isEmpty() ? Set.of() : search.in(folder.resolve(name), name);
             progress.accept(folder.resolve(name).toFile().length());
             return values;
         }).toList();
-        Map<String, String> found = new LinkedHashMap<>();
+        Map<String, Set<String>> found = new LinkedHashMap<>();
         for (int i = 0; i < names.size(); i++) {
-            String name = names.get(i);
-            byFile.get(i).forEach(value -> found.putIfAbsent(value, name));
+            found.put(names.get(i), byFile.get(i));
         }
+        found.values().removeIf(Set::isEmpty);
         return found;
     }
 

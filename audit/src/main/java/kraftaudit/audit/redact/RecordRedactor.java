@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import kraftaudit.audit.loglines.SettingValues;
 import kraftaudit.audit.redact.Removals.Kind;
 import kraftaudit.audit.redact.Removals.Subject;
 import kraftaudit.audit.repair.BatchEncoder;
@@ -23,13 +23,13 @@ import kraftaudit.reader.record.Malformed;
 import kraftaudit.reader.record.MessageHead;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.reader.settings.SettingKeys;
 
 /** Replaces what the decoder masks or does not know in the records of a sound batch. Everything else keeps its bytes. */
 final class RecordRedactor {
     private static final int CONFIG = 4;
     private static final int SCRAM = 11;
     private static final int CONTROL_KEY = 4;
-    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^\\s/:@]*+:\\S+@");
 
     private final Decoder decoder;
     private final Schemas withProfile;
@@ -46,8 +46,9 @@ final class RecordRedactor {
      * The bytes of a field in a value.
      *
      * @param bias what is added to their number in the varint before them
+     * @param isUrl whether only the secret parts of a URL are replaced
      */
-    private record Span(int position, byte[] content, int bias, Subject subject) {
+    private record Span(int position, byte[] content, int bias, Subject subject, boolean isUrl) {
     }
 
     /** @param clusterIds those in the capture's meta.properties */
@@ -226,8 +227,6 @@ final class RecordRedactor {
                 }
             } else if (fields.isMasked(field)) {
                 spans.add(span(field, 1, subject(key, field)));
-            } else if (key == CONFIG && fields.isText(field) && URL_WITH_PASSWORD.matcher(fields.text(field)).find()) {
-                spans.add(span(field, 1, new Subject(Kind.PASSWORD, subject(key, field).name())));
             }
         }
         spans.sort(Comparator.comparingInt(Span::position));
@@ -236,7 +235,9 @@ final class RecordRedactor {
 
     private Span span(int field, int bias, Subject subject) {
         byte[] content = fields.isMasked(field) ? fields.secret(field) : fields.bytes(field);
-        return new Span((int) fields.position(field), content, bias, subject);
+        boolean isUrl = fields.isMasked(field) && fields.name(field).equals("value") && SettingKeys.isShown(text("name"))
+            && SettingValues.isHarmless(text("name"), new String(content, StandardCharsets.UTF_8));
+        return new Span((int) fields.position(field), content, bias, subject, isUrl);
     }
 
     private Subject subject(int key, int field) {
@@ -253,7 +254,8 @@ final class RecordRedactor {
             case "4" -> name.isEmpty() ? "all brokers" : "broker " + name;
             default -> name;
         };
-        return new Subject(Removals.kindOfSetting(text("name")), text("name") + " of " + resource);
+        String setting = new String(fields.secret(field), StandardCharsets.UTF_8);
+        return new Subject(removals.kindOf(text("name"), setting), text("name") + " of " + resource);
     }
 
     private String text(String field) {
@@ -265,7 +267,7 @@ final class RecordRedactor {
         int copied = start;
         for (Span span : spans) {
             int lengthAt = span.position() - new Bytes().unsigned(span.content().length + span.bias()).size();
-            byte[] placeholder = placeholder(span.content(), span.subject());
+            byte[] placeholder = span.isUrl() ? url(span) : placeholder(span.content(), span.subject());
             changed.write(value.bytes(), copied, lengthAt - copied);
             changed.unsigned(placeholder.length + span.bias()).writeBytes(placeholder);
             copied = span.position() + span.content().length;
@@ -286,8 +288,16 @@ final class RecordRedactor {
         return new Subject(Kind.UNKNOWN, what);
     }
 
+    private byte[] url(Span span) {
+        return SettingValues.withoutSecretsOfUrls(new String(span.content(), StandardCharsets.UTF_8),
+            part -> removals.removeFromUrl(part, span.subject().name(), place())).getBytes(StandardCharsets.UTF_8);
+    }
+
     private byte[] placeholder(byte[] content, Subject subject) {
-        String place = batch.file().name() + ", offset " + (batch.baseOffset() + index);
-        return removals.remove(content, subject, place).getBytes(StandardCharsets.US_ASCII);
+        return removals.remove(content, subject, place()).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private String place() {
+        return batch.file().name() + ", offset " + (batch.baseOffset() + index);
     }
 }

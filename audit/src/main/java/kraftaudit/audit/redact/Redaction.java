@@ -4,21 +4,22 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
-import kraftaudit.audit.loglines.ValueFinder;
-import kraftaudit.audit.redact.Removals.Removed;
+import kraftaudit.audit.original.OriginalResult;
+import kraftaudit.audit.report.Json;
 import kraftaudit.reader.Hashes;
 import kraftaudit.reader.Reader;
 import kraftaudit.reader.capture.Capture;
@@ -46,9 +47,11 @@ public final class Redaction {
     private final OutputFolder folder;
     private final Pipe.Progress progress;
     private final Copy copy;
-    private final Removals removals = new Removals();
+    private final Set<String> clusterIds;
+    private final Removals removals;
     private final RedactedMonths months;
     private final Summary summary;
+    private final Set<String> marks = new LinkedHashSet<>();
 
     private Redaction(Capture found, Pipe.Settings settings, boolean withTextLogs, OutputFolder folder, Pipe.Progress progress)
             throws IOException {
@@ -63,17 +66,27 @@ public final class Redaction {
         boolean isBare = files.stream().anyMatch(file -> Reader.SCANNED.contains(file.kind()) && !file.name().contains("/")
             && file.path().getParent().endsWith(FileNames.METADATA_FOLDER));
         copy = new Copy(folder, isBare && capture.directories().size() == 1 ? FileNames.METADATA_FOLDER + "/" : "");
+        clusterIds = all(FileKind.META_PROPERTIES::equals).stream()
+            .flatMap(file -> IdentityFiles.metaProperties(file).value().flatMap(MetaProperties::clusterId).stream())
+            .collect(Collectors.toSet());
+        removals = new Removals(clusterIds);
         months = new RedactedMonths(capture);
         summary = new Summary(removals, months, withTextLogs);
     }
 
-    /** Writes the copy. The caller commits the folder. */
+    /**
+     * Writes the copy. The caller commits the folder.
+     *
+     * @param withoutDirectories gives the results for settings or text logs alone
+     */
     public static Summary write(Capture capture, Pipe.Settings settings, boolean withTextLogs, OutputFolder folder,
-            Pipe.Progress progress) throws IOException, OutputRefused, RedactionRefused {
+            Pipe.Progress progress, Function<CaptureInput, List<OriginalResult>> withoutDirectories)
+            throws IOException, OutputRefused, RedactionRefused {
         if (RedactedCopy.is(capture)) {
             throw new RedactionRefused("these files are a redacted copy already; give the original");
         }
-        return new Redaction(capture, settings, withTextLogs, folder, progress).run(capture);
+        return new Redaction(capture, settings, withTextLogs, folder, progress)
+            .run(new VerdictGuard(capture, settings, withoutDirectories));
     }
 
     private static Capture readable(Capture capture) {
@@ -86,16 +99,14 @@ public final class Redaction {
             ? file : new CapturedFile(file.path(), file.name(), FileKind.UNREADABLE, 0, "permission denied")).toList();
     }
 
-    private Summary run(Capture original) throws IOException, OutputRefused, RedactionRefused {
+    private Summary run(VerdictGuard guard) throws IOException, OutputRefused, RedactionRefused {
         // Each is read, and its copy is read back.
         progress.total(2 * all(kind -> Reader.SCANNED.contains(kind) || kind == FileKind.TEXT_LOG && withTextLogs).stream()
             .mapToLong(CapturedFile::length).sum());
-        Set<String> clusterIds = all(FileKind.META_PROPERTIES::equals).stream()
-            .flatMap(file -> IdentityFiles.metaProperties(file).value().flatMap(MetaProperties::clusterId).stream())
-            .collect(Collectors.toSet());
-        copyMetadataLogs(clusterIds);
-        SettingsCopies settingsFiles = new SettingsCopies(copy, removals);
-        settingsFiles.copyAll(capture, files, clusterIds);
+        // If the run is killed, what it leaves behind must not pass for the original.
+        mark(RedactionMarks.FIRST_WORDS + "unfinished");
+        copyMetadataLogs();
+        new SettingsCopies(copy, removals).copyAll(capture, files, clusterIds);
         listPartitionFolders();
         for (CapturedFile file : files) {
             standIn(file);
@@ -105,19 +116,28 @@ public final class Redaction {
                 .sorted(Comparator.comparing(one -> one.kind() == FileKind.COPY_NOTES)).toList()) {
             SmallFiles.copy(file, copy);
         }
-        Map<String, String> placeholders = searchKeptParts();
-        copyTextLogs(new LineMasker.Values(new ValueFinder(placeholders.keySet()), placeholders, settingsFiles.dumpLines()));
-        int searched = copy.names().size();
-        String firstLine = markLogDirectories();
-        months.writeTo(copy);
-        if (summary.mayHaveLostEvidence()) {
-            summary.notShown.addAll(VerdictGuard.notShown(original, folder.unfinished(), settings,
-                !withTextLogs && summary.textLogs > 0));
+        Map<String, CapturedFile> logs = copyTextLogs();
+        FinalSearch search = new FinalSearch(folder.unfinished(), removals, summary.alsoNames, progress::read);
+        List<String> searched = copy.names();
+        List<String> withValues = search.logsWithValues(searched.stream().filter(name -> !marks.contains(name)).toList(),
+            logs.keySet());
+        TextLogCopy again = new TextLogCopy(copy, removals, new LineKinds(), search.placeholders());
+        for (String name : withValues) {
+            again.copy(logs.get(name));
         }
-        folder.write(RedactionMarks.SUMMARY, summary.note(firstLine));
-        // Our own sentences have words such as "secret", which can be a weak password too.
-        requireAbsent(Stream.concat(copy.names().stream().skip(searched), Stream.of(RedactionMarks.SUMMARY)).toList(),
-            placeholders.keySet().stream().filter(value -> removals.spellings().get(value).isStrong()).toList(), "");
+        search.requireAbsent(withValues);
+        String firstLine = firstLine();
+        mark(firstLine);
+        months.writeTo(copy);
+        if (summary.mayHaveLostEvidence() || !withValues.isEmpty() || !all(FileKind.SERVER_SETTINGS::equals).isEmpty()) {
+            summary.notShown = guard.notShown(folder.unfinished(), summary.lacksTextLogs());
+        }
+        if (!summary.notShown.results().isEmpty()) {
+            copy.addAtTop(RedactionMarks.ORIGINAL,
+                search.withoutValues(Json.write(new OriginalResult.Stored(1, summary.notShown.results()))));
+        }
+        copy.addAtTop(RedactionMarks.SUMMARY, summary.note(firstLine, search::withoutValues));
+        search.requireAbsentFromOwn(Stream.concat(copy.names().stream().skip(searched.size()), marks.stream()).toList());
         return summary;
     }
 
@@ -125,7 +145,7 @@ public final class Redaction {
         return files.stream().filter(file -> kinds.test(file.kind())).toList();
     }
 
-    private void copyMetadataLogs(Set<String> clusterIds) throws IOException, OutputRefused {
+    private void copyMetadataLogs() throws IOException, OutputRefused {
         BatchFiles batches = new BatchFiles(new RecordRedactor(settings.schemas(), settings.profile(), clusterIds, removals),
             progress::read);
         for (CapturedFile file : all(Reader.SCANNED::contains)) {
@@ -179,9 +199,8 @@ public final class Redaction {
     }
 
     private void leaveOut(CapturedFile file, boolean keepsName) throws IOException, OutputRefused {
-        boolean isArchive = file.note().startsWith("archive") && files.stream().anyMatch(one -> one.name().startsWith(file.name()
-            + "/"));
-        if (isArchive || months.replaces(file.path()) || copy.has(file.name())) {
+        boolean isArchive = file.isOpenedArchive() && files.stream().anyMatch(one -> one.name().startsWith(file.name() + "/"));
+        if (isArchive || file.isUnfinishedOutput() || months.replaces(file.path()) || copy.has(file.name())) {
             return;
         }
         if (file.isEmptyFolder()) {
@@ -200,68 +219,37 @@ public final class Redaction {
         }
     }
 
-    /**
-     * Searches everything but the text logs. A removed value that is found there is also a name, which the answers need. Masking
-     * it in the text logs would hide nothing, and would show which name it is.
-     *
-     * @return the placeholders of the other values
-     */
-    private Map<String, String> searchKeptParts() throws RedactionRefused {
-        Map<String, Removed> spellings = removals.spellings();
-        Map<String, String> found = LeakSearch.in(folder.unfinished(), copy.names(), spellings.keySet(), progress::read);
-        Map<String, String> placeholders = new HashMap<>();
-        for (Map.Entry<String, Removed> spelling : spellings.entrySet()) {
-            Removed removed = spelling.getValue();
-            String file = found.get(spelling.getKey());
-            if (file == null) {
-                placeholders.put(spelling.getKey(), removed.placeholder());
-            } else if (removed.isStrong()) {
-                throw new RedactionRefused(words(removed) + " also occurs in " + file + ", in a name or a setting that the copy "
-                    + "has to keep; nothing was written");
-            } else if (removed.subject().kind() == Removals.Kind.PASSWORD) {
-                summary.alsoNames.add(words(removed) + " is also a name or an ordinary word in " + file + ", so the copy still "
-                    + "has it there and in text logs. Change it, and do not pass this warning on.");
-            }
-        }
-        return placeholders;
-    }
-
-    private static String words(Removed removed) {
-        return "the secret of " + removed.subject().name() + " (" + removed.place() + ")";
-    }
-
-    private void copyTextLogs(LineMasker.Values values) throws IOException, OutputRefused, RedactionRefused {
-        int others = copy.names().size();
+    /** Returns the originals by the names of their copies. */
+    private Map<String, CapturedFile> copyTextLogs() throws IOException, OutputRefused {
+        TextLogCopy copier = new TextLogCopy(copy, removals, summary.lines, Map.of());
+        Map<String, CapturedFile> logs = new HashMap<>();
         summary.textLogs = capture.textLogs().size();
         for (CapturedFile log : withTextLogs ? capture.textLogs() : List.<CapturedFile>of()) {
-            summary.maskedLines += TextLogCopy.copy(log, values, copy, progress::read);
+            if (TextLogCopy.onlyQuotesLog(log)) {
+                summary.leftOut.add(log.name());
+            } else {
+                copier.copy(log).ifPresent(name -> logs.put(name, log));
+                summary.copiedLogs.add(log.name());
+            }
+            progress.read(log.length());
         }
-        requireAbsent(copy.names().stream().skip(others).toList(), values.placeholders().keySet(), ". Use --without-text-logs");
+        return logs;
     }
 
-    private void requireAbsent(List<String> names, Collection<String> spellings, String advice) throws RedactionRefused {
-        Optional<Map.Entry<String, String>> leak = LeakSearch.in(folder.unfinished(), names, spellings, progress::read).entrySet()
-            .stream().findFirst();
-        if (leak.isPresent()) {
-            throw new RedactionRefused(words(removals.spellings().get(leak.get().getKey())) + " would remain in "
-                + leak.get().getValue() + ", so nothing was written" + advice);
-        }
-    }
-
-    /** Returns the first line of the notes. Its hash only covers what the summary shows, and tells runs apart. */
-    private String markLogDirectories() throws OutputRefused {
+    /** Its hash only covers what the summary shows, and tells runs apart. */
+    private String firstLine() {
         String places = removals.tallies().stream().map(one -> one.getKey() + one.getValue().firstPlace + one.getValue().values)
             .collect(Collectors.joining("\n"));
-        String firstLine = RedactionMarks.FIRST_WORDS + Hashes.sha256(places.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
-        for (LogDirectory directory : capture.directories()) {
-            for (String place : directory.files().stream().filter(file -> file.kind().used()).map(Redaction::parent).distinct()
-                    .toList()) {
-                if (!copy.has(place + RedactionMarks.NOTE)) {
-                    copy.add(place + RedactionMarks.NOTE, firstLine + "\n" + RedactedCopy.NOTICE
-                        + "\nNever start Kafka on these files.\n");
-                }
-            }
+        return RedactionMarks.FIRST_WORDS + Hashes.sha256(places.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
+    }
+
+    /** Writes the note of each log directory, and the beginning of the summary. */
+    private void mark(String firstLine) throws OutputRefused, IOException {
+        marks.add(RedactionMarks.SUMMARY);
+        capture.directories().stream().flatMap(directory -> directory.files().stream()).filter(file -> file.kind().used())
+            .forEach(file -> marks.add(copy.inFolder(parent(file) + RedactionMarks.NOTE)));
+        for (String name : marks) {
+            copy.addAtTop(name, Summary.head(firstLine));
         }
-        return firstLine;
     }
 }

@@ -10,12 +10,15 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.loglines.Masker;
+import kraftaudit.audit.loglines.SettingValues;
 import kraftaudit.audit.loglines.ValueFinder;
 import kraftaudit.reader.Hashes;
+import kraftaudit.reader.settings.SettingKeys;
 
 /**
  * What one run has removed. Values are numbered in the order in which they are first met, so a placeholder says which values are
@@ -27,20 +30,32 @@ final class Removals {
     private static final String PREFIX = "redacted-";
     private static final Pattern NUMBER_OR_SWITCH = Pattern.compile("(?i)[+-]?[0-9.]+|true|false");
     private static final Pattern WORD = Pattern.compile("[A-Za-z]{0,7}");
-    private static final Pattern IN_URL = Pattern.compile("://[^\\s/:@]{0,200}+:([^\\s@]{4,200}+)@");
+    /** What names, addresses, paths and classes are made of: short words, perhaps in camel case, and numbers. */
+    private static final Pattern PART_OF_NAME =
+        Pattern.compile("[0-9]*|(?:[a-z]{1,13}|[A-Z]{1,10}s?|TLSv)[0-9]{0,3}|[a-z]{0,13}(?:[A-Z]{1,4}[a-z]{2,13}){1,9}");
+    private static final Pattern NO_WORD = Pattern.compile("[^A-Za-z0-9]+");
+    private static final Pattern KEY = Pattern.compile("[\\w.-]{1,120}");
+    /** Beyond this, a value in a text log is only hidden. A plug-in can print a new one in each line. */
+    private static final int MOST_VALUES = 200_000;
     private static final Pattern LIKE_NAME = Pattern.compile("[0-9]+|[A-Za-z]+(?:[._-][A-Za-z]+)*+");
 
     /** By the SHA-256 of the value, because unknown records can be many and long. */
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Map<Subject, Tally> tallies = new LinkedHashMap<>();
     private final Map<String, Removed> spellings = new LinkedHashMap<>();
+    private final Set<String> clusterIds;
+
+    /** @param clusterIds those in meta.properties, which are unusual and yet no secrets */
+    Removals(Set<String> clusterIds) {
+        this.clusterIds = clusterIds;
+    }
 
     enum Kind {
         SCRAM("SCRAM credential"), PASSWORD("password or key"),
-        /** A setting that is not known to be harmless. */
+        /** An unusual value of a key that is not known to be harmless. */
+        POSSIBLE("possible secret"),
+        /** A value that is not known to be harmless, but looks like a name, a number or a certificate. */
         SETTING("other setting"),
-        /** What looks like a password in a file of which the copy has no value. */
-        IN_FILE("possible password"),
         UNKNOWN("unknown content");
 
         private final String words;
@@ -51,6 +66,10 @@ final class Removals {
 
         String words() {
             return words;
+        }
+
+        boolean isSecret() {
+            return compareTo(POSSIBLE) <= 0;
         }
     }
 
@@ -69,27 +88,101 @@ final class Removals {
         }
     }
 
-    /** @param isStrong whether it is a credential, and so unusual that it cannot also be a name by accident */
+    /** @param isStrong whether it is a secret, and so unusual that it cannot also be a name by accident */
     record Removed(Subject subject, String place, String placeholder, boolean isStrong) {
     }
 
     /** Returns the placeholder. */
     String remove(byte[] value, Subject subject, String place) {
-        int number = numbers.computeIfAbsent(Hashes.sha256(value), any -> numbers.size() + 1);
-        Tally tally = tallies.computeIfAbsent(subject, any -> new Tally(place));
-        tally.places++;
-        if (tally.values.add(number) && subject.kind() != Kind.UNKNOWN) {
-            addSpellings(value, subject, place, PREFIX + number);
-        }
-        return PREFIX + number;
+        return remove(value, subject, place, subject.kind() != Kind.UNKNOWN);
     }
 
     String remove(String value, Subject subject, String place) {
         return remove(value.getBytes(StandardCharsets.UTF_8), subject, place);
     }
 
-    static Kind kindOfSetting(String name) {
-        return Masker.namesSecret(name) ? Kind.PASSWORD : Kind.SETTING;
+    private String remove(byte[] value, Subject subject, String place, boolean isSearched) {
+        int number = numbers.computeIfAbsent(Hashes.sha256(value), any -> numbers.size() + 1);
+        Tally tally = tallies.computeIfAbsent(subject, any -> new Tally(place));
+        tally.places++;
+        if (tally.values.add(number) && isSearched) {
+            addSpellings(value, subject, place, PREFIX + number);
+        }
+        return PREFIX + number;
+    }
+
+    /** Empty for a new value. A log repeats its values, and those of the settings, which need not be listed again. */
+    Optional<String> placeholderInLog(String value) {
+        return Optional.ofNullable(numbers.get(Hashes.sha256(value.getBytes(StandardCharsets.UTF_8))))
+            .map(known -> PREFIX + known).or(() -> Optional.of(Masker.MASK).filter(mask -> numbers.size() >= MOST_VALUES));
+    }
+
+    /** The dumps of plug-ins are full of the names of hosts and topics, which have to stay elsewhere. */
+    String removeFromLog(String key, String value, boolean isInDump, String place) {
+        Kind kind = kindOf(key, value);
+        boolean isSearched = !isOrdinary(value.strip()) && (kind.isSecret() || !isInDump);
+        Subject subject = new Subject(kind, KEY.matcher(key).matches() ? key : "a setting");
+        String placeholder = remove(value.getBytes(StandardCharsets.UTF_8), subject, place, isSearched);
+        // The words of a sentence can follow the value.
+        String firstWord = value.strip().split("\\s", 2)[0];
+        if (isSearched && !isLikeName(firstWord)) {
+            add(asBytes(firstWord), new Removed(subject, place, placeholder, false));
+        }
+        return placeholder;
+    }
+
+    /** @param part the user and password of a URL, or its query */
+    String removeFromUrl(String part, String owner, String place) {
+        List<String> secrets = secretsInUrl(part);
+        Subject subject = new Subject(secrets.isEmpty() ? Kind.SETTING : Kind.PASSWORD, "the URL in " + owner);
+        String placeholder = remove(part, subject, place);
+        secrets.forEach(secret -> add(asBytes(secret), new Removed(subject, place, Masker.MASK, isUnusual(secret))));
+        return placeholder;
+    }
+
+    /** A JAAS value or a URL has its passwords inside. */
+    private static List<String> passwordsIn(String text) {
+        List<String> passwords = new ArrayList<>(Masker.secretsIn(text));
+        SettingValues.withoutSecretsOfUrls(text, part -> {
+            passwords.addAll(secretsInUrl(part));
+            return "";
+        });
+        return passwords;
+    }
+
+    private static List<String> secretsInUrl(String part) {
+        return Stream.of(part.split("[&;]")).flatMap(Removals::secretInUrl).toList();
+    }
+
+    private static Stream<String> secretInUrl(String parameter) {
+        String[] sides = parameter.split("[:=]", 2);
+        String value = sides[sides.length - 1];
+        boolean isPassword = sides.length == 2 && (parameter.charAt(sides[0].length()) == ':' || Masker.namesSecret(sides[0]));
+        boolean isId = sides.length == 2 && sides[0].matches("(?i).*id");
+        return isPassword || !isId && !hasOnlyWords(value) ? Stream.of(value) : Stream.empty();
+    }
+
+    /** Only decides how a value is listed and searched for. It is removed in any case. */
+    Kind kindOf(String key, String value) {
+        if (value.contains("PRIVATE KEY-----") || !passwordsIn(value).isEmpty()) {
+            return Kind.PASSWORD;
+        }
+        boolean isPublic = key.contains(".certificate") || key.endsWith(".jaas.config") && value.matches("(?s)[^=]*\\s[^=]*");
+        if (isPublic || SettingKeys.isShown(key) || value.strip().matches("\\$\\{[^}]*}")) {
+            return Kind.SETTING;
+        }
+        if (SettingKeys.isPassword(key) || Masker.namesSecret(key)) {
+            return Kind.PASSWORD;
+        }
+        return isLikeName(value) ? Kind.SETTING : Kind.POSSIBLE;
+    }
+
+    private boolean isLikeName(String value) {
+        return clusterIds.contains(value) || hasOnlyWords(value);
+    }
+
+    private static boolean hasOnlyWords(String value) {
+        return NO_WORD.splitAsStream(value).allMatch(PART_OF_NAME.asMatchPredicate());
     }
 
     /** Whether a value is a number, a switch or a short word. Unless it is a credential, it is not searched for. */
@@ -100,30 +193,23 @@ final class Removals {
     private void addSpellings(byte[] value, Subject subject, String place, String placeholder) {
         String text = new String(value, StandardCharsets.ISO_8859_1).strip();
         boolean isCredential = subject.kind() == Kind.SCRAM || subject.kind() == Kind.PASSWORD;
+        List<String> inner = subject.kind() == Kind.SCRAM ? List.of() : passwordsIn(text);
         List<String> forms = new ArrayList<>(List.of(text));
         if (subject.kind() == Kind.SCRAM && value.length >= ValueFinder.DISTINCT) {
             forms.addAll(List.of(Base64.getEncoder().encodeToString(value), HexFormat.of().formatHex(value),
                 Base64.getEncoder().withoutPadding().encodeToString(value), Arrays.toString(value)));
         } else if (text.contains("-----BEGIN ")) {
             Arrays.stream(text.split("\\s+")).filter(line -> line.matches("[A-Za-z0-9+/=]{16,}")).forEach(forms::add);
-        } else if (isCredential && Masker.secretsIn(text).isEmpty()) {
-            // Logs are masked line by line, and JSON can escape the characters beyond ASCII.
-            Stream.concat(text.lines(), new String(value, StandardCharsets.UTF_8).lines()).map(String::strip)
-                .filter(line -> !line.equals(text) && !isOrdinary(line)).forEach(forms::add);
+        } else if (subject.kind().isSecret() && inner.isEmpty()) {
+            // Logs are searched line by line.
+            text.lines().map(String::strip).filter(line -> !line.equals(text) && !isOrdinary(line)).forEach(forms::add);
         }
         for (String form : forms) {
             if (isCredential || !isOrdinary(form)) {
-                add(form, new Removed(subject, place, placeholder, isCredential && isUnusual(form)));
+                add(form, new Removed(subject, place, placeholder, subject.kind().isSecret() && isUnusual(form)));
             }
         }
-        for (String inner : subject.kind() == Kind.SCRAM ? List.<String>of() : passwordsIn(text)) {
-            add(inner, new Removed(subject, place, Masker.MASK, isCredential && isUnusual(inner)));
-        }
-    }
-
-    /** A JAAS value or a URL has its passwords inside. */
-    private static List<String> passwordsIn(String text) {
-        return Stream.concat(Masker.secretsIn(text).stream(), IN_URL.matcher(text).results().map(url -> url.group(1))).toList();
+        inner.forEach(secret -> add(secret, new Removed(subject, place, Masker.MASK, isUnusual(secret))));
     }
 
     private static boolean isUnusual(String value) {
@@ -132,7 +218,10 @@ final class Removals {
     }
 
     private void add(String spelling, Removed removed) {
-        spellings.merge(spelling, removed, (known, again) -> again.isStrong() && !known.isStrong() ? again : known);
+        String inJson = spelling.replace("\\", "\\\\").replace("\"", "\\\"");
+        for (String form : List.of(spelling, inJson)) {
+            spellings.merge(form, removed, (known, again) -> again.isStrong() && !known.isStrong() ? again : known);
+        }
     }
 
     /** Whether a value was removed already, or is a part of one. */

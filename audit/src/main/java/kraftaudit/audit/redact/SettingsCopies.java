@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.file.Files;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,46 +19,50 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.loglines.Masker;
+import kraftaudit.audit.loglines.SettingValues;
 import kraftaudit.audit.redact.Removals.Kind;
 import kraftaudit.audit.redact.Removals.Subject;
 import kraftaudit.reader.capture.ByteOrderMark;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.deployment.Deployments;
+import kraftaudit.reader.deployment.Described;
+import kraftaudit.reader.deployment.InputFiles;
+import kraftaudit.reader.deployment.NotReadable;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.ComparableSettings;
 import kraftaudit.reader.settings.RedactedNodes;
+import kraftaudit.reader.settings.SettingKeys;
 import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.stored.RedactionMarks;
+import kraftaudit.reader.stored.StoredFiles;
 
 /**
- * Copies the files with settings. In a properties file, harmless keys keep their values, Kafka's other keys get placeholders,
- * and the rest is left out. A Compose file, a manifest or an env file becomes {@link RedactedNodes}.
+ * Copies the files with settings. Harmless keys keep their values, Kafka's other keys get placeholders, and the rest is left
+ * out. A Compose file, a manifest or an env file becomes {@link RedactedNodes}.
  */
 final class SettingsCopies {
     /** Tells the reader that only the harmless keys were copied. */
     private static final String HARMLESS_KEYS = "# kraft-audit collect: settings 2\n";
+    private static final int LONGEST = 4 << 20;
 
     private final Copy copy;
     private final Removals removals;
-    private final Map<String, String> dumpLines = new HashMap<>();
 
     SettingsCopies(Copy copy, Removals removals) {
         this.copy = copy;
         this.removals = removals;
     }
 
-    /** How Kafka's dump of its settings shows each removed value, and how it has to show the placeholder. */
-    Map<String, String> dumpLines() {
-        return dumpLines;
-    }
-
     /** @param files all of the capture's, because settings can refer to each other */
     void copyAll(Capture capture, List<CapturedFile> files, Set<String> clusterIds) throws IOException, OutputRefused {
-        List<FileReading<ServerSettings>> readings = IdentityFiles.settingsOfNodes(files.stream()
-            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !file.onlyLooksLikeSettings()).toList(), files);
+        List<CapturedFile> used = files.stream()
+            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !file.onlyLooksLikeSettings()).toList();
+        List<FileReading<ServerSettings>> readings = IdentityFiles.settingsOfNodes(used, files);
+        Deployments deployments = new Deployments(used, new InputFiles(files, SettingsCopies::bytes));
         RedactedNodes writer = new RedactedNodes(readings.stream().flatMap(reading -> reading.value().stream())
             .flatMap(settings -> settings.values().values().stream()).toList(), clusterIds);
         for (List<FileReading<ServerSettings>> ofFile : readings.stream()
@@ -68,40 +74,66 @@ final class SettingsCopies {
                 // Reports then name the file among what they did not examine.
                 text = (RedactionMarks.NO_SETTINGS + ofFile.get(0).oddities().get(0).found() + "\n").getBytes(UTF_8);
             } else if (nodes.get(0).launch().isPresent()) {
-                text = (RedactionMarks.NODES + "\n" + writer.write(nodes.stream().map(SettingsCopies::node).toList()))
-                    .getBytes(UTF_8);
+                text = (RedactionMarks.NODES + "\n" + writer.write(nodes(file, nodes, deployments))).getBytes(UTF_8);
             } else {
-                text = properties(file, nodes.get(0)).getBytes(ISO_8859_1);
+                text = properties(ofFile.get(0)).getBytes(ISO_8859_1);
             }
             copy.write(file, (out, positions) -> out.write(text));
         }
         // A text log can quote a password from any file, such as a JAAS file. These are guesses, so ordinary words do not count.
         Masker.settingsOf(capture).forEach((name, text) -> Masker.secretsIn(text).stream()
             .filter(value -> !Removals.isOrdinary(value) && !removals.knows(value))
-            .forEach(value -> removals.remove(value, new Subject(Kind.IN_FILE, name), name)));
+            .forEach(value -> removals.remove(value, new Subject(Kind.POSSIBLE, "a password in " + name), name)));
     }
 
-    /** The values of other keys become unknown, so that they are not taken for defaults. */
-    private static RedactedNodes.Node node(ServerSettings settings) {
-        Map<String, String> values = new HashMap<>(settings.values());
-        settings.comparable().values().keySet().forEach(key -> values.putIfAbsent(key, Shape.UNKNOWN));
-        return new RedactedNodes.Node(values, settings.form() == ServerSettings.Form.FILE, settings.launch().orElseThrow());
+    private static Optional<byte[]> bytes(CapturedFile file) {
+        try (InputStream in = StoredFiles.open(file.path())) {
+            return Optional.of(in.readNBytes(LONGEST + 1)).filter(bytes -> bytes.length <= LONGEST);
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
     }
 
-    private String properties(CapturedFile file, ServerSettings settings) throws IOException {
-        SortedMap<String, String> values = new TreeMap<>(settings.values());
-        written(file).forEach((key, value) -> add(file, key, value.trim(), values));
-        String head = settings.form() == ServerSettings.Form.COLLECTED ? HARMLESS_KEYS : RedactionMarks.SETTINGS + "settings\n";
-        return head + values.entrySet().stream().map(one -> escaped(one.getKey()) + "=" + escaped(one.getValue()) + "\n")
-            .collect(Collectors.joining());
+    private List<RedactedNodes.Node> nodes(CapturedFile file, List<ServerSettings> nodes, Deployments deployments) {
+        List<Described> described;
+        try {
+            described = deployments.nodes(file.name()).filter(all -> all.size() == nodes.size()).orElse(List.of());
+        } catch (NotReadable changedMeanwhile) {
+            described = List.of();
+        }
+        List<RedactedNodes.Node> copies = new ArrayList<>();
+        for (ServerSettings settings : nodes) {
+            SortedMap<String, String> written = new TreeMap<>();
+            if (!described.isEmpty()) {
+                written.putAll(written(described.get(copies.size()).properties()));
+                written.putAll(described.get(copies.size()).variables());
+            }
+            Map<String, String> values = kept(file, settings, written);
+            // A key without a value would be taken for its default.
+            settings.comparable().values().keySet().forEach(key -> values.putIfAbsent(key, Shape.UNKNOWN));
+            copies.add(new RedactedNodes.Node(values, settings.form() == ServerSettings.Form.FILE,
+                settings.launch().orElseThrow()));
+        }
+        return copies;
     }
 
-    private static SortedMap<String, String> written(CapturedFile file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file.path());
+    /** The copy is a clean file, so it names what would keep Kafka from reading the original, such as a byte order mark. */
+    private String properties(FileReading<ServerSettings> reading) throws IOException {
+        ServerSettings settings = reading.value().orElseThrow();
+        StringBuilder text = new StringBuilder(settings.form() == ServerSettings.Form.COLLECTED ? HARMLESS_KEYS
+            : RedactionMarks.SETTINGS + "settings\n");
+        reading.oddities().stream().filter(oddity -> oddity.kind() == FileReading.Kind.WRONG).forEach(fault ->
+            text.append(RedactionMarks.FAULT + String.join("\t", fault.field(), fault.expected(), fault.found()) + "\n"));
+        kept(reading.file(), settings, written(ByteOrderMark.decode(Files.readAllBytes(reading.file().path()))))
+            .forEach((key, value) -> text.append(escaped(key)).append('=').append(escaped(value)).append('\n'));
+        return text.toString();
+    }
+
+    private static SortedMap<String, String> written(String text) {
         Properties all = new Properties();
         try {
-            all.load(new StringReader(ByteOrderMark.decode(bytes)));
-        } catch (IllegalArgumentException malformedEscape) {
+            all.load(new StringReader(text));
+        } catch (IOException | IllegalArgumentException malformedEscape) {
             // The reader has skipped that line, and so its keys are left out like unknown ones.
         }
         SortedMap<String, String> written = new TreeMap<>();
@@ -109,22 +141,30 @@ final class SettingsCopies {
         return written;
     }
 
-    private void add(CapturedFile file, String key, String value, Map<String, String> values) {
+    private SortedMap<String, String> kept(CapturedFile file, ServerSettings settings, SortedMap<String, String> written) {
+        SortedMap<String, String> values = new TreeMap<>(settings.values());
+        written.forEach((key, value) -> add(file.name(), key, value.trim(), values));
+        return values;
+    }
+
+    private void add(String file, String key, String value, Map<String, String> values) {
         if (values.containsKey(key)) {
             if (Shape.isWithheld(values.get(key)) && !Shape.isWithheld(value)) {
-                removals.remove(value, new Subject(Kind.SETTING, "the unusual value of " + key), file.name());
+                removals.remove(value, new Subject(removals.kindOf(key, value), "the unusual value of " + key), file);
             }
         } else if (!ComparableSettings.isDefined(key, any -> false)) {
-            // A password on a line of its own reads as a key, so the summary does not name unknown keys either.
-            String secret = value.isEmpty() ? key : value;
-            Kind removed = value.isEmpty() ? Kind.SETTING : Removals.kindOfSetting(key);
-            removals.remove(secret, new Subject(removed, "a key that Kafka does not define"), file.name());
-        } else if (value.isEmpty() || ComparableSettings.isDefault(key, value)) {
-            values.put(key, value);
+            // A password on a line of its own reads as a key, so the summary only names what looks like a setting.
+            boolean isNamed = !value.isEmpty() && key.matches("[a-z][a-z0-9_-]*(\\.[a-z0-9_-]+)+");
+            String secret = value.isEmpty() && !key.contains(".") ? key : value;
+            removals.remove(secret, new Subject(removals.kindOf(value.isEmpty() ? "" : key, secret),
+                isNamed ? key : "a key that Kafka does not define"), file);
+        } else if (value.contains("${") || value.contains("{{")) {
+            removals.remove(value, new Subject(removals.kindOf(key, value), key), file);
+            values.put(key, Shape.UNKNOWN);
+        } else if (value.isEmpty() || SettingKeys.isShown(key) && SettingValues.isHarmless(key, value)) {
+            values.put(key, SettingValues.withoutSecretsOfUrls(value, part -> removals.removeFromUrl(part, key, file)));
         } else {
-            String placeholder = removals.remove(value, new Subject(Removals.kindOfSetting(key), key), file.name());
-            values.put(key, value.contains("${") || value.contains("{{") ? Shape.UNKNOWN : placeholder);
-            dumpLines.put(Removals.asBytes(key + " = " + value), key + " = " + placeholder);
+            values.put(key, removals.remove(value, new Subject(removals.kindOf(key, value), key), file));
         }
     }
 

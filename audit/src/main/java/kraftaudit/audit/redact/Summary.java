@@ -1,8 +1,12 @@
 package kraftaudit.audit.redact;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.redact.Removals.Subject;
 import kraftaudit.audit.redact.Removals.Tally;
@@ -15,18 +19,18 @@ import kraftaudit.reader.stored.RedactionMarks;
 
 /** What a run has removed and what remains, for the screen and for the note at the top of the copy. */
 public final class Summary {
-    /** Of each kind. */
-    private static final int ON_SCREEN = 6;
+    private static final int ON_SCREEN = 12;
 
     final List<String> leftOut = new ArrayList<>();
     final List<String> unread = new ArrayList<>();
     /** Only for the screen: in the copy, they would tell which of its names is a password. */
     final List<String> alsoNames = new ArrayList<>();
-    final List<Compliance.Control> notShown = new ArrayList<>();
+    final List<String> copiedLogs = new ArrayList<>();
+    final LineKinds lines = new LineKinds();
+    VerdictGuard.NotShown notShown = VerdictGuard.NotShown.NOTHING;
     long damagedRegions;
     long partitionFolders;
     long textLogs;
-    long maskedLines;
 
     private final Removals removals;
     private final RedactedMonths months;
@@ -38,29 +42,56 @@ public final class Summary {
         this.hasTextLogs = hasTextLogs;
     }
 
-    /** False if the copy lacks only the values of secrets and files that are never read. No verdict depends on those. */
+    /** False if the copy lacks only secrets of the metadata log, lengths and files that are never read. No answer needs them. */
     boolean mayHaveLostEvidence() {
-        return textLogs + damagedRegions + partitionFolders > 0 || !months.isEmpty() || !unread.isEmpty()
+        boolean logsDiffer = lacksTextLogs() || lines.hasMasked || !lines.leftOut().isEmpty();
+        return logsDiffer || damagedRegions + partitionFolders > 0 || !months.isEmpty() || !unread.isEmpty()
             || removals.tallies().stream().anyMatch(entry -> entry.getKey().kind() == Removals.Kind.UNKNOWN);
+    }
+
+    boolean lacksTextLogs() {
+        return copiedLogs.size() < textLogs;
     }
 
     /** @param folder as the user wrote it */
     public String screen(String folder, Style style) {
         Page page = new Page(style).line(0, 0, "Wrote a redacted copy to " + folder + ". It is no backup, so keep the original.");
         write(page, ON_SCREEN);
-        notShown.forEach(control -> page.blank().line(0, 2, "The copy cannot show why the original does not pass `check`, so it "
-            + "will not pass either. " + result(control) + " " + control.details()));
+        if (!copiedLogs.isEmpty()) {
+            page.line(2, 2, Names.count(copiedLogs.size(), "text log") + ". " + RedactionMarks.SUMMARY + " lists the kinds "
+                + "of line that kraft-audit does not know. Read one of each, or use --without-text-logs.");
+        }
+        notShown.controls().forEach(control -> page.blank().line(0, 2, "The copy cannot show why the original does not pass "
+            + "`check`, so it will not pass either. " + result(control) + " " + control.details()));
         alsoNames.stream().distinct().forEach(sentence -> page.blank().line(0, 2, "Warning: " + sentence));
         return page.toString();
     }
 
-    String note(String firstLine) {
+    static String head(String firstLine) {
+        return firstLine + "\n" + RedactedCopy.NOTICE + "\nNever start Kafka on these files.\n";
+    }
+
+    /** @param withoutValues replaces the removed values in a text */
+    String note(String firstLine, UnaryOperator<String> withoutValues) {
         Page page = new Page(Style.PLAIN);
         write(page, Integer.MAX_VALUE);
-        StringBuilder note = new StringBuilder(firstLine + "\n" + RedactedCopy.NOTICE + "\nNever start Kafka on these files.\n");
+        if (!copiedLogs.isEmpty()) {
+            page.heading("Files that were taken as text logs");
+            copiedLogs.forEach(name -> page.line(2, 6, name));
+            kinds(page, "Lines that were left out", lines.leftOut());
+            kinds(page, "Kinds of line that kraft-audit does not know, and kept; read one of each", lines.kept());
+        }
+        StringBuilder note = new StringBuilder(head(firstLine));
         // The details can have a length or a checksum of the original.
-        notShown.forEach(control -> note.append(RedactedCopy.NOT_SHOWN).append(result(control)).append('\n'));
-        return note + "\n" + page.toString().stripLeading();
+        notShown.controls().forEach(control -> note.append(RedactedCopy.NOT_SHOWN).append(result(control)).append('\n'));
+        return note + "\n" + withoutValues.apply(page.toString().stripLeading());
+    }
+
+    private static void kinds(Page page, String heading, List<LineKinds.Kind> kinds) {
+        if (!kinds.isEmpty()) {
+            page.heading(heading);
+            kinds.forEach(kind -> page.line(2, 6, Names.number(kind.count) + " x " + kind.name + " (" + kind.place + ")"));
+        }
     }
 
     private static String result(Compliance.Control control) {
@@ -68,24 +99,18 @@ public final class Summary {
     }
 
     private void write(Page page, int most) {
-        List<Map.Entry<Subject, Tally>> tallies = removals.tallies();
-        page.heading(tallies.isEmpty() ? "No secret was found in the metadata log or the settings" : "Removed");
-        for (Removals.Kind kind : Removals.Kind.values()) {
-            List<Map.Entry<Subject, Tally>> own = tallies.stream().filter(entry -> entry.getKey().kind() == kind).toList();
-            for (Map.Entry<Subject, Tally> entry : own.subList(0, Math.min(most, own.size()))) {
-                Tally tally = entry.getValue();
-                page.line(2, 6, kind.words() + ": " + entry.getKey().name() + " (" + Names.count(tally.values.size(), "value")
-                    + " in " + Names.count(tally.places, "place") + ")");
-                page.line(6, 6, (tally.places > 1 ? "first in " : "in ") + tally.firstPlace);
-            }
-            if (own.size() > most) {
-                page.line(2, 2, kind.words() + ": " + (own.size() - most) + " more, which " + RedactionMarks.SUMMARY + " lists");
-            }
+        List<Map.Entry<Subject, Tally>> secrets = removals.tallies().stream().filter(entry -> entry.getKey().kind().isSecret())
+            .sorted(Comparator.comparing(entry -> entry.getKey().kind())).toList();
+        page.heading(secrets.isEmpty() ? "No secret was found" : "Secrets to rotate if the original has leaked");
+        for (Map.Entry<Subject, Tally> entry : secrets.subList(0, Math.min(most, secrets.size()))) {
+            Tally tally = entry.getValue();
+            page.line(2, 6, entry.getKey().kind().words() + ": " + entry.getKey().name() + " ("
+                + Names.count(tally.values.size(), "value") + ", first in " + tally.firstPlace + ")");
         }
-        if (tallies.stream().anyMatch(entry -> entry.getKey().kind() != Removals.Kind.UNKNOWN)) {
-            page.line(2, 2, "If the original has leaked, rotate these secrets.");
+        if (secrets.size() > most) {
+            page.line(2, 2, RedactionMarks.SUMMARY + " lists all " + secrets.size() + ".");
         }
-        List<String> omissions = omissions();
+        List<String> omissions = omissions(most);
         if (!omissions.isEmpty()) {
             page.heading("Left out");
             omissions.forEach(line -> page.line(2, 6, line));
@@ -93,33 +118,43 @@ public final class Summary {
         if (!months.isEmpty()) {
             page.heading("Collected months").line(2, 2, seals());
         }
-        page.heading("Still in the copy").line(2, 2, "The names of hosts, topics, users, clients and files, addresses, paths, "
-            + "ACLs, quotas, harmless settings, offsets and times.");
-        if (hasTextLogs && textLogs > 0) {
-            page.line(2, 2, Names.count(textLogs, "text log") + ", with " + Names.count(maskedLines, "line") + " masked. Free "
-                + "text cannot be guaranteed to have no secret: read the logs before you hand them over, or leave them out with "
-                + "--without-text-logs.");
+        if (!notShown.results().isEmpty()) {
+            page.heading("The copy cannot show these results of the original, so its reports repeat them");
+            notShown.results().forEach(result -> page.line(2, 6, result.urgency().label() + ": " + result.summary()));
         }
+        page.heading("Still in the copy, so keep it private").line(2, 2, "The names of hosts, topics, users, clients and files, "
+            + "addresses, paths, ACLs, quotas, harmless settings, offsets and times.");
     }
 
-    private List<String> omissions() {
-        List<String> lines = new ArrayList<>();
+    private List<String> omissions(int most) {
+        List<String> omissions = new ArrayList<>();
         if (partitionFolders > 0) {
-            lines.add("the messages in " + Names.count(partitionFolders, "partition folder") + "; the copy has a summary");
+            omissions.add("the messages in " + Names.count(partitionFolders, "partition folder") + "; the copy has a summary");
         }
         if (damagedRegions > 0) {
-            lines.add("the bytes of " + Names.count(damagedRegions, "damaged region") + "; the damage is still visible");
+            omissions.add("the bytes of " + Names.count(damagedRegions, "damaged region") + "; the damage is still visible");
         }
         if (!hasTextLogs && textLogs > 0) {
-            lines.add(Names.count(textLogs, "text log"));
+            omissions.add(Names.count(textLogs, "text log"));
         }
-        if (!leftOut.isEmpty()) {
-            lines.add("the content of other files and folders: " + Names.some(leftOut.stream()));
+        addList(omissions, "values that are not known to be harmless, but do not look like secrets", named(Removals.Kind.SETTING),
+            most);
+        addList(omissions, "unknown content", named(Removals.Kind.UNKNOWN), most);
+        addList(omissions, "the content of other files and folders", leftOut, most);
+        addList(omissions, "what could not be read, which the copy marks as such", unread, most);
+        return omissions;
+    }
+
+    private List<String> named(Removals.Kind kind) {
+        List<Subject> all = removals.tallies().stream().map(Map.Entry::getKey).toList();
+        Set<String> secret = all.stream().filter(one -> one.kind().isSecret()).map(Subject::name).collect(Collectors.toSet());
+        return all.stream().filter(one -> one.kind() == kind && !secret.contains(one.name())).map(Subject::name).toList();
+    }
+
+    private static void addList(List<String> omissions, String what, List<String> names, int most) {
+        if (!names.isEmpty()) {
+            omissions.add(what + ": " + (names.size() > most ? Names.some(names.stream()) : String.join(", ", names)));
         }
-        if (!unread.isEmpty()) {
-            lines.add("what could not be read, which the copy marks as such: " + Names.some(unread.stream()));
-        }
-        return lines;
     }
 
     private String seals() {

@@ -1,5 +1,6 @@
 package kraftaudit.audit.rules;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,13 +12,17 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
+import kraftaudit.audit.Finding;
 import kraftaudit.audit.Need;
+import kraftaudit.audit.Outcome;
 import kraftaudit.audit.Rule;
+import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Unread;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.meaning.Subject;
+import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.audit.start.StartRules;
 
 /** All rules, by family in the order of {@link kraftaudit.audit.Family}, then by number. */
@@ -35,13 +40,19 @@ public final class Rules {
     private Rules() {
     }
 
-    /** Applies all rules, and looks for partitions without a leader. */
+    /** Applies all rules, and looks for partitions without a leader. A redacted copy adds what only its original showed. */
     public static AuditReport check(CaptureInput capture) {
         AuditReport report = Audit.audit(ALL, capture);
         List<ClusterReport> clusters = report.clusters().stream().map(cluster -> new ClusterReport(cluster.cluster(),
             cluster.outcomes(), cluster.findings(), PartitionLeaders.of(cluster.analysis()), cluster.analysis(),
             cluster.textLogs())).toList();
-        return new AuditReport(report.capture(), report.profile(), clusters, report.shared(), report.files(), report.findings());
+        List<RuleOutcome> shared = new ArrayList<>(report.shared());
+        List<Finding> findings = new ArrayList<>(report.findings());
+        OriginalResult.in(report.capture()).stream().flatMap(result -> result.findings(ALL).stream()).forEach(finding -> {
+            shared.add(new RuleOutcome(finding.rule(), new Outcome.Broken(List.of(finding), 1, "")));
+            findings.add(finding);
+        });
+        return new AuditReport(report.capture(), report.profile(), clusters, shared, report.files(), findings);
     }
 
     /** What could not be read of a capture. */

@@ -21,7 +21,7 @@ class MaskerTest {
         "ssl.key.password = Zq7x with spaces, and Zq7x", "PlainLoginModule required username=\"a\" password=\"x\\\"Zq7x\";",
         "required user_admin=\"Zq7x\";", "sasl.jaas.config=a.Module required pin=Zq7x;", "{\"clientSecret\": \"Zq7x\"}",
         "{\\\"password\\\":\\\"Zq7x\\\"}", "KAFKA_SSL_KEYSTORE_PASSWORD=Zq7x", "-Dplugin.api.key=Zq7x", "--password Zq7x",
-        "ConfigRecord(name='ssl.keystore.password', value='Zq7x')", "Map(password -> Zq7x)", "the password was Zq7x",
+        "ConfigRecord(name='ssl.keystore.password', value='Zq7x')", "configs Map(pin -> Zq7x)", "the password was Zq7x",
         "Invalid value Zq7x for configuration sasl.jaas.config: no login module",
         "Value not specified for key 'Zq7x' in JAAS config", "GET https://svc:Zq7x@idp.example.com/keys",
         "Authorization: Basic c3ZjOlZq7x", "sent Bearer abcd.Zq7x.efgh", "got eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.Zq7x",
@@ -29,6 +29,9 @@ class MaskerTest {
         "cloning with ghp_aaaabbbbccccddddZq7x", "posting as xoxb-aaaabbbb-ccccddddZq7x", "sent hvs.aaaabbbbccccddddZq7x",
         "  user_svc$prod=\"Zq7x\"", "  user_é+1=\"Zq7x\";", "apiKey=Zq7x, apiVersion=1", "apiKey=18, password=Zq7x",
         "basic.auth.user.info=a:Zq7x", "ssl.keystore.key = Zq7x", "ACCESS_KEY: Zq7x", "private-key=Zq7x",
+        "validation of configProps {log.dirs=/x, pin=Zq7x} failed", "with properties {a b=Zq7x}", "plugin.pin = Zq7x",
+        "new configuration : retention.ms -> 5,pin -> Zq7x", "GET https://idp.example.com/keys?a=Zq7x",
+        "Invalid value Zq7x for configuration plugin: too short", "CreatableTopicConfig(name='pin', value='Zq7x')",
         "signed with wJalrXUtnFEMI/K7MDENG/bPxRfiCYZq7xAMPLEKEY"})
     void aCredentialIsMasked(String line) {
         String masked = masker.masked(line);
@@ -43,6 +46,10 @@ class MaskerTest {
         "Latest set of voters is ReplicaKey(id=4, directoryId=VG5lEsC52nx4_pX68Ms5pQ) at offset 29",
         "renamed to /var/lib/kafka/data1/orders-0.0f8fad5bd9cb469fa16570867728950e-delete",
         "RequestHeader(apiKey=FETCH, apiVersion=18, clientId=raft-client-4) principal=User:CN=kafka-4",
+        "Truncating partition user_orders-0 with TruncationState(offset=5)", "Principal = User:password is Denied",
+        "\tlisteners = TOKEN://a:1,PASSWORD://b:2", "listener.security.protocol.map=TOKEN:SSL", "voters 1@A://a:1,2@A://b:2",
+        "configProps {ssl.keystore.location=/a/b.p12, ssl.keystore.type=PKCS12}", "for partitions {my.token-0=5}",
+        "Created topic CustomerOrderEventsProcessedDailyV2",
         "ApiVersion(apiKey=18, minVersion=0)", "{\"requestApiKey\":18,\"requestApiVersion\":4}",
         "Rolled new log segment /var/lib/kafka/data/orders0/00000000000000000042.log",
         "\tat org.apache.kafka.common.security.plain.internals.PlainSaslServer.evaluateResponse(PlainSaslServer.java:108)"})
@@ -65,13 +72,27 @@ class MaskerTest {
     }
 
     @Test
+    void aValueIsMaskedOverSeveralLinesAndTheNextSettingStays() {
+        assertEquals(List.of("configProps {pin=(hidden)", Masker.MASK, "(hidden), log.dirs=/x} failed"),
+            masker.masked(List.of("configProps {pin={", SECRET, SECRET + "}, log.dirs=/x} failed")));
+    }
+
+    @Test
+    void theWindowShowsTheOtherLinesOfAnEntry() {
+        List<String> lines = List.of("Config values: ", "\tnode.id = 1", " (kafka.server.KafkaConfig)", "  some other text");
+
+        assertEquals(lines, masker.masked(lines));
+    }
+
+    @Test
     void aPrivateKeyIsMaskedToItsEnd() {
         assertEquals(List.of("-----BEGIN RSA PRIVATE KEY-----", Masker.MASK, Masker.MASK, "next"),
             masker.masked(List.of("-----BEGIN RSA PRIVATE KEY-----", SECRET, "-----END RSA PRIVATE KEY-----", "next")));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a", "'", "Invalid value ", "://", "user_", "--", "eyJ", "\\\""})
+    @ValueSource(strings = {"a", "'", "Invalid value ", "://", "user_", "--", "eyJ", "\\\"",
+        "a.b=", "config {", "name='", ", a.b=c"})
     void theLongestLineTakesLittleTime(String piece) {
         String line = piece.repeat(EntryReader.LONGEST_LINE / piece.length());
         assertTimeoutPreemptively(Duration.ofSeconds(5), () -> masker.masked(line));

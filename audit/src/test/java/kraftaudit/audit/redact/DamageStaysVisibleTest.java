@@ -50,7 +50,7 @@ class DamageStaysVisibleTest {
         for (int round = 0; round < Sweep.of(3000); round++) {
             CapturedFile original = segment("original", damaged(sound, random));
             ByteArrayOutputStream copy = new ByteArrayOutputStream();
-            new BatchFiles(new RecordRedactor(Schemas.builtIn(), profile, Set.of(), new Removals()), bytes -> { })
+            new BatchFiles(new RecordRedactor(Schemas.builtIn(), profile, Set.of(), new Removals(Set.of())), bytes -> { })
                 .copy(original, copy, new Positions());
 
             assertFalse(copy.toString(StandardCharsets.ISO_8859_1).contains("Hazel"));

@@ -171,6 +171,7 @@ class NoSecretRemainsTest {
 
         assertEquals(3, run.code());
         assertTrue(run.err().contains("ssl.key.password of broker 1") && !run.err().contains(WORD), run.err());
+        assertTrue(run.err().contains("Hand over a report"), run.err());
         assertEquals(List.of("original"), List.of(folder.toFile().list()));
     }
 
@@ -195,18 +196,19 @@ class NoSecretRemainsTest {
         Run.redact(folder.resolve("original"), folder.resolve("copy"));
 
         JsonNode masked = new ObjectMapper().readTree(folder.resolve("copy/server.log").toFile());
-        assertEquals(List.of("a\nuser_b=(hidden)\nc", "(hidden)", "kafka.server.KafkaConfig"),
-            List.of(masked.get("message").asText(), masked.get("secret").asText(), masked.get("logger").asText()));
+        assertEquals(List.of("a\n(left out)\n(left out)", "kafka.server.KafkaConfig"),
+            List.of(masked.get("message").asText(), masked.get("logger").asText()));
+        assertFalse(masked.has("secret"));
     }
 
     @Test
-    void aCellOfAnExportStillEnds() throws IOException {
+    void anExportBecomesAPlainLogWithTheSameLineNumbers() throws IOException {
         String rows = "time,message\n1,\"" + PlantedNode.line("token=" + WORD).strip() + "\"\n2,\""
             + PlantedNode.line("next").strip() + "\"\n";
         new NodeDirectory().file("export.csv", NodeFiles.utf8(rows)).write(folder.resolve("original"));
         Run.redact(folder.resolve("original"), folder.resolve("copy"));
 
-        assertEquals(rows.replace(WORD + " (kafka.server.BrokerServer)", "(hidden)"),
+        assertEquals("\n" + PlantedNode.line("token=redacted-1") + PlantedNode.line("next"),
             Files.readString(folder.resolve("copy/export.csv")));
     }
 
@@ -216,7 +218,7 @@ class NoSecretRemainsTest {
         new NodeDirectory().file("server.log", NodeFiles.utf8(log)).write(folder.resolve("original"));
         Run.redact(folder.resolve("original"), folder.resolve("copy"));
 
-        assertEquals(log.replace(WORD + "=", "(hidden)"), Files.readString(folder.resolve("copy/server.log")));
+        assertEquals(PlantedNode.line("loaded") + "(left out)\n".repeat(3), Files.readString(folder.resolve("copy/server.log")));
     }
 
     @Test

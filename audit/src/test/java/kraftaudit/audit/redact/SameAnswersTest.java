@@ -1,6 +1,7 @@
 package kraftaudit.audit.redact;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
@@ -40,6 +42,12 @@ class SameAnswersTest {
         assertSameAnswers(Captures.unpacked(Samples.all().resolveSibling(name)));
     }
 
+    @ParameterizedTest
+    @MethodSource("captures")
+    void soDoesOneWhoseNamesLookLikeThoseOfSecrets(String name, @TempDir Path renamed) throws IOException {
+        assertSameAnswers(Renamed.copy(Captures.unpacked(Samples.all().resolveSibling(name)), renamed.resolve("capture")));
+    }
+
     @Test
     void aContainerThatLacksAVariableIsStillDown(@TempDir Path original) throws IOException {
         Captures.unpack(Path.of("src/test/members/static-in-container.tar.xz"), original);
@@ -53,8 +61,9 @@ class SameAnswersTest {
 
     private void assertSameAnswers(Path original) throws IOException {
         Path copy = folder.resolve(original.getFileName());
-        Run.redact(original, copy);
+        Run run = Run.redact(original, copy);
 
+        assertFalse(Files.exists(copy.resolve(RedactionMarks.ORIGINAL)), run.out());
         for (String command : List.of("voters", "describe", "check", "incidents", "access")) {
             assertEquals(typedValues(command, original), typedValues(command, copy), command);
         }

@@ -14,10 +14,23 @@ import java.util.OptionalLong;
  */
 public record CapturedFile(Path path, String name, FileKind kind, long length, String note) {
     static final String EMPTY_FOLDER = "empty folder";
+    static final String READ_ARCHIVE = "archive: unpacked and read";
+    static final String USELESS_ARCHIVE = "archive that adds no log directory";
+    static final String UNFINISHED = "unfinished output of kraft-audit: not entered";
 
     /** Whether it is a folder without any file in it, at any depth. */
     public boolean isEmptyFolder() {
         return kind == FileKind.FOREIGN && note.equals(EMPTY_FOLDER);
+    }
+
+    /** Whether it is an archive whose members are listed as files of their own. */
+    public boolean isOpenedArchive() {
+        return note.equals(READ_ARCHIVE) || note.equals(USELESS_ARCHIVE);
+    }
+
+    /** Whether it is the hidden folder of a run that is still writing, or was killed. */
+    public boolean isUnfinishedOutput() {
+        return note.equals(UNFINISHED);
     }
 
     /** Whether it has settings under a name that could be that of a backup or a script, so that they are not used. */

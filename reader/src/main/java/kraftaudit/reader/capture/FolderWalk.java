@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.FolderListing.Entry;
 import kraftaudit.reader.capture.FolderListing.Type;
+import kraftaudit.reader.stored.RedactionMarks;
 import kraftaudit.reader.stored.StoredFiles;
 
 /** Walks the folders below one PATH, tells log directories, topics and other folders apart, and lists their files. */
@@ -230,7 +231,8 @@ final class FolderWalk {
                 : notRead(file, FileKind.SYMBOLIC_LINK.description() + "; give the archive as a PATH");
         }
         boolean unknown = file.kind() == FileKind.FOREIGN || file.kind() == FileKind.ALMOST || file.kind() == FileKind.TEMPORARY;
-        return entry.type() == Type.FILE && unknown ? archive(file, depth) : Rest.of(file, 1);
+        boolean isMark = shown(entry).equals(RedactionMarks.SUMMARY) || shown(entry).equals(RedactionMarks.ORIGINAL);
+        return entry.type() == Type.FILE && unknown && !isMark ? archive(file, depth) : Rest.of(file, 1);
     }
 
     private Rest archive(CapturedFile file, int depth) {
@@ -254,7 +256,7 @@ final class FolderWalk {
         // The archive of a node with new disks has only empty folders beside its settings.
         boolean ofNode = directories.size() > before || inside.files().stream().anyMatch(CapturedFile::isEmptyFolder);
         files.add(file.as(file.kind() == FileKind.ALMOST ? FileKind.ALMOST : FileKind.FOREIGN,
-            directories.size() > before || holdsTextLog ? "archive: unpacked and read" : "archive that adds no log directory"));
+            directories.size() > before || holdsTextLog ? CapturedFile.READ_ARCHIVE : CapturedFile.USELESS_ARCHIVE));
         for (CapturedFile rest : inside.files()) {
             if (rest.kind() == FileKind.UNREADABLE) {
                 unread.add(rest);
@@ -277,6 +279,9 @@ final class FolderWalk {
         }
         if (own.equals(StoredFiles.COLLECTOR_WORK_FOLDER)) {
             return Rest.of(new CapturedFile(entry.path(), name, FileKind.FOREIGN, 0, "work folder of collect: not entered"), 1);
+        }
+        if (StoredFiles.isUnfinishedOutput(own)) {
+            return Rest.of(new CapturedFile(entry.path(), name, FileKind.FOREIGN, 0, CapturedFile.UNFINISHED), 1);
         }
         if (parent != Role.PLAIN && FileNames.isTopicFolder(own) && !FileNames.isLikeMetadataFolder(own)
             && (withoutCopy.remove(entry.path()) || !holdsCopy(entry))) {

@@ -27,7 +27,7 @@ public final class RedactedCopy {
 
     /** The finder never mixes redacted and original log directories, so the first one decides. */
     public static boolean is(Capture capture) {
-        return capture.directories().isEmpty() ? !summary(capture.others()).isEmpty() : is(capture.directories().get(0));
+        return capture.directories().isEmpty() ? summary(capture).isPresent() : is(capture.directories().get(0));
     }
 
     public static boolean is(LogDirectory directory) {
@@ -36,33 +36,32 @@ public final class RedactedCopy {
 
     /** Whether a folder is a redacted copy, or a part of one. */
     public static boolean is(Path folder) {
-        return !summary(folder).isEmpty();
+        return summaryAbove(folder).isPresent();
     }
 
     /** The sentences about what kept the original from passing, and is not visible in the copy. */
     public static List<String> notShown(Capture capture) {
-        Optional<LogDirectory> first = capture.directories().stream().findFirst().filter(RedactedCopy::is);
-        List<String> summary = first.map(directory -> summary(directory.files())).orElse(List.of());
-        if (summary.isEmpty() || !first.flatMap(RedactedCopy::run).orElseThrow().equals(summary.get(0))) {
-            return List.of();
+        return summary(capture).map(RedactionMarks::lines).orElse(List.of()).stream().filter(line -> line.startsWith(NOT_SHOWN))
+            .map(line -> line.substring(NOT_SHOWN.length())).toList();
+    }
+
+    /** The summary of the run that wrote these files. It is also found if only a part of the copy was given. */
+    public static Optional<Path> summary(Capture capture) {
+        if (capture.directories().isEmpty()) {
+            return capture.others().stream().findFirst().flatMap(file -> summaryAbove(file.path()));
         }
-        return summary.stream().filter(line -> line.startsWith(NOT_SHOWN)).map(line -> line.substring(NOT_SHOWN.length()))
-            .toList();
+        LogDirectory first = capture.directories().get(0);
+        return run(first).flatMap(run -> summaryAbove(first.files().get(0).path())
+            .filter(summary -> RedactionMarks.firstLine(summary).equals(run)));
     }
 
     private static Optional<String> run(LogDirectory directory) {
         return RedactionMarks.runOf(directory.files().stream().filter(file -> file.kind().used()).map(CapturedFile::path));
     }
 
-    /** It is also found if only a part of the copy was given. */
-    private static List<String> summary(List<CapturedFile> files) {
-        return files.isEmpty() ? List.of() : summary(files.get(0).path());
-    }
-
-    private static List<String> summary(Path inside) {
+    private static Optional<Path> summaryAbove(Path inside) {
         return Stream.iterate(inside.toAbsolutePath(), Objects::nonNull, Path::getParent)
-            .map(folder -> RedactionMarks.lines(folder.resolve(RedactionMarks.SUMMARY)))
-            .filter(lines -> !lines.isEmpty() && lines.get(0).startsWith(RedactionMarks.FIRST_WORDS)).findFirst()
-            .orElse(List.of());
+            .map(folder -> folder.resolve(RedactionMarks.SUMMARY))
+            .filter(summary -> RedactionMarks.firstLine(summary).startsWith(RedactionMarks.FIRST_WORDS)).findFirst();
     }
 }

@@ -105,6 +105,8 @@ final class SettingsReadings {
         } else if (Files.exists(file.path().resolveSibling("kraft-audit-collect.txt"))) {
             form = Form.COLLECTED_EARLIER;
         }
+        text.lines().filter(line -> line.startsWith(RedactionMarks.FAULT)).map(line -> line.split("\t", -1))
+            .filter(parts -> parts.length == 4).forEach(parts -> small.wrong(parts[1], parts[2], parts[3]));
         Map<String, String> written = SettingsText.read(text, small);
         return new ServerSettings(kept(written), form, Collections.emptySortedMap(), Optional.empty(), comparable(written));
     }

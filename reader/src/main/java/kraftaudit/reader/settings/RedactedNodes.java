@@ -35,7 +35,7 @@ public final class RedactedNodes {
     /**
      * One node of such a file.
      *
-     * @param values  only harmless ones
+     * @param values  harmless ones, and placeholders
      * @param hasFile whether its settings come from a properties file, and not only from variables
      */
     public record Node(Map<String, String> values, boolean hasFile, Launch launch) {
@@ -88,7 +88,9 @@ public final class RedactedNodes {
         put(json, "forbidden", launch.forbidden());
         put(json, "lacking", new TreeSet<>(launch.lacking()));
         put(json, "gaps", launch.caveats().gaps());
-        put(json, "unset", launch.caveats().unset());
+        // Compose takes the part of a password after a dollar sign for a variable.
+        put(json, "unset", launch.caveats().unset().stream()
+            .map(name -> name.matches("[A-Z]+(_[A-Z]+[0-9]?)+") ? name : comparable(name)).toList());
         put(json, "assumed", launch.caveats().assumed().stream()
             .filter(key -> ComparableSettings.isDefined(key, any -> false)).sorted().toList());
         if (launch.site() != Site.UNKNOWN) {

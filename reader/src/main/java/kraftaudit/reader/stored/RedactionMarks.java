@@ -15,6 +15,8 @@ public final class RedactionMarks {
     public static final String NOTE = "kraft-audit-redacted.txt";
     /** Lies at the top of the copy, and says what was removed. It has the same first line. */
     public static final String SUMMARY = "REDACTED.txt";
+    /** Lies beside the summary if the audit of the original has results that the copy cannot show. */
+    public static final String ORIGINAL = "kraft-audit-original.json";
     public static final String FIRST_WORDS = "kraft-audit redact 1 ";
     /** A file with this ending stands for one that could not be read, and has the reason. */
     public static final String UNREAD = ".kraft-audit-unread";
@@ -26,6 +28,8 @@ public final class RedactionMarks {
     public static final String NODES = SETTINGS + "the nodes that this file described";
     /** Begins a file that stands for settings which the copy does not have. The reason follows on the same line. */
     public static final String NO_SETTINGS = SETTINGS + "not copied: ";
+    /** Begins a line about a fault of the original settings. The key, what was expected and what was found follow, with tabs. */
+    public static final String FAULT = SETTINGS + "fault:\t";
     private static final int LONGEST = 1 << 20;
 
     private RedactionMarks() {

@@ -34,6 +34,11 @@ public final class StoredFiles {
     private StoredFiles() {
     }
 
+    /** Whether a folder has the name under which an output is written until it is complete. */
+    public static boolean isUnfinishedOutput(String name) {
+        return name.startsWith(".kraft-audit-") && name.matches("[.a-z-]+[0-9]+-[0-9]+");
+    }
+
     /** Gives all bytes of one file. */
     public interface Source {
         ByteBuffer bytes() throws IOException;

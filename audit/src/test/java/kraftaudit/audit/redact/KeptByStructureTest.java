@@ -1,0 +1,182 @@
+package kraftaudit.audit.redact;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import kraftaudit.reader.text.Level;
+import kraftaudit.written.Batches;
+import kraftaudit.written.NodeFiles;
+import kraftaudit.written.Slow;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the copy keeps of text logs and settings, and how it is written. The lines have the forms that Kafka 4.4 prints. */
+@Slow
+class KeptByStructureTest {
+    private static final String SECRET = "ZqMadeUp01x";
+    private static final String START = PlantedNode.line("[BrokerServer id=1] Starting broker");
+
+    @TempDir
+    private Path folder;
+
+    private Map<String, String> copyOf(Map<String, String> files) throws IOException {
+        Path original = Files.createDirectories(folder.resolve("original"));
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Files.writeString(original.resolve(file.getKey()), file.getValue());
+        }
+        Run.redact(original, folder.resolve("copy"));
+        Map<String, String> copy = Run.contents(folder.resolve("copy"));
+        assertFalse(copy.toString().contains("ZqMadeUp"), copy.toString());
+        return copy;
+    }
+
+    private String logOf(String log) throws IOException {
+        return copyOf(Map.of("server.log", START + log)).get("server.log").substring(START.length());
+    }
+
+    @Test
+    void aRefusedChangeKeepsOnlyHarmlessValues() throws IOException {
+        String refused = "validation of configProps {pin=%s, ssl.keystore.location=/a/b.p12, a.json=%s, log.dirs=/x} failed";
+
+        assertEquals(PlantedNode.line(refused.formatted("redacted-1", "redacted-2\n(left out)\n(left out)")),
+            logOf(PlantedNode.line(refused.formatted(SECRET, "{\n \"id\": \"ZqMadeUp02x\"\n}"))));
+    }
+
+    @Test
+    void aValueThatOnlyALogShowsIsAlsoRemovedFromEarlierLines() throws IOException {
+        String lines = PlantedNode.line("could not use %1$s") + PlantedNode.line("configProps {pin=%1$s}");
+
+        assertEquals(lines.formatted("redacted-1"), logOf(lines.formatted(SECRET)));
+    }
+
+    @Test
+    void anEntryThatDiffersOnlyInItsDigitsIsTreatedLikeTheFirst() throws IOException {
+        String lines = PlantedNode.line("[RaftManager id=1] Wrote size=0") + PlantedNode.line("[RaftManager id=1] Wrote size=%s")
+            + PlantedNode.line("set a.pin=%s") + PlantedNode.line("set a.pin=%s") + PlantedNode.line("at 12")
+            + PlantedNode.line("at 34");
+
+        assertEquals(lines.formatted(0, "redacted-1", "redacted-2"), logOf(lines.formatted(7, 1234, 5678)));
+    }
+
+    @Test
+    void onlyDigitsAreAlikeForTheFastPath() {
+        for (char next = 1; next < 0x200; next++) {
+            assertEquals(next >= '0' && next <= '9', PlainEntries.fingerprint(Level.INFO, "", "at 0 and")
+                == PlainEntries.fingerprint(Level.INFO, "", "at " + next + " and"), "character " + (int) next);
+        }
+    }
+
+    @Test
+    void detailsAndOtherTextBecomeMarkers() throws IOException {
+        String debug = PlantedNode.line("[KafkaApi-1] %s").replace("INFO", "DEBUG");
+        String trace = "java.io.IOException: failed\n\tat kafka.Kafka.main(Kafka.scala:1)\n";
+        String warning = PlantedNode.line("Failed").replace("INFO", "WARN");
+
+        assertEquals(debug.formatted("(left out)") + "\t(left out)\n".repeat(2) + warning + trace + "+ (left out)\n",
+            logOf(debug.formatted(SECRET) + trace + warning + trace + "+ keytool -storepass " + SECRET + "\n"));
+    }
+
+    @Test
+    void theLinesOfTwoContainersCanAlternateInsideAValue() throws IOException {
+        String log = "a-1 | " + PlantedNode.line("configProps {pin=%s\nb-1 | " + START + "a-1 | %s} failed");
+
+        assertEquals(log.formatted("redacted-1", "(left out)"), logOf(log.formatted(SECRET, "ZqMadeUp02x")));
+    }
+
+    @Test
+    void anExportWithWholeEntriesKeepsItsLineNumbers() throws IOException {
+        String record = "{\"command\":\"ZqMadeUp03x\",\"line\":\"%s\"}\n";
+        String start = record.formatted(START.strip());
+        String refused = record.formatted(PlantedNode.line("configProps {pin=" + SECRET + "\\nZqMadeUp02x} failed").strip());
+
+        List<String> lines = copyOf(Map.of("export.log", start + refused + start)).get("export.log").lines().toList();
+        assertEquals(List.of(3, START.strip()), List.of(lines.size(), lines.get(2)));
+    }
+
+    @Test
+    void aDocumentThatQuotesALogIsLeftOut() throws IOException {
+        Map<String, String> copy = copyOf(Map.of("server.log", START, "notes.md", START.repeat(4) + SECRET));
+
+        assertEquals(List.of("REDACTED.txt", "server.log"), List.copyOf(copy.keySet()));
+    }
+
+    @Test
+    void theSummaryListsSecretsApartFromOtherValuesAndGroupsUnknownLines() throws IOException {
+        String summary = copyOf(Map.of("server.log", START + PlantedNode.line("Greeting one") + PlantedNode.line("Greeting two"),
+            "kafka.env", "KAFKA_NODE_ID=1\nKAFKA_PROCESS_ROLES=broker\nKAFKA_SSL_KEYSTORE_TYPE=PKCS12\n"
+                + "KAFKA_PLUGIN_HOST=kafka-1:9092\nKAFKA_PLUGIN_PIN=" + SECRET + "\n")).get("REDACTED.txt");
+
+        String toRotate = summary.substring(summary.indexOf("Secrets to rotate"), summary.indexOf("Left out"));
+        assertTrue(toRotate.contains("plugin.pin") && !toRotate.contains("plugin.host"), summary);
+        assertFalse(summary.contains("keystore"), summary);
+        assertTrue(summary.contains("2 x INFO BrokerServer: Greeting ... (server.log:2)"), summary);
+    }
+
+    @Test
+    void aDifferenceBetweenEnvFilesStillShows() throws IOException {
+        String env = "KAFKA_NODE_ID=1\nKAFKA_PROCESS_ROLES=broker\nKAFKA_SSL_KEY_PASSWORD=";
+        Map<String, String> copy = copyOf(Map.of("a.env", env + SECRET, "b.env", env + SECRET, "c.env", env + "ZqMadeUp02x"));
+
+        assertTrue(copy.get("a.env").contains("redacted-1") && copy.get("b.env").contains("redacted-1"), copy.toString());
+        assertTrue(copy.get("c.env").contains("redacted-2"), copy.toString());
+    }
+
+    @Test
+    void aByteOrderMarkIsStillReported() throws IOException {
+        copyOf(Map.of("server.properties", "\ufeffnode.id=1\nprocess.roles=broker\n"));
+
+        assertTrue(Run.of("audit", folder.resolve("copy")).words().contains("byte order mark"));
+    }
+
+    @Test
+    void aUrlKeepsItsHostAndPathAndNoReportShowsTheRest() throws IOException {
+        String url = "https://svc:" + SECRET + "@idp:8443/keys?client_secret=ZqMadeUp02x";
+        Path original = PlantedNode.empty().segment(0, Batches.data(0, 1, 1,
+            PlantedNode.config("sasl.oauthbearer.jwks.endpoint.url", url))).write(folder.resolve("original"));
+
+        assertTrue(copyOf(Map.of()).get(PlantedNode.SEGMENT).contains("https://redacted-1@idp:8443/keys?redacted-2"));
+        for (String command : List.of("dump", "changes", "state")) {
+            assertFalse(Run.of(command, "--format", "json", original).out().contains("ZqMadeUp"), command);
+        }
+    }
+
+    @Test
+    void anArchiveHasTheTimesOfTheFiles() throws IOException {
+        Path original = PlantedNode.empty().segment(0, PlantedNode.noOp(0)).write(folder.resolve("original"));
+        FileTime time = FileTime.fromMillis(PlantedNode.TIME);
+        Files.setLastModifiedTime(original.resolve(PlantedNode.SEGMENT), time);
+        Path archive = folder.resolve("ticket.tar.gz");
+        Run.redact(original, archive);
+
+        assertTrue(Run.of("voters", archive).words().contains("redacted copy"));
+        assertEquals(2, Run.of("redact", original, "--output", archive).code());
+        assertEquals(2, folder.toFile().list().length);
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
+            TarArchiveEntry entry = tar.getNextEntry();
+            while (!entry.getName().equals("ticket/" + PlantedNode.SEGMENT)) {
+                entry = tar.getNextEntry();
+            }
+            assertEquals(time, entry.getLastModifiedTime());
+        }
+    }
+
+    @Test
+    void whatAKilledRunLeftIsNeitherReadNorKept() throws IOException {
+        Path original = PlantedNode.empty().segment(0, PlantedNode.noOp(0))
+            .file(".kraft-audit-7-0/server.log", NodeFiles.utf8(START)).write(folder.resolve("original"));
+        Files.createDirectories(folder.resolve("used/.kraft-audit-7-0"));
+
+        assertFalse(copyOf(Map.of()).toString().contains(".kraft-audit-7-0"));
+        assertTrue(Run.of("redact", original, "--output", folder.resolve("used")).err().contains(".kraft-audit-7-0"));
+    }
+}
