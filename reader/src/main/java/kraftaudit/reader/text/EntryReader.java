@@ -20,7 +20,6 @@ public final class EntryReader {
     private static final int FULL_LOAD = 1 << 17;
     /** What an entry adds to a load besides its text. */
     private static final int ENTRY_WEIGHT = 200;
-    private static final List<String> OF_QUORUM = List.of("[RaftManager ", "[QuorumController ", "[SnapshotGenerator ");
 
     private final Peeked in;
     private final int fullLoad;
@@ -40,6 +39,8 @@ public final class EntryReader {
     private long highestNumber;
     private long notUnderstood;
     private long unreadOfQuorum;
+    /** A first line that is not understood can be the rest of one that was cut, unless it is the only one. */
+    private boolean beginsWithUnread;
     private long shortened;
     /** The characters that a client's id can still have after a coordinator's entry in a file without named writers. */
     private int clientText;
@@ -93,7 +94,8 @@ public final class EntryReader {
         EntryReader reader = new EntryReader(in, fullLoad);
         Relay.run(reader::fill, listener);
         long lines = Math.max(reader.number, reader.highestNumber);
-        return new Tally(lines, Math.min(lines, reader.notUnderstood), reader.unreadOfQuorum, reader.shortened, reader.failure,
+        long unreadOfQuorum = reader.unreadOfQuorum + (reader.beginsWithUnread && lines == 1 ? 1 : 0);
+        return new Tally(lines, Math.min(lines, reader.notUnderstood), unreadOfQuorum, reader.shortened, reader.failure,
             reader.newestFirst);
     }
 
@@ -178,7 +180,7 @@ public final class EntryReader {
         boolean continuable = current.writer == Writer.PLAIN && current.open != null && !current.open.isInClientText();
         String indented = continuable ? lines.indented() : null;
         if (indented != null) {
-            current.open.addIndented(indented);
+            current.addIndented(indented);
             weight += indented.length();
             number = lines.number();
         }
@@ -207,18 +209,6 @@ public final class EntryReader {
             streams.put(current.writer, current);
         }
         current.accept(wrapped);
-    }
-
-    /** Whether a message about the quorum follows other text, which the layout should have accounted for. */
-    private static boolean hasQuorumInside(String text) {
-        for (int at = text.indexOf('[', 1); at > 0; at = text.indexOf('[', at + 1)) {
-            for (String context : OF_QUORUM) {
-                if (text.startsWith(context, at)) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 
     /** The lines of one writer. */
@@ -265,7 +255,7 @@ public final class EntryReader {
                 return;
             }
             if (text.startsWith("\t") && open != null) {
-                open.addIndented(text);
+                addIndented(text);
                 return;
             }
             Head head = layout == null ? null : layout.parse(text);
@@ -275,10 +265,13 @@ public final class EntryReader {
             if (head == null) {
                 head = ForeignLines.parse(writer, text);
             }
-            // The first line can be the rest of one that was cut.
-            boolean isOfQuorum = head == null ? number > 1 && hasQuorumInside(" " + text)
-                : !text.startsWith("[2") && hasQuorumInside(head.text());
-            unreadOfQuorum += isOfQuorum ? 1 : 0;
+            boolean isOfQuorum = head == null ? QuorumPhrases.areIn(text)
+                : !text.startsWith("[2") && QuorumPhrases.hasContextInside(head.text());
+            if (isOfQuorum && head == null && number == 1) {
+                beginsWithUnread = true;
+            } else if (isOfQuorum) {
+                unreadOfQuorum++;
+            }
             notUnderstood += isOfQuorum && head != null ? 1 : 0;
             if (head == null && !isOfQuorum && open != null && open.add(text)) {
                 return;
@@ -293,6 +286,14 @@ public final class EntryReader {
             if (head != null) {
                 begin(head, wrapper);
             }
+        }
+
+        /** Only stack traces and settings are indented. An entry among them is not read. */
+        void addIndented(String lines) {
+            int unread = lines.contains(QuorumPhrases.RAFT_CLIENT) || QuorumPhrases.hasMessage(lines, 0) ? 1 : 0;
+            unreadOfQuorum += unread;
+            notUnderstood += unread;
+            open.addIndented(lines);
         }
 
         /** Whether nothing before the next line changes how it is read. */

@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The form in which a log system, a terminal or a mail program has passed a log on. Its beginning shows that. */
 final class Export {
@@ -61,6 +62,10 @@ final class Export {
         if (inField.isPresent()) {
             return inField;
         }
+        Optional<Unpacking> entries = hasRecords ? Optional.empty() : ofJsonEntries(raw, sample);
+        if (entries.isPresent()) {
+            return Optional.of(new Export(entries.get(), lines(entries.get(), sample), Optional.empty()));
+        }
         Export export = new Export(unpacking, unpacked, Layout.learn(unpacked));
         boolean isPlain = special.isEmpty() && !export.newestFirst && export.layout.isEmpty();
         return isPlain ? Optional.empty() : Optional.of(export);
@@ -82,6 +87,28 @@ final class Export {
         return Layout.learn(lines).map(layout -> new Export(records, lines, Optional.of(layout)));
     }
 
+    /** Empty for a JSON layout with one entry on each line and a single writer, which is read like any other layout. */
+    private static Optional<Unpacking> ofJsonEntries(List<Line> raw, byte[] sample) throws IOException {
+        if (raw.stream().limit(2).noneMatch(line -> line.text().stripLeading().matches("(?s)\\[?\\s*(\\{.*)?"))) {
+            return Optional.empty();
+        }
+        List<Line> onOwnLines = raw.stream().filter(line -> line.text().startsWith("{") && line.head().isPresent()).toList();
+        OptionalInt depth = JsonEntries.depth(text(sample));
+        Unpacking streamed = in -> new JsonEntries(Lines.reader(in), depth.getAsInt());
+        if (depth.isPresent() && lines(streamed, sample).stream().filter(line -> line.head().isPresent()).count()
+            > onOwnLines.size()) {
+            return Optional.of(streamed);
+        }
+        boolean hasWriters = onOwnLines.stream().map(line -> JsonEntries.ofLine(line.text()).writer()).distinct().count() > 1;
+        return hasWriters ? Optional.of(in -> raw(in).unwrapped(JsonEntries::ofLine)) : Optional.empty();
+    }
+
+    private static String text(byte[] sample) throws IOException {
+        StringWriter text = new StringWriter();
+        Lines.reader(new ByteArrayInputStream(sample)).transferTo(text);
+        return text.toString();
+    }
+
     private static Line withoutColours(Line line) {
         return Line.raw(line.number(), Wrapped.withoutColours(line.text()));
     }
@@ -91,12 +118,11 @@ final class Export {
     }
 
     private static Optional<Unpacking> ofRecords(List<Line> raw, byte[] sample) throws IOException {
-        StringWriter text = new StringWriter();
-        Lines.reader(new ByteArrayInputStream(sample)).transferTo(text);
-        if (PageRecords.isLog(text.toString())) {
+        String text = text(sample);
+        if (PageRecords.isLog(text)) {
             return Optional.of(in -> new PageRecords(Lines.reader(in)));
         }
-        Optional<String> field = JsonRecords.field(new StringReader(text.toString()), Records::beginsEntry);
+        Optional<String> field = JsonRecords.field(new StringReader(text), Records::beginsEntry);
         if (field.isPresent()) {
             return Optional.of(in -> new JsonRecords(Lines.reader(in), field.get()));
         }
@@ -104,11 +130,11 @@ final class Export {
         if (key.isPresent()) {
             return Optional.of(in -> new PairRecords(raw(in), key.get()));
         }
-        Optional<CsvRecords.Column> column = CsvRecords.column(text.toString());
+        Optional<CsvRecords.Column> column = CsvRecords.column(text);
         if (column.isPresent()) {
             return Optional.of(in -> new CsvRecords(Lines.reader(in), column.get()));
         }
-        return YamlRecords.field(text.toString()).map(name -> in -> new YamlRecords(Lines.reader(in), name));
+        return YamlRecords.field(text).map(name -> in -> new YamlRecords(Lines.reader(in), name));
     }
 
     private static Optional<Unpacking> ofLines(List<Line> raw, boolean rawHasEntriesInside, byte[] sample) {

@@ -1,8 +1,13 @@
 package kraftaudit.reader.text;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -12,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,9 +25,10 @@ import java.util.stream.Stream;
  * otherwise recognised by its value.
  */
 final class JsonLayout {
-    private static final List<String> MESSAGE = List.of("message", "msg", "short_message", "formattedMessage");
+    static final List<String> MESSAGE = List.of("message", "msg", "short_message", "formattedMessage");
     private static final List<String> LEVEL = List.of("level", "log.level", "severity");
-    private static final List<String> LOGGER = List.of("logger", "logger_name", "loggerName", "log.logger", "category", "class");
+    private static final List<String> LOGGER = List.of("logger", "logger_name", "loggerName", "log.logger", "category", "class",
+        "kafka.log.class");
     private static final List<String> TIME = List.of("@timestamp", "timestamp", "time");
     private static final Pattern ANY_LEVEL = Pattern.compile("\"\\s*(?i:" + Level.NAMES + ")\\s*\"");
     /** GELF has the levels of syslog. */
@@ -34,18 +41,24 @@ final class JsonLayout {
     /** Starting it takes a sixth of a small audit, and most captures have no log in JSON. */
     private static final class Mapper {
         static final ObjectMapper JSON = new ObjectMapper();
+        static final ObjectReader WHOLE_LINE = JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     }
 
     private JsonLayout() {
     }
 
-    /** Null if the line is not a JSON object. */
+    /** The object at which a parser stands. */
+    static JsonNode object(JsonParser parser) throws IOException {
+        return Mapper.JSON.readTree(parser);
+    }
+
+    /** Null if the line is not exactly one JSON object. */
     static JsonNode object(String line) {
         if (line.indexOf('}') < 0) {
             return null;
         }
         try {
-            JsonNode node = Mapper.JSON.readTree(line);
+            JsonNode node = Mapper.WHOLE_LINE.readTree(line);
             return node.isObject() ? node : null;
         } catch (JsonProcessingException malformed) {
             return null;
@@ -55,12 +68,12 @@ final class JsonLayout {
     /** Null if the line is not an entry. */
     static Head parse(String line) {
         boolean mayBeEntry = MESSAGE.stream().anyMatch(line::contains) || line.contains("\\u") || ANY_LEVEL.matcher(line).find();
-        JsonNode object = mayBeEntry ? object(line) : null;
+        // In a list, each entry but the last ends with a comma.
+        JsonNode object = mayBeEntry ? object(line.endsWith(",") ? line.substring(0, line.length() - 1) : line) : null;
         if (object == null) {
             return null;
         }
-        Map<String, JsonNode> values = new LinkedHashMap<>();
-        flatten("", object, values);
+        Map<String, JsonNode> values = values(object);
         Level level = level(values);
         Stamp stamp = stamp(values);
         Optional<String> message = first(values, MESSAGE).filter(JsonNode::isTextual).map(JsonNode::asText)
@@ -83,7 +96,34 @@ final class JsonLayout {
                 + thrown.path("message").asText("").lines().findFirst().orElse(""));
             thrown = thrown.path("cause");
         }
-        return new Head(Entry.Origin.LOGGER, stamp, level, logger(values), firstLine, lines);
+        first(values, List.of("kafka.log.trace.class")).ifPresent(type -> lines.add(type.asText() + ": "
+            + values.getOrDefault("kafka.log.trace.message", MissingNode.getInstance()).asText()));
+        return new Head(Entry.Origin.LOGGER, stamp, level, logger(values), context(values) + firstLine, lines);
+    }
+
+    /** Elastic's Kafka module moves the context of a message, such as {@code [RaftManager id=1]}, to a field of its own. */
+    private static String context(Map<String, JsonNode> values) {
+        return first(values, List.of("kafka.log.component")).map(JsonNode::asText).filter(name -> !name.equals("unknown"))
+            .map(name -> "[" + name + "] ").orElse("");
+    }
+
+    /** The host, pod or container that an entry names. */
+    static Writer writer(JsonNode object) {
+        String name = values(object).entrySet().stream().filter(value -> Records.namesWriter(value.getKey()))
+            .map(value -> value.getValue().asText()).collect(Collectors.joining(" "));
+        return name.isEmpty() ? Writer.PLAIN : new Writer("", name, 0);
+    }
+
+    /** A log system can put the entry into a field such as {@code _source}. Then the paths start there too. */
+    private static Map<String, JsonNode> values(JsonNode object) {
+        Map<String, JsonNode> values = new LinkedHashMap<>();
+        if (MESSAGE.stream().noneMatch(object::has)) {
+            object.properties().stream().filter(field -> !NOT_MESSAGE.matcher(field.getKey()).matches())
+                .map(Map.Entry::getValue).filter(inner -> MESSAGE.stream().anyMatch(inner::has)).findFirst()
+                .ifPresent(entry -> flatten("", entry, values));
+        }
+        flatten("", object, values);
+        return values;
     }
 
     /** Collects the plain values by their paths, with dots between the keys. */
@@ -92,7 +132,7 @@ final class JsonLayout {
             if (field.getValue().isObject()) {
                 flatten(path + field.getKey() + ".", field.getValue(), values);
             } else if (field.getValue().isValueNode() && !field.getValue().isNull()) {
-                values.put(path + field.getKey(), field.getValue());
+                values.putIfAbsent(path + field.getKey(), field.getValue());
             }
         }
     }

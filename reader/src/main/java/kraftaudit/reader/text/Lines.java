@@ -132,7 +132,7 @@ final class Lines {
             position = end < 0 ? block.length() : end + 1;
             line.append(block, 0, end < 0 ? block.length() : end);
             if (line.length() > LONGEST) {
-                line.delete(LONGEST - TAIL, line.length() - TAIL);
+                shorten(line);
                 cut = true;
             }
         }
@@ -142,6 +142,13 @@ final class Lines {
         }
         number++;
         return trimmed(line.toString());
+    }
+
+    /** A message about the quorum in the part that is dropped leaves its opening behind, so that it counts as unread. */
+    private static void shorten(StringBuilder line) {
+        boolean dropsQuorum = QuorumPhrases.areIn(line.substring(LONGEST - 2 * TAIL));
+        String trace = dropsQuorum ? QuorumPhrases.TRANSITION : "";
+        line.replace(LONGEST - TAIL - trace.length(), line.length() - TAIL, trace);
     }
 
     /** Without carriage returns at the end, and without a byte order mark or the zeros that a crash leaves at the start. */

@@ -22,17 +22,18 @@ public final class Sniffer {
     /** Text that Kafka's loggers, its stack traces or its contexts contain. */
     private static final Phrases OF_KAFKA = new Phrases(Map.of("kafka.", "", "state.change.logger", "", "Principal = ", "",
         "[", "(RaftManager|QuorumController|Broker\\w*|Controller\\w*|Replica\\w+|Partition|UnifiedLog|LocalLog|Group\\w+"
-            + "|SocketServer) "));
+            + "|SocketServer) ", QuorumPhrases.TRANSITION, ""));
     /** Text that only a broker or a controller logs. */
     private static final Phrases OF_NODE = new Phrases(Map.of("Log4jController", "", "state.change.logger", "",
         "kafka.", "(?<![\\w.]kafka\\.)(server|log|cluster|network|coordinator|raft|controller|authorizer|request)\\.|Kafka\\b",
         "org.apache.kafka.", "(controller|raft|image|metadata|storage|coordinator)\\.",
-        "[", "(RaftManager|QuorumController|BrokerServer) "));
+        "[", "(RaftManager|QuorumController|BrokerServer) ", QuorumPhrases.TRANSITION, ""));
     private static final Phrases OF_CLIENT =
         new Phrases(Map.of("[", "(Consumer|Producer|AdminClient|Worker) ", "Kafka Connect", ""));
     /** How Kafka's layout ends an entry, and how a node's messages begin. Settings of loggers have neither. */
     private static final Pattern OF_ENTRY =
-        Pattern.compile("\\((org\\.apache\\.)?kafka\\.[\\w.$]{1,200}\\)|\\[\\w{1,40} id=[0-9]");
+        Pattern.compile("\\((org\\.apache\\.)?kafka\\.[\\w.$]{1,200}\\)|\\[\\w{1,40} id=[0-9]|"
+            + QuorumPhrases.RAFT_CLIENT + "[0-9]|" + QuorumPhrases.TRANSITION + "\\w{1,40}\\(");
     private static final Pattern WEB_PAGE = Pattern.compile("(?i)\\s*<(!doctype|html|!--)");
     /** People save our JSON beside the copies. Like a manifest, it is only searched for Kafka's lines. */
     private static final Pattern OWN_REPORT = Pattern.compile("\\{\\s*\"schemaVersion\"");

@@ -1,0 +1,73 @@
+package kraftaudit.reader.text;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Entries in a {@link JsonLayout} that do not each have a line: they follow each other directly, or are elements of a list. */
+final class JsonEntries implements Line.Source {
+    private final RecordReader in;
+    private final JsonParser parser;
+    private final int depth;
+
+    /** @param depth how deep the entries are nested; 1 if nothing surrounds them */
+    JsonEntries(Reader text, int depth) throws IOException {
+        this.in = new RecordReader(text);
+        this.parser = new JsonFactory().createParser(in);
+        this.depth = depth;
+    }
+
+    /** The depth of the innermost list element or document that has the first message. */
+    static OptionalInt depth(String sample) {
+        try (JsonParser parser = new JsonFactory().createParser(new StringReader(sample))) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.FIELD_NAME && JsonLayout.MESSAGE.contains(parser.currentName())) {
+                    JsonStreamContext entry = parser.getParsingContext();
+                    while (entry.getParent().inObject()) {
+                        entry = entry.getParent();
+                    }
+                    return OptionalInt.of(entry.getNestingDepth());
+                }
+            }
+            return OptionalInt.empty();
+        } catch (IOException noJson) {
+            return OptionalInt.empty();
+        }
+    }
+
+    /** An entry that has a line to itself, with the writer that it names. Other lines continue the entry before them. */
+    static Wrapped ofLine(String line) {
+        return Optional.ofNullable(JsonLayout.object(line)).map(entry -> wrapped(entry, line))
+            .orElseGet(() -> new Wrapped(Wrapped.SAME_WRITER, Stamp.NONE, line, false));
+    }
+
+    private static Wrapped wrapped(JsonNode entry, String text) {
+        return new Wrapped(JsonLayout.writer(entry), Stamp.NONE, text, false);
+    }
+
+    @Override
+    public Line next() throws IOException {
+        try {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                in.beginRecord();
+                if (token == JsonToken.START_OBJECT && parser.getParsingContext().getNestingDepth() == depth) {
+                    long number = parser.currentTokenLocation().getLineNr();
+                    JsonNode entry = JsonLayout.object(parser);
+                    return new Line(number, wrapped(entry, entry.toString()));
+                }
+            }
+            return null;
+        } catch (JsonProcessingException malformed) {
+            // Its message quotes the text.
+            throw new IOException("the JSON is malformed there");
+        }
+    }
+}

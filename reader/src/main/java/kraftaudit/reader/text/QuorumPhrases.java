@@ -1,0 +1,35 @@
+package kraftaudit.reader.text;
+
+import java.util.List;
+
+/** Recognises Kafka's messages about the quorum in a text that was skipped, or whose form is unknown. */
+public final class QuorumPhrases {
+    public static final String TRANSITION = "Completed transition to ";
+    public static final String LATEST_VOTERS = "Latest set of voters is ";
+    static final String RAFT_CLIENT = "RaftManager id=";
+    private static final List<String> CONTEXTS = List.of("[RaftManager ", "[QuorumController ", "[SnapshotGenerator ");
+
+    private QuorumPhrases() {
+    }
+
+    /** Whether the context of such a message follows other text, which the layout should have accounted for. */
+    static boolean hasContextInside(String text) {
+        for (int at = text.indexOf('[', 1); at > 0; at = text.indexOf('[', at + 1)) {
+            for (String context : CONTEXTS) {
+                if (text.startsWith(context, at)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Whether a transition or a set of voters begins at a position or later. */
+    public static boolean hasMessage(String text, int from) {
+        return text.indexOf(TRANSITION, from) >= 0 || text.indexOf(LATEST_VOTERS, from) >= 0;
+    }
+
+    static boolean areIn(String text) {
+        return hasContextInside(" " + text) || text.contains(RAFT_CLIENT) || hasMessage(text, 0);
+    }
+}
