@@ -168,8 +168,10 @@ public final class Sources {
     }
 
     private Examined textLogs(TextLogs logs) {
-        List<Integer> here = logs.nodes().stream().flatMapToInt(log -> log.nodeId().stream()).distinct().sorted().boxed()
-            .toList();
+        List<String> misread = logs.files().stream().filter(file -> file.missedRecord().isPresent())
+            .map(TextLogs.FileRead::name).toList();
+        List<Integer> here = logs.nodes().stream().filter(log -> !misread.containsAll(log.files()))
+            .flatMapToInt(log -> log.nodeId().stream()).distinct().sorted().boxed().toList();
         List<String> limits = new ArrayList<>(LogWords.unread(logs.files()));
         Set<String> used = Stream.concat(Stream.of(logs), analysis.lineage().earlier().stream().map(Generation::logs))
             .flatMap(some -> some.nodes().stream()).flatMap(log -> log.files().stream()).collect(Collectors.toSet());

@@ -273,7 +273,10 @@ public final class LogsText {
             String where = file.lines() == 0 ? "" : " after line " + file.lines();
             file.failure().ifPresent(failure -> sentences.add(file.name() + " could not be read" + where + ": " + failure + "."
                 + (file.lines() == 0 ? "" : " " + UnreadLog.copyAgain(file.name()))));
-            if (file.hasMuchUnread()) {
+            if (UnreadLog.lacksOnlyRecord(file)) {
+                sentences.add("A kill or a voter change may not show, because " + new UnreadLog(file).problem() + ". "
+                    + UnreadLog.copyAgain(file.name()));
+            } else if (file.hasMuchUnread()) {
                 sentences.add((file.notUnderstood() * 10 > file.lines() ? "Much" : "Part") + " of " + file.name() + " is in no "
                     + "known layout of Kafka's logs. Give server.log itself, or export the lines whole, each with Kafka's own "
                     + "time and level.");

@@ -3,6 +3,7 @@ package kraftaudit.replay.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import kraftaudit.replay.CaptureHistory;
 
 /**
@@ -29,9 +30,17 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
      * @param failure       why it could not be read to its end
      * @param unreadOfQuorum those of the lines that were not understood which the Raft client or the controller wrote
      * @param quietLogger   a logger whose INFO lines about the quorum are missing from it
+     * @param missedRecord  the time of an election or a voter change in the metadata log that its controller took part in, and
+     *                      about which no line was found although the file covers that time; in milliseconds since 1970
      */
     public record FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit,
-        Optional<String> failure, long unreadOfQuorum, Optional<String> quietLogger) {
+        Optional<String> failure, long unreadOfQuorum, Optional<String> quietLogger, OptionalLong missedRecord) {
+        /** A file that shows every election and voter change that it should. */
+        public FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit, Optional<String> failure,
+            long unreadOfQuorum, Optional<String> quietLogger) {
+            this(name, lines, notUnderstood, shortened, overLimit, failure, unreadOfQuorum, quietLogger, OptionalLong.empty());
+        }
+
         /** A file that lacks no line about the quorum. */
         public FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit, Optional<String> failure) {
             this(name, lines, notUnderstood, shortened, overLimit, failure, 0, Optional.empty());
@@ -39,7 +48,7 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
 
         /** Whether the lines that were not understood could hide trouble: they are more than a tenth, or about the quorum. */
         public boolean hasMuchUnread() {
-            return notUnderstood * 10 > lines || unreadOfQuorum > 0;
+            return notUnderstood * 10 > lines || unreadOfQuorum > 0 || missedRecord.isPresent();
         }
     }
 

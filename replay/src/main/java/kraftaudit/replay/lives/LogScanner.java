@@ -55,6 +55,8 @@ public final class LogScanner {
     private final Map<RaftMessage, RaftMessage> raftMessages = new HashMap<>();
     private int raftLines;
     private long overLimit;
+    /** Entries about the quorum that were not understood, or not kept. */
+    private long unreadOfQuorum;
     private Writer writer;
     private RunFinder finder;
     private Entry entry;
@@ -84,8 +86,9 @@ public final class LogScanner {
         scanner.runs.forEach(Run::compact);
         scanner.complaints.finish();
         scanner.dropOtherPrograms();
-        return new ScannedFile(new TextLogs.FileRead(name, tally.lines(), tally.notUnderstood(), tally.shortened(),
-            scanner.overLimit, tally.failure().map(SystemReason::of), tally.unreadOfQuorum(), Optional.empty()),
+        long notUnderstood = Math.min(tally.lines(), Math.max(tally.notUnderstood(), scanner.unreadOfQuorum));
+        return new ScannedFile(new TextLogs.FileRead(name, tally.lines(), notUnderstood, tally.shortened(), scanner.overLimit,
+            tally.failure().map(SystemReason::of), Math.max(tally.unreadOfQuorum(), scanner.unreadOfQuorum), Optional.empty()),
             List.copyOf(scanner.runs), tally.newestFirst());
     }
 
@@ -148,7 +151,9 @@ public final class LogScanner {
         boolean mayMatter = warning || !skipsRoutine || Openings.haveOneAt(text, from);
         Match message = mayMatter ? recognised(text, from, warning) : null;
         Run run = runOf(Context.node(text, contextEnd), message);
-        run.loggers.accept(entry.level(), text, from);
+        run.loggers.accept(entry, from);
+        run.noteEntry(entry, stamp, contextEnd >= 0);
+        unreadOfQuorum += RaftMessages.isMisplaced(text, from) && !finder.clientText.isInReach() ? 1 : 0;
         if (mayMatter) {
             message = readInto(run, text, from, message);
         }
@@ -213,6 +218,7 @@ public final class LogScanner {
             : RaftMessages.parse(text, from);
         parsed.ifPresent(said -> acceptRaft(run, said));
         if (RaftMessages.isTransition(text, from)) {
+            run.lastTransition = stamp;
             RaftMessages.listedVoters(text, from).ifPresent(said -> acceptRaft(run, said));
             RaftMessages.stateLeft(text, from).ifPresent(said -> acceptRaft(run, said));
         }
@@ -234,6 +240,7 @@ public final class LogScanner {
             finder.clientText.watch(run.raft.add(stamp, entry.line(), raftMessages.computeIfAbsent(kept, first -> first)));
         } else {
             overLimit++;
+            unreadOfQuorum++;
         }
     }
 

@@ -65,12 +65,17 @@ public final class NodeLogs {
         Map<Owner, NodeLog> parts = new TreeMap<>(OWNERS);
         Comparator<Mark> order = order(files);
         ShortLogs shortLogs = new ShortLogs();
-        Map<String, String> quietLoggers = new HashMap<>();
+        Map<Owner, NodeClock> clocks = new HashMap<>();
+        Trust trust = new Trust(records);
         byOwner.forEach((owner, own) -> {
-            own.forEach(run -> QuietLoggers.in(run, own).ifPresent(logger -> quietLoggers.put(run.line.file(), logger)));
-            NodeClock clock = NodeClock.of(own, zones.of(owner.id()), records);
+            clocks.put(owner, NodeClock.of(own, zones.of(owner.id()), records));
+            trust.add(own, clocks.get(owner));
+        });
+        List<TextLogs.FileRead> reads = files.stream().map(trust::judge).toList();
+        byOwner.forEach((owner, own) -> {
+            NodeClock clock = clocks.get(owner);
             own.forEach(run -> shortLogs.add(owner.node(), run, stamp -> clock.time(run, stamp)));
-            NodeLog node = node(owner, own, clock, order, continuations.after(own).isPresent());
+            NodeLog node = node(owner, own, clock, order, continuations.after(own).isPresent(), trust);
             if (node.nodeId().isPresent() || !node.events().isEmpty() || !node.processes().isEmpty()) {
                 parts.put(owner, node);
             }
@@ -79,9 +84,7 @@ public final class NodeLogs {
         List<NodeLog> nodes = new ArrayList<>();
         parts.forEach((owner, part) -> nodes.add(continuations.after(byOwner.get(owner))
             .map(end -> continued(part, parts.get(Owner.of(end, folders)))).orElse(part)));
-        return new TextLogs(nodes, files.stream().map(file -> file.read).map(read -> new TextLogs.FileRead(read.name(),
-            read.lines(), read.notUnderstood(), read.shortened(), read.overLimit(), read.failure(), read.unreadOfQuorum(),
-            Optional.ofNullable(quietLoggers.get(read.name())))).toList());
+        return new TextLogs(nodes, reads);
     }
 
     private static NodeLog continued(NodeLog part, NodeLog last) {
@@ -98,7 +101,8 @@ public final class NodeLogs {
             .thenComparingLong(mark -> turned.contains(mark.line().file()) ? -mark.line().number() : mark.line().number());
     }
 
-    private static NodeLog node(Owner owner, List<Run> runs, NodeClock clock, Comparator<Mark> order, boolean isContinued) {
+    private static NodeLog node(Owner owner, List<Run> runs, NodeClock clock, Comparator<Mark> order, boolean isContinued,
+        Trust trust) {
         OptionalInt nodeId = owner.id();
         List<Mark> marks = new ArrayList<>();
         Map<Burst.Key, List<LogEvent>> byKey = new LinkedHashMap<>();
@@ -124,6 +128,7 @@ public final class NodeLogs {
         events.sort(Comparator.comparing(Mark.Event::new, order));
         boolean ofKafka = runs.stream().anyMatch(run -> run.origin != Entry.Origin.SYSTEM && !run.ambiguous);
         List<KafkaProcess> processes = ofKafka ? Processes.of(marks, isContinued) : List.of();
+        processes = processes.stream().filter(trust::accepts).toList();
         if (nodeId.isEmpty()) {
             processes = processes.stream().filter(process -> process.startSeen() || process.ending().isPresent()).toList();
         }
@@ -133,7 +138,7 @@ public final class NodeLogs {
             .sorted(Comparator.comparing(FailedCalls::first)).toList();
         return new NodeLog(nodeId, Optional.of(owner.cluster()).filter(id -> !id.isEmpty()),
             runs.stream().map(run -> run.line.file()).distinct().toList(), clock.source(), offsets, processes, events, calls,
-            RaftLines.of(runs, clock, order));
+            RaftLines.of(runs.stream().filter(trust::accepts).toList(), clock, order));
     }
 
     private static List<Mark> marks(Run run, NodeClock clock) {
@@ -145,7 +150,7 @@ public final class NodeLogs {
         List<LogEvent> complaints = run.unknownComplaints.stream().map(burst -> burst.event(stamp -> clock.time(run, stamp)))
             .toList();
         boolean beginsWithStart = run.hasStart || run.beginsWithStartOfPart();
-        if (beginsWithStart && run.lastLine == run.firstOwnLine) {
+        if (beginsWithStart && run.lastLine == run.firstOwnLine && run.last.equals(run.firstOwn)) {
             // Its start is its last line. An edge there would count as a line of the process before it.
             return List.of(new Mark.Facts(first.time(), first.line(), run, complaints));
         }

@@ -2,6 +2,7 @@ package kraftaudit.replay.lives;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Level;
 
 /**
@@ -10,6 +11,7 @@ import kraftaudit.reader.text.Level;
  */
 final class QuietLoggers {
     private static final String RAFT = "[RaftManager ";
+    private static final String STATE_LOGGER = "QuorumState";
     private static final String STOPPING = "Stopping SharedServer";
     static final List<String> OPENINGS = List.of(STOPPING);
     /** An excerpt can consist of a few warnings. */
@@ -17,12 +19,15 @@ final class QuietLoggers {
 
     private boolean startsRaft;
     private boolean hasRaftInfo;
+    private boolean hasStateLogger;
     private int raftWarnings;
 
     /** @param from where the text of the entry begins, after its context */
-    void accept(Level level, String text, int from) {
+    void accept(Entry entry, int from) {
+        String text = entry.message();
+        hasStateLogger = hasStateLogger || entry.logger().contains(STATE_LOGGER);
         if (!hasRaftInfo && text.startsWith(RAFT)) {
-            hasRaftInfo = level == Level.INFO;
+            hasRaftInfo = entry.level() == Level.INFO;
             // The client logs a disconnect at INFO before each of these.
             raftWarnings += text.startsWith("Connection to node ", from) ? 1 : 0;
         }
@@ -43,7 +48,7 @@ final class QuietLoggers {
     static Optional<String> in(Run run, List<Run> ofNode) {
         boolean mustHaveLogged = run.loggers.startsRaft && run.has(Life.READY)
             || !run.loggers.hasRaftInfo && run.loggers.raftWarnings >= MANY_WARNINGS;
-        if (!mustHaveLogged || run.raft.hasState()
+        if (!mustHaveLogged || run.loggers.hasStateLogger || run.raft.hasState()
             || ofNode.stream().anyMatch(other -> overlap(run, other) && other.raft.hasState())) {
             return Optional.empty();
         }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.reader.text.Stamp;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.LogTime;
@@ -46,9 +47,13 @@ final class RaftLines {
         return repeats;
     }
 
+    Stream<RaftMessage> messages() {
+        return seen.stream().map(Seen::message);
+    }
+
     /** Whether it has a line that the Raft client logs at INFO whenever it starts or finds a leader. */
     boolean hasState() {
-        return seen.stream().map(Seen::message).anyMatch(message -> message instanceof RaftMessage.Initialized
+        return messages().anyMatch(message -> message instanceof RaftMessage.Initialized
             || message instanceof RaftMessage.Entered || message == RaftMessage.Break.START);
     }
 

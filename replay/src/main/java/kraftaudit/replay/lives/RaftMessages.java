@@ -13,14 +13,17 @@ import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.text.Entry;
+import kraftaudit.reader.text.QuorumPhrases;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.traces.RaftMessage;
 
 /** Parses the lines of Kafka's Raft client that {@link RaftMessage} describes. They are the same from Kafka 3.9 to 4.4. */
 final class RaftMessages {
-    static final String LATEST_VOTERS = "Latest set of voters is ";
+    static final String LATEST_VOTERS = QuorumPhrases.LATEST_VOTERS;
     private static final String NUMBER = "([0-9]{1,18})";
     private static final String TRANSITION = "Completed transition";
+    private static final int SHORTEST_MESSAGE = 130;
     private static final String INT = "([0-9]{1,10})";
     private static final String KEY = "ReplicaKey\\(id=" + INT + ", directoryId=(?:Optional\\[)?([\\w-]{22})\\]?\\)";
     private static final Pattern VOTERS = Pattern.compile(LATEST_VOTERS + "VoterSet\\(voters=\\{(.+)\\}\\) at offset "
@@ -190,6 +193,18 @@ final class RaftMessages {
         Matcher epoch = EPOCH.after(state, entry);
         return Optional.ofNullable(REACHED.after(epoch, entry)).map(reached -> new RaftMessage.Left(
             Integer.parseInt(epoch.group(1)), state.group(1).equals("Leader"), Long.parseLong(reached.group(1))));
+    }
+
+    /**
+     * Whether an entry has a message of the Raft client that is not where we read it: without its context, or after other text.
+     * A bare context has lost its message. Each of these messages is long, so short entries need not be searched.
+     */
+    static boolean isMisplaced(String entry, int from) {
+        boolean hasContext = entry.startsWith("[RaftManager ");
+        if (entry.length() < SHORTEST_MESSAGE) {
+            return hasContext && from == entry.length();
+        }
+        return !Entry.isOfCoordinator(entry) && QuorumPhrases.hasMessage(entry, hasContext ? from + 1 : 0);
     }
 
     static boolean isTransition(String entry, int from) {

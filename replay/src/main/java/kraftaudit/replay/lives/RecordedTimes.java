@@ -21,11 +21,13 @@ public final class RecordedTimes {
     private final Map<Integer, Set<Long>> electionsByEpoch = new HashMap<>();
     private final Map<Integer, Set<Long>> startsByController = new HashMap<>();
     private final Map<Integer, List<Piece>> piecesByEpoch = new HashMap<>();
+    private final List<Participation> participations;
 
     private record Piece(Scan segment, long baseOffset, long endOffset) {
     }
 
     public RecordedTimes(List<DirectoryScan> scans) {
+        participations = scans.stream().flatMap(scan -> Participation.in(scan).stream()).distinct().toList();
         for (Scan segment : scans.stream().flatMap(scan -> scan.segments().stream()).toList()) {
             segment.events().forEach(this::add);
             for (Region region : segment.regions()) {
@@ -53,6 +55,10 @@ public final class RecordedTimes {
     /** By the incarnation id of the broker. */
     public Map<String, Long> registrations() {
         return registrations;
+    }
+
+    List<Participation> participations() {
+        return participations;
     }
 
     Set<Long> registrationsOfController(int node) {

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.text.Entry;
+import kraftaudit.reader.text.Level;
 import kraftaudit.reader.text.Stamp;
 import kraftaudit.reader.text.Writer;
 import kraftaudit.replay.catalogue.Catalogue;
@@ -16,6 +17,11 @@ import kraftaudit.replay.cluster.LogLine;
 /** The lines that one node wrote to one file, from a start or the beginning of the file to the next start or its end. */
 final class Run {
     private static final int MOST_SAMPLES = 64;
+    /** Kafka's settings give these loggers files of their own. */
+    private static final List<String> SIDE_LOGGERS = List.of("org.apache.kafka.controller.", "kafka.controller.",
+        "state.change.logger", "kafka.authorizer.logger", "kafka.request.logger", "kafka.network.RequestChannel",
+        "kafka.log.LogCleaner", "org.apache.kafka.storage.internals.log.LogCleaner",
+        "org.apache.kafka.storage.internals.log.Cleaner");
 
     final Writer writer;
     final Entry.Origin origin;
@@ -57,6 +63,13 @@ final class Run {
     long firstOwnLine;
     Stamp last = Stamp.NONE;
     long lastLine;
+    /** Its last entry, whoever wrote it. */
+    Stamp latest = Stamp.NONE;
+    /** Null if no transition of the Raft client was understood. */
+    Stamp lastTransition;
+    /** The entries at INFO that Kafka would write to server.log. The count stops at {@link MissedRecords#MANY_ENTRIES}. */
+    int serverEntries;
+    boolean hasContext;
     ServerSettings settings;
     private final SettingsDumps dumps;
     private List<String> dump;
@@ -106,6 +119,15 @@ final class Run {
         bursts.removeIf(later);
         last = firstOwn;
         lastLine = firstOwnLine;
+    }
+
+    void noteEntry(Entry entry, Stamp stamp, boolean beginsWithContext) {
+        latest = stamp;
+        hasContext |= beginsWithContext;
+        if (serverEntries < MissedRecords.MANY_ENTRIES && entry.origin() == Entry.Origin.LOGGER && entry.level() == Level.INFO
+            && SIDE_LOGGERS.stream().noneMatch(entry.logger()::startsWith)) {
+            serverEntries++;
+        }
     }
 
     void noteOwnLine(Stamp stamp, long number) {

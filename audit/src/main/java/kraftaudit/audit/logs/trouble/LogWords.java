@@ -270,6 +270,8 @@ public final class LogWords {
                 phrases.add(file.name() + " (" + file.failure().get() + ")");
             } else if (file.failure().isPresent() || file.overLimit() > 0) {
                 phrases.add("part of " + file.name());
+            } else if (UnreadLog.lacksOnlyRecord(file)) {
+                phrases.add(file.name() + ", which lacks " + UnreadLog.missedRecord(file));
             } else if (file.hasMuchUnread() && file.lines() == 1) {
                 phrases.add(file.name() + ", whose only line was not understood");
             } else if (file.hasMuchUnread()) {

@@ -3,6 +3,7 @@ package kraftaudit.audit.logs.trouble;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.TextLogs;
 
 /** A text log whose unread part could show a lost voter change or a restore. */
@@ -12,7 +13,8 @@ public record UnreadLog(TextLogs.FileRead file) {
     /** A journal also has lines that are not understood, but they are those of other programs. */
     public static List<UnreadLog> among(List<TextLogs.FileRead> files) {
         return files.stream().filter(file -> file.failure().isPresent() || file.unreadOfQuorum() > 0
-            || file.hasMuchUnread() && SERVER_LOG.matcher(file.name()).matches()).map(UnreadLog::new).toList();
+            || file.missedRecord().isPresent() || file.hasMuchUnread() && SERVER_LOG.matcher(file.name()).matches())
+            .map(UnreadLog::new).toList();
     }
 
     /** Sentences on why files that were given have no usable lines about the quorum; empty if all have. */
@@ -23,13 +25,25 @@ public record UnreadLog(TextLogs.FileRead file) {
 
     /** A clause that names the file. */
     public String problem() {
-        return file.failure().isPresent() ? file.name() + " could not be read to the end"
+        if (file.failure().isPresent() || file.overLimit() > 0 && file.unreadOfQuorum() > 0) {
+            return file.name() + " could not be read to the end";
+        }
+        return lacksOnlyRecord(file) ? "no line of " + file.name() + " was understood as " + missedRecord(file)
             : "the layout of " + file.name() + " was not understood";
+    }
+
+    /** Whether only the metadata log shows that something is missing from a file. */
+    public static boolean lacksOnlyRecord(TextLogs.FileRead file) {
+        return file.missedRecord().isPresent() && file.unreadOfQuorum() == 0 && file.notUnderstood() * 10 <= file.lines();
+    }
+
+    static String missedRecord(TextLogs.FileRead file) {
+        return "the election or voter change that the metadata log shows at " + TimeWords.second(file.missedRecord().getAsLong());
     }
 
     /** A sentence. */
     public String remedy() {
-        return file.failure().isPresent() ? copyAgain(file.name())
+        return file.failure().isPresent() || lacksOnlyRecord(file) ? copyAgain(file.name())
             : "Replace " + file.name() + " with a log that has the time, the level and the whole message on each line.";
     }
 

@@ -1,0 +1,68 @@
+package kraftaudit.audit.logs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.written.Slow;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** In these captures, only the text logs show that a removal was lost. Controller 2 wrote it, and was killed. */
+@Slow
+class TrustedLogsTest {
+    private static final LoggedCapture OWN = LoggedCapture.of("logs/production/elastic-kafka-module", "kafkas-own");
+    private static final LoggedCapture OF_PODS = LoggedCapture.of("logs/production/confluent-operator-layout", "kafkas-own");
+
+    @ParameterizedTest
+    @CsvSource({"elastic-kafka-module, input", "elastic-kafka-module, bare-documents", "json-on-one-line, datadog",
+        "json-on-one-line, log4j"})
+    void anExportGivesTheAnswersOfKafkasOwnLog(String fixture, String form) {
+        LoggedCapture export = LoggedCapture.of("logs/production/" + fixture, form);
+        assertEquals(withoutPlaces(OWN.run("check")), withoutPlaces(export.run("check")));
+        // Two of the exports have no stack traces, so their errors differ.
+        assertEquals(OWN.run("logs").split(" node 1 ")[0], export.run("logs").split(" node 1 ")[0]);
+    }
+
+    private static String withoutPlaces(String answer) {
+        return answer.replaceAll("\\S+\\.(log|json|ndjson):[0-9]+", "");
+    }
+
+    /** For a campaign, set the property {@code forms} to the number of seeds. */
+    @Test
+    void noDamageToTheFormOfALogTurnsAFailIntoAPass(@TempDir Path folder) throws IOException {
+        List<String> passed = new ArrayList<>();
+        for (int seed = 0; seed < Integer.getInteger("forms", 40); seed++) {
+            LoggedCapture failing = seed % 2 == 0 ? OWN : OF_PODS;
+            DamagedForm form = new DamagedForm(seed);
+            String verdict = failing.with(folder.resolve("seed" + seed), form).run("check");
+            if (!verdict.startsWith("FAIL") && !verdict.startsWith("INCOMPLETE")) {
+                passed.add("seed " + seed + ": " + form);
+            }
+        }
+        assertTrue(OWN.run("check").startsWith("FAIL") && OF_PODS.run("check").startsWith("FAIL"));
+        assertEquals("", String.join("\n", passed));
+    }
+
+    @Test
+    void aLogWithoutItsLinesAboutAnElectionIsUnreadAndShowsNoKill(@TempDir Path folder) throws IOException {
+        LoggedCapture renamed = OWN.with(folder.resolve("copies"), text -> text.replace("Completed transition", "Moved on"));
+        String verdict = renamed.run("check");
+        assertTrue(verdict.startsWith("INCOMPLETE A lost change may not show, because no line of node1/logs/server.log was "
+            + "understood as the election or voter change that the metadata log shows at 2027-01-04 12:4"), verdict);
+        assertTrue(OWN.run("logs").contains("killed"));
+        assertFalse(renamed.run("logs").contains("killed"), renamed.run("logs"));
+    }
+
+    @Test
+    void aLogWithoutTheVotersThatItsNodeWroteIsUnread(@TempDir Path folder) throws IOException {
+        LoggedCapture filtered = OWN.with(folder.resolve("copies"), text -> text.replaceAll(".*Latest set of voters.*\n", ""));
+        assertTrue(filtered.run("check").startsWith("INCOMPLETE"), filtered.run("check"));
+    }
+}

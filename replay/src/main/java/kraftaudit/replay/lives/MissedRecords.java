@@ -1,0 +1,117 @@
+package kraftaudit.replay.lives;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.traces.RaftMessage;
+
+/**
+ * Tests the text logs against the metadata log. If a controller's log covers the time of an election or a voter change that it
+ * took part in, and we found no line about it, then we did not understand that log, whatever its form is.
+ */
+final class MissedRecords {
+    /** Among this many entries of a server, some begin with a context such as {@code [RaftManager id=1]}. */
+    static final int MANY_ENTRIES = 20;
+    /** How far a line can be from its record, including a small difference between the clocks. */
+    private static final long SLACK_MS = 5_000;
+    private static final long FARTHEST_ZONE_MS = Duration.ofHours(14).toMillis();
+
+    private final List<Participation> participations;
+    private final List<Span> spans = new ArrayList<>();
+    private final Map<Integer, Understood> byNode = new HashMap<>();
+
+    /** The time in UTC that one file covers for one node. The node is unknown if no line names it. */
+    private record Span(String file, Run firstRun, long from, long until, long highWatermark) {
+        boolean covers(Participation part) {
+            boolean isOfNode = firstRun.node == part.node() || firstRun.node == Context.NO_NODE;
+            boolean isOfCluster = firstRun.cluster == null || part.clusterId().map(firstRun.cluster::equals).orElse(true);
+            // A follower logs a record only when it has fetched it, which can be much later.
+            boolean hasReached = part.kind() != Participation.Kind.FETCHED_VOTERS || part.number() < highWatermark;
+            return isOfNode && isOfCluster && hasReached && from <= part.time() && part.time() <= until;
+        }
+    }
+
+    /** What was found in any file of one node. The Raft client can have a file of its own. */
+    private static final class Understood {
+        private final Set<Long> epochs = new HashSet<>();
+        private final Set<Long> voterOffsets = new HashSet<>();
+        private long lastTransition = Long.MIN_VALUE;
+        private long truncatedTo = Long.MAX_VALUE;
+
+        void add(Run run, NodeClock clock) {
+            run.raft.messages().forEach(message -> {
+                if (message instanceof RaftMessage.Entered entered) {
+                    epochs.add((long) entered.epoch());
+                } else if (message instanceof RaftMessage.Voters voters) {
+                    voterOffsets.add(voters.offset());
+                } else if (message instanceof RaftMessage.Truncated truncation) {
+                    truncatedTo = Math.min(truncatedTo, truncation.endOffset());
+                }
+            });
+            if (run.lastTransition != null) {
+                lastTransition = Math.max(lastTransition, clock.time(run, run.lastTransition).utc().orElse(Long.MAX_VALUE));
+            }
+        }
+
+        boolean shows(Participation part) {
+            return switch (part.kind()) {
+                case WON_ELECTION -> epochs.contains(part.number());
+                // A voter that was down joins a later epoch, and one that dies after its vote joins none.
+                case JOINED_EPOCH -> lastTransition >= part.time() - SLACK_MS || epochs.contains(part.number());
+                // Kafka does not read a voters record at an offset that it has truncated.
+                case WROTE_VOTERS, FETCHED_VOTERS -> voterOffsets.contains(part.number())
+                    || truncatedTo <= part.number() && !voterOffsets.isEmpty();
+            };
+        }
+    }
+
+    MissedRecords(List<Participation> participations) {
+        this.participations = participations;
+    }
+
+    /** @param runs those of one node, or of one writer whose node is unknown */
+    void add(List<Run> runs, NodeClock clock) {
+        runs.forEach(run -> byNode.computeIfAbsent(run.node, first -> new Understood()).add(run, clock));
+        runs.stream().filter(run -> run.serverEntries > 0 && !run.ofOtherProgram && !run.ambiguous)
+            .collect(Collectors.groupingBy(run -> run.line.file())).forEach((file, own) -> addFile(file, own, clock));
+    }
+
+    private void addFile(String file, List<Run> runs, NodeClock clock) {
+        Run first = runs.get(0);
+        Run last = runs.get(runs.size() - 1);
+        LogTime from = clock.time(first, first.first);
+        LogTime until = clock.time(last, last.latest);
+        long highWatermark = runs.stream().flatMap(run -> run.raft.messages())
+            .mapToLong(message -> message instanceof RaftMessage.Committed commit ? commit.endOffset() : 0).max().orElse(0);
+        boolean isOpaque = runs.stream().noneMatch(run -> run.hasContext)
+            && runs.stream().mapToInt(run -> run.serverEntries).sum() >= MANY_ENTRIES;
+        boolean hasZone = from.utc().isPresent() && until.utc().isPresent();
+        if (hasZone && (isOpaque || first.node != Context.NO_NODE)) {
+            spans.add(new Span(file, first, from.millis() + SLACK_MS, until.millis() - SLACK_MS, highWatermark));
+        } else if (isOpaque && first.first.isKnown()) {
+            spans.add(new Span(file, first, from.written() - FARTHEST_ZONE_MS, until.written() + FARTHEST_ZONE_MS, 0));
+        } else if (isOpaque) {
+            spans.add(new Span(file, first, Long.MIN_VALUE, Long.MAX_VALUE, 0));
+        }
+    }
+
+    /** The time of the first record that a file should show, and that none of its node's files does. */
+    OptionalLong firstIn(String file) {
+        return spans.stream().filter(span -> span.file().equals(file))
+            .flatMap(span -> participations.stream().filter(span::covers).filter(part -> isMissed(part, span)))
+            .mapToLong(Participation::time).min();
+    }
+
+    /** The lines of an unknown node can be those of any controller whose own log is not there. */
+    private boolean isMissed(Participation part, Span span) {
+        Understood found = byNode.get(part.node());
+        return found == null || span.firstRun().node != Context.NO_NODE && !found.shows(part);
+    }
+}
