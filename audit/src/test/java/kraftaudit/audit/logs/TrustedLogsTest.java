@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +39,8 @@ class TrustedLogsTest {
     @Test
     void noDamageToTheFormOfALogTurnsAFailIntoAPass(@TempDir Path folder) throws IOException {
         List<String> passed = new ArrayList<>();
-        for (int seed = 0; seed < Integer.getInteger("forms", 40); seed++) {
+        IntStream rare = IntStream.of(71, 82, 99, 101, 132, 157, 238, 243, 244, 252, 447, 497);
+        for (int seed : IntStream.concat(IntStream.range(0, Integer.getInteger("forms", 30)), rare).distinct().toArray()) {
             LoggedCapture failing = seed % 2 == 0 ? OWN : OF_PODS;
             DamagedForm form = new DamagedForm(seed);
             String verdict = failing.with(folder.resolve("seed" + seed), form).run("check");

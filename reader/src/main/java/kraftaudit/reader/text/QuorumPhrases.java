@@ -6,7 +6,9 @@ import java.util.List;
 public final class QuorumPhrases {
     public static final String TRANSITION = "Completed transition to ";
     public static final String LATEST_VOTERS = "Latest set of voters is ";
-    static final String RAFT_CLIENT = "RaftManager id=";
+    public static final String RAFT_CLIENT = "RaftManager id=";
+    /** As the logger of an entry, and not in a stack frame. */
+    private static final List<String> STATE_LOGGER = List.of("raft.QuorumState)", "raft.QuorumState\"");
     private static final List<String> CONTEXTS = List.of("[RaftManager ", "[QuorumController ", "[SnapshotGenerator ");
 
     private QuorumPhrases() {
@@ -29,7 +31,9 @@ public final class QuorumPhrases {
         return text.indexOf(TRANSITION, from) >= 0 || text.indexOf(LATEST_VOTERS, from) >= 0;
     }
 
-    static boolean areIn(String text) {
-        return hasContextInside(" " + text) || text.contains(RAFT_CLIENT) || hasMessage(text, 0);
+    /** Whether a text has the message, the context or the logger of such an entry. */
+    public static boolean areIn(String text) {
+        return hasContextInside(" " + text) || text.contains(RAFT_CLIENT) || hasMessage(text, 0)
+            || STATE_LOGGER.stream().anyMatch(text::contains);
     }
 }

@@ -22,7 +22,7 @@ public final class Sniffer {
     /** Text that Kafka's loggers, its stack traces or its contexts contain. */
     private static final Phrases OF_KAFKA = new Phrases(Map.of("kafka.", "", "state.change.logger", "", "Principal = ", "",
         "[", "(RaftManager|QuorumController|Broker\\w*|Controller\\w*|Replica\\w+|Partition|UnifiedLog|LocalLog|Group\\w+"
-            + "|SocketServer) ", QuorumPhrases.TRANSITION, ""));
+            + "|SocketServer) ", QuorumPhrases.TRANSITION, "", QuorumPhrases.RAFT_CLIENT, ""));
     /** Text that only a broker or a controller logs. */
     private static final Phrases OF_NODE = new Phrases(Map.of("Log4jController", "", "state.change.logger", "",
         "kafka.", "(?<![\\w.]kafka\\.)(server|log|cluster|network|coordinator|raft|controller|authorizer|request)\\.|Kafka\\b",
@@ -139,7 +139,7 @@ public final class Sniffer {
         }
         boolean hasLayout = entries.stream().anyMatch(entry -> entry.origin() == Entry.Origin.LOGGER);
         boolean isStackTrace = !entries.isEmpty() && tally.notUnderstood() * 2 <= tally.lines();
-        if ((hasLayout || isStackTrace) && OF_KAFKA.areIn(text) || hasEntryOfNode(text)) {
+        if ((hasLayout || isStackTrace) && OF_KAFKA.areIn(text) || hasEntryOfNode(text) || tally.unreadOfQuorum() > 0) {
             return Verdict.TEXT_LOG;
         }
         return hasLayout ? Verdict.SOMETHING_ELSE : Verdict.UNKNOWN;

@@ -90,8 +90,7 @@ final class MissedRecords {
         LogTime until = clock.time(last, last.latest);
         long highWatermark = runs.stream().flatMap(run -> run.raft.messages())
             .mapToLong(message -> message instanceof RaftMessage.Committed commit ? commit.endOffset() : 0).max().orElse(0);
-        boolean isOpaque = runs.stream().noneMatch(run -> run.hasContext)
-            && runs.stream().mapToInt(run -> run.serverEntries).sum() >= MANY_ENTRIES;
+        boolean isOpaque = isOpaque(runs);
         boolean hasZone = from.utc().isPresent() && until.utc().isPresent();
         if (hasZone && (isOpaque || first.node != Context.NO_NODE)) {
             spans.add(new Span(file, first, from.millis() + SLACK_MS, until.millis() - SLACK_MS, highWatermark));
@@ -100,6 +99,15 @@ final class MissedRecords {
         } else if (isOpaque) {
             spans.add(new Span(file, first, Long.MIN_VALUE, Long.MAX_VALUE, 0));
         }
+    }
+
+    /** Whether so little was understood that not even the time zone or the node can be expected. */
+    private static boolean isOpaque(List<Run> runs) {
+        boolean saysNothing = runs.stream().anyMatch(run -> run.loggers.hasRaftInfo()) && runs.stream()
+            .allMatch(run -> run.raft.messages().findAny().isEmpty()
+                && run.bursts.stream().allMatch(burst -> burst.key().message().isEmpty()));
+        return runs.stream().mapToInt(run -> run.serverEntries).sum() >= MANY_ENTRIES
+            && (saysNothing || runs.stream().noneMatch(run -> run.hasContext));
     }
 
     /** The time of the first record that a file should show, and that none of its node's files does. */

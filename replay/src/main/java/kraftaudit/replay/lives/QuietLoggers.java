@@ -34,6 +34,10 @@ final class QuietLoggers {
         startsRaft |= text.startsWith("Starting SharedServer", from);
     }
 
+    boolean hasRaftInfo() {
+        return hasRaftInfo;
+    }
+
     /** Whether an entry is the last one of a shutdown whose signal and end are not logged. */
     static boolean endsShutdown(Run run, String text, int from) {
         return text.startsWith(STOPPING, from) && !run.loggers.hasRaftInfo && run.fatalBursts == 0

@@ -24,6 +24,8 @@ final class RaftMessages {
     private static final String NUMBER = "([0-9]{1,18})";
     private static final String TRANSITION = "Completed transition";
     private static final int SHORTEST_MESSAGE = 130;
+    /** The length from which an entry is searched for others that have lost their line breaks. */
+    private static final int MANY_ENTRIES = 4000;
     private static final String INT = "([0-9]{1,10})";
     private static final String KEY = "ReplicaKey\\(id=" + INT + ", directoryId=(?:Optional\\[)?([\\w-]{22})\\]?\\)";
     private static final Pattern VOTERS = Pattern.compile(LATEST_VOTERS + "VoterSet\\(voters=\\{(.+)\\}\\) at offset "
@@ -202,9 +204,10 @@ final class RaftMessages {
     static boolean isMisplaced(String entry, int from) {
         boolean hasContext = entry.startsWith("[RaftManager ");
         if (entry.length() < SHORTEST_MESSAGE) {
-            return hasContext && from == entry.length();
+            return hasContext ? from == entry.length() : entry.startsWith(QuorumPhrases.RAFT_CLIENT);
         }
-        return !Entry.isOfCoordinator(entry) && QuorumPhrases.hasMessage(entry, hasContext ? from + 1 : 0);
+        boolean hasOtherEntries = entry.length() > MANY_ENTRIES && QuorumPhrases.areIn(entry.substring(from + 1));
+        return !Entry.isOfCoordinator(entry) && (hasOtherEntries || QuorumPhrases.hasMessage(entry, hasContext ? from + 1 : 0));
     }
 
     static boolean isTransition(String entry, int from) {
