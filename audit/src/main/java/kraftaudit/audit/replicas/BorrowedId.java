@@ -90,7 +90,8 @@ public record BorrowedId(NodeCopy broker, NodeCopy owner) {
         return nearness(file, broker) > nearness(file, owner);
     }
 
+    /** How many folders the path of a file shares with that of the node's first log directory. */
     private static int nearness(String file, NodeCopy node) {
-        return Arrays.mismatch(file.split("/"), node.disks().get(0).label().split("/"));
+        return Arrays.mismatch(file.split("/"), node.disks().get(0).place().split("/"));
     }
 }

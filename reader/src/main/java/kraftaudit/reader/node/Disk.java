@@ -62,7 +62,7 @@ public final class Disk {
     }
 
     /** How the names of its files begin; empty if it is the only PATH. */
-    String place() {
+    public String place() {
         return place;
     }
 
