@@ -84,6 +84,13 @@ final class Draft {
         take(new Move(kind, nodes, List.of(), !nodes.isEmpty() && Invariants.interrupts(quorum, nodes), quorum));
     }
 
+    /** No broker can start while such a node leads. Returns those that it restarts. */
+    List<Integer> restartRemovedLeaders(Predicate<Member> wanted) {
+        List<Integer> leaders = among(quorum.removedLeaders(), wanted);
+        takeAnnounced(Kind.RESTART, leaders);
+        return leaders;
+    }
+
     /** The last check of a route. */
     void finish() {
         if (obstacle.isEmpty() && !Invariants.survivesFullRestart(quorum)) {

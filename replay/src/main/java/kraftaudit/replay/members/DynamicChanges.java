@@ -29,7 +29,10 @@ final class DynamicChanges {
     }
 
     void reachTarget() {
-        restartRemovedLeader();
+        List<Integer> restarted = draft.restartRemovedLeaders(any -> true);
+        if (!restarted.isEmpty()) {
+            draft.take(Kind.AWAIT, Ids.union(draft.now().voters(DynamicChanges::follows), restarted));
+        }
         lists.verifyUnknown();
         correctDeadAddresses();
         bringBackVoters();
@@ -42,14 +45,6 @@ final class DynamicChanges {
         lists.redirectObservers();
         removeWorkingVoters();
         lists.updateSettings();
-    }
-
-    /** No broker can start while it leads. */
-    private void restartRemovedLeader() {
-        for (int id : first.removedLeaders()) {
-            draft.takeAnnounced(Kind.RESTART, List.of(id));
-            draft.take(Kind.AWAIT, Ids.union(draft.now().voters(DynamicChanges::follows), List.of(id)));
-        }
     }
 
     /** Kafka's tools cannot reach a leader at such an address. Any of these voters can be elected, so all restart first. */

@@ -76,8 +76,8 @@ public final class RoutePlanner {
             found(draft);
         } else if (mayBeLed && presumed.size() >= Quorum.majorityOf(quorum.voters())) {
             avertDangers(draft);
-            // The check needs Kafka's tool, which fails while such a node leads.
-            draft.takeAnnounced(Kind.RESTART, draft.among(draft.now().removedLeaders(), node -> !quorum.wouldJoin(node)));
+            // The check needs Kafka's tool, which fails while such a node leads. One with auto-join would change the voters.
+            draft.restartRemovedLeaders(node -> !quorum.wouldJoin(node));
             draft.take(Kind.VERIFY, Ids.union(toVerify(draft, presumed), reliesOnAll ? presumed : List.of()));
             draft.keepFromJoining(member -> !target.wants(member));
         } else {
