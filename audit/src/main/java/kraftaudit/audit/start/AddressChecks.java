@@ -111,7 +111,8 @@ final class AddressChecks {
         }
         List<Origin> times = brokers.stream().map(AddressChecks::since).sorted(Comparator.comparingLong(Origin::offset)).toList();
         Origin since = times.get(times.size() > 1 && listeners(brokers.get(0)).equals(listeners(brokers.get(1))) ? 1 : 0);
-        return Optional.of(Problem.ofCluster("N09", Effect.BROKEN, "replication is dead: " + Names.nodes("broker", ids)
+        String effect = ids.containsAll(running) && alone > 0 ? "replication is dead: " : "not every broker can be reached: ";
+        return Optional.of(Problem.ofCluster("N09", Effect.BROKEN, effect + Names.nodes("broker", ids)
             + " registered " + address + " (" + (since.checkpoint() ? "before" : "since") + " offset " + since.offset() + ", "
             + TimeWords.second(since.timestamp()) + ")"
             + (alone == 0 ? "" : ", and only the leader is in sync in " + Names.count(alone, "partition")),
