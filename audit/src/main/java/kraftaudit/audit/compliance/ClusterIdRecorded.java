@@ -63,7 +63,7 @@ final class ClusterIdRecorded implements PeriodControl {
     public Ruling judge(QuorumRow stretch, HistoryCoverage period) {
         if (stretch.facts().isEmpty() || whole.hasNoSegment()) {
             return withoutRecords(stretch).map(judgement -> judgement.during(Extent.of(stretch)))
-                .orElseGet(() -> MissingEvidence.records(stretch, period));
+                .orElseGet(() -> MissingEvidence.records(stretch, period, cluster));
         }
         QuorumRow.Facts facts = stretch.facts().get();
         // Ids that only differ between the nodes have a control of their own.

@@ -169,7 +169,7 @@ final class FilesIntact implements PeriodControl {
     @Override
     public Ruling judge(QuorumRow stretch, HistoryCoverage period) {
         if (stretch.place() == QuorumRow.Place.NO_LOG) {
-            return MissingEvidence.records(stretch, period);
+            return MissingEvidence.records(stretch, period, cluster);
         }
         Extent extent = Extent.of(stretch);
         if (stretch.facts().isEmpty()) {

@@ -2,6 +2,7 @@ package kraftaudit.audit.compliance;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Compliance;
@@ -17,6 +18,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.collect.Months;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
@@ -46,11 +48,11 @@ final class MissingEvidence {
 
     /** Why {@link #votersOf} is empty. */
     static Ruling voters(QuorumRow stretch, HistoryCoverage period, CaptureHistory cluster) {
-        if (areAllFilesEmpty(cluster)) {
+        if (areAllFilesEmpty(cluster) && !neverWrote(cluster)) {
             return Judgement.incomplete("Every copied segment and checkpoint is empty.", COPY_ALL).during(Extent.ALWAYS);
         }
         if (stretch.facts().isEmpty() || period.examined().isEmpty()) {
-            return records(stretch, period);
+            return records(stretch, period, cluster);
         }
         VoterAnswer answer = stretch.facts().get().voters();
         String unknown = "The voters are unknown " + during(withSameVoters(stretch, period), period) + ", because ";
@@ -91,7 +93,18 @@ final class MissingEvidence {
             + "replaced, add it.")).during(ruling.extent());
     }
 
-    static Ruling records(QuorumRow stretch, HistoryCoverage period) {
+    /** A quorum without a first leader has empty first segments, beside a quorum-state that was copied whole. */
+    private static boolean neverWrote(CaptureHistory cluster) {
+        return !cluster.copies().isEmpty() && cluster.copies().stream().allMatch(copy -> copy.checkpoints().isEmpty()
+            && copy.scan().segments().size() == 1 && copy.scan().segments().get(0).length() == 0
+            && copy.scan().segments().get(0).file().offset().equals(OptionalLong.of(0))
+            && copy.scan().quorumState().flatMap(FileReading::value).filter(state -> state.leaderId().isEmpty()).isPresent());
+    }
+
+    static Ruling records(QuorumRow stretch, HistoryCoverage period, CaptureHistory cluster) {
+        if (neverWrote(cluster)) {
+            return Judgement.incomplete("The quorum has never written a record.", RuleControls.AUDIT).during(Extent.of(stretch));
+        }
         String missing = "No copy has the metadata log " + during(stretch, period) + ".";
         Judgement judgement = switch (stretch.place()) {
             case BEFORE_CLUSTER -> Judgement.incomplete(missing + " The files cannot tell a new cluster from one that was wiped.",
