@@ -68,7 +68,8 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         CommittedVoters voters = CommittedVoters.inDetail(report);
         Nodes nodes = Nodes.of(report.analysis());
         Members members = Members.of(report.analysis());
-        RecoverFrom from = members.isForeign() ? RecoverFrom.insteadOfMistaken(members.keptHistory())
+        RecoverFrom from = members.isForeign() && !members.isOfOtherCluster()
+            ? RecoverFrom.insteadOfMistaken(members.keptHistory())
             : RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList(), nodes::brief);
         Readiness kip1262 = Readiness.of(CheckedLog.undated(report));
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(report.analysis()), nodes::brief);

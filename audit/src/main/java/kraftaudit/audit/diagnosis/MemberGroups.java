@@ -3,6 +3,7 @@ package kraftaudit.audit.diagnosis;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.MemberSymptoms;
@@ -17,8 +18,8 @@ final class MemberGroups {
         List<Group> left = new ArrayList<>(groups);
         for (Group own : groups.stream().filter(Group::isOfMembers).toList()) {
             Members members = Members.of(own.cluster().orElseThrow().analysis());
-            List<Group> others = left.stream().filter(other -> other != own && other.clusterId().equals(own.clusterId()))
-                .toList();
+            List<Group> others = left.stream().filter(other -> other != own).filter(other -> other.clusterId()
+                .equals(own.clusterId()) || other.cluster().filter(one -> isGuestOf(one, members)).isPresent()).toList();
             List<Group> pressing = others.stream().filter(other -> other.lead().urgency().isPressing()
                 && !Collections.disjoint(other.nodes(), own.nodes())).toList();
             boolean isTold = pressing.stream().flatMap(other -> other.nodes().stream()).toList().containsAll(own.nodes());
@@ -34,6 +35,10 @@ final class MemberGroups {
             left.add(0, own);
         }
         return left;
+    }
+
+    private static boolean isGuestOf(ClusterReport cluster, Members host) {
+        return Members.of(cluster.analysis()).keptHistory() == host.keptHistory();
     }
 
     /** What a start can do to messages is never only a symptom. */

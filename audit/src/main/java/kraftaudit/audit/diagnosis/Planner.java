@@ -207,7 +207,8 @@ final class Planner {
     }
 
     private boolean isDownByThen(int node) {
-        boolean isStoppedFirst = route.electors().contains(node) || nodesOf(Type.KEEP_DOWN).anyMatch(id -> id == node);
+        boolean isStoppedFirst = route.electors().contains(node)
+            || Stream.concat(nodesOf(Type.KEEP_DOWN), nodesOf(Type.SHUT_DOWN)).anyMatch(id -> id == node);
         return nodes.liveness(node) != Liveness.RUNNING || isStoppedFirst;
     }
 

@@ -302,7 +302,8 @@ final class QuorumFaults {
                 + "it.", "", build);
             case M14 -> checkFails(scene, scene.concernedName() + " and the metadata log have different cluster ids.", "",
                 scene.hold("Do not start the node until you know which cluster its directory belongs to. If it belongs to this "
-                    + "cluster, back up meta.properties and correct cluster.id there. Otherwise do not edit that file."));
+                    + "cluster and has no record and no partition, back up meta.properties and correct cluster.id there. "
+                    + "Otherwise do not edit that file: move the log directories aside, and format the node."));
             case M15 -> new Fault("The meta.properties of " + scene.nodeName() + ", which is a voter, has no cluster.id.",
                 VOTER_WITHOUT_ID,
                 Action.of(Type.FOLLOW_UP, scene.node(), "Back up meta.properties, and add the line "

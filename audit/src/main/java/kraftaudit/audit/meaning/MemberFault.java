@@ -10,6 +10,8 @@ public enum MemberFault {
     ABSENT_VOTER,
     SECOND_QUORUM,
     FOREIGN_LEADER,
+    /** A node has another cluster id, and is formatted again. */
+    OTHER_CLUSTER_ID,
     /** The only logs that diverge are those of two machines with the same node id. */
     DIVERGED_DUPLICATES,
     /** The same, or the quorum went on without records that a stopped voter still has. */

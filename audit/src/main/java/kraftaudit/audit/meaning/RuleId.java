@@ -109,7 +109,7 @@ public enum RuleId {
     M14(about(CLUSTER_ID).failing(CLUSTER_ID_RECORDED).symptomOf(M12)),
     M15(about(CLUSTER_ID).leavingOpen(CLUSTER_ID_RECORDED)),
     N01(about(DIRECTORIES)),
-    M16(about(CLUSTER_ID).under(CLUSTER_ID_SAME).symptomOf(N01)),
+    M16(about(CLUSTER_ID).under(CLUSTER_ID_SAME).symptomOf(N01).symptomOf(MemberFault.OTHER_CLUSTER_ID)),
     C02(about(CHECKPOINTS).failing(FILES_INTACT)),
     M17(about(CLUSTER_ID).failing(CLUSTER_ID_RECORDED).symptomOf(M10, C02)),
     C01(about(CHECKPOINTS).under(FILES_INTACT).symptomOf(C02, F01)),

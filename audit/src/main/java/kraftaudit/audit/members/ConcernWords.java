@@ -1,5 +1,6 @@
 package kraftaudit.audit.members;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,8 +55,9 @@ final class ConcernWords {
         return switch (concern.type()) {
             case UNSAVED -> unsaved(ids);
             case TWIN -> twins(ids);
-            case FOREIGN -> foreign(ids);
+            case FOREIGN -> ids.stream().allMatch(members.otherIds()::includes) ? otherClusterIds(ids) : foreign(ids);
             case NEVER_FORMED -> new Told(Urgency.DOWN, CauseKind.SETTING, "no leader can be elected, because "
+                + (members.otherIds().nodes().isEmpty() ? "" : "the cluster ids differ (" + members.otherIds().all() + "), and ")
                 + (ids.stream().anyMatch(id -> machine(id).initialVoters().isPresent())
                 ? "the controllers were formatted with different --initial-controllers"
                     : "no controller was formatted with voters"),
@@ -233,6 +235,19 @@ final class ConcernWords {
             + " machines have acted as " + members.name(ids),
             "The copies " + English.and(copies) + " have the same node id.",
             "With the same directory id, the leader counts either one for a commit, so an election can lose committed records.");
+    }
+
+    private Told otherClusterIds(List<Integer> ids) {
+        OtherClusterIds other = members.otherIds();
+        List<String> why = new ArrayList<>(ids.stream().limit(2)
+            .map(id -> IncidentWords.sentence(members.name(List.of(id)) + " holds " + other.holdings(id))).toList());
+        why.add(ids.stream().anyMatch(other::hasData)
+            ? "Do not edit the id of a node with data: Kafka discards what does not fit the quorum's metadata."
+            : "Editing the id is not enough, because the node was formatted with other voters too.");
+        List<String> own = ids.stream().flatMap(id -> other.of(id).stream()).distinct().map(Names::clusterId).toList();
+        return new Told(Urgency.DOWN, CauseKind.SETTING, members.name(ids) + " cannot join: " + (ids.size() == 1 ? "it has"
+            : "they have") + (own.size() == 1 ? " the cluster id " : " the cluster ids ") + English.and(own)
+            + ", but the quorum has " + Names.clusterId(other.ofQuorum().orElseThrow()), why);
     }
 
     private Told foreign(List<Integer> ids) {

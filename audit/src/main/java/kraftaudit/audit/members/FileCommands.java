@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.advice.KafkaCommand;
 import kraftaudit.audit.advice.KafkaCommand.Variable;
 import kraftaudit.audit.nodes.Nodes;
@@ -28,6 +29,9 @@ record FileCommands(Members members, Member member) {
     boolean movesPartitions() {
         Machine machine = members.machines().of(member.id()).orElseThrow();
         boolean isStranger = member.has(Trait.CLONE) || !Nodes.of(members.analysis()).brokers().contains(member.id());
+        if (members.otherIds().hasData(member.id())) {
+            return !members.otherIds().hasLastReplica(member.id());
+        }
         return member.role() != Role.CONTROLLER && isStranger && machine.hasRecords();
     }
 
@@ -45,7 +49,12 @@ record FileCommands(Members members, Member member) {
             names.add("bootstrap.checkpoint");
         }
         machine.log().ifPresent(any -> names.add(FileNames.METADATA_FOLDER));
-        return List.of(inDirectory(directory(), "mv " + String.join(" ", names) + " " + ASIDE));
+        KafkaCommand metadata = inDirectory(directory(), "mv " + String.join(" ", names) + " " + ASIDE);
+        // Kafka does not format a node as long as any of its directories has another cluster id.
+        Stream<String> others = machine.copy().configured().stream().skip(1)
+            .filter(path -> members.otherIds().includes(member.id()));
+        return Stream.concat(Stream.of(metadata),
+            others.map(path -> inDirectory(Optional.of(path), "mv meta.properties " + ASIDE))).toList();
     }
 
     /** The epoch and the vote stay. The leader is cleared if it is no longer a voter, because Kafka would refuse it. */

@@ -16,13 +16,17 @@ final class FirstFormat {
         List<Machine> all = controllers.stream().map(id -> machines.of(id).orElseThrow()).toList();
         boolean hasData = machines.ids().stream().map(id -> machines.of(id).orElseThrow())
             .anyMatch(machine -> machine.copy().hasFolders() || machine.hasRecords());
-        boolean oneId = all.stream().map(machine -> machine.copy().disks().get(0).clusterId()).distinct().count() == 1;
-        if (hasData || !oneId || all.stream().anyMatch(machine -> machine.directoryId().isEmpty())) {
+        if (hasData || all.isEmpty() || all.stream().anyMatch(machine -> machine.directoryId().isEmpty())) {
             return false;
         }
         List<VoterSet> lists = all.stream().flatMap(machine -> machine.initialVoters().stream()).toList();
         if (lists.isEmpty()) {
             return all.stream().allMatch(machine -> showsEmptyLog(machine) && asksOnlyThese(machine, all));
+        }
+        // With one cluster id, each of these lists would begin a quorum of its own.
+        boolean oneId = all.stream().map(machine -> machine.copy().disks().get(0).clusterId()).distinct().count() == 1;
+        if (!oneId && lists.stream().map(VoterSet::ids).distinct().count() > 1) {
+            return lists.stream().allMatch(list -> controllers.containsAll(list.ids()));
         }
         return lists.stream().allMatch(list -> controllers.containsAll(list.ids()) && list.voters().stream()
             .filter(voter -> machines.of(voter.id()).flatMap(Machine::directoryId).equals(Optional.of(voter.directoryId())))

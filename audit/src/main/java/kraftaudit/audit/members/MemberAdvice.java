@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
@@ -220,11 +221,23 @@ public final class MemberAdvice {
         }
         int urgent = (int) actions.stream().map(Action::type)
             .takeWhile(type -> type == Action.Type.SHUT_DOWN || type == Action.Type.SAVE).count();
+        otherCluster(members).ifPresent(doubt -> actions.add(urgent, doubt));
         alternative(members, quorum, route).ifPresent(other -> actions.add(urgent, other));
         if (!route.moves(Kind.CONFIGURE, Kind.DEMOTE, Kind.AUTHORIZE).isEmpty()) {
             Installer.of(members).ifPresent(installer -> actions.add(urgent, note(installer.warning())));
         }
         return actions;
+    }
+
+    /** Controllers that have lost their disks often get a new id. Then the quorum is the mistake, and the brokers are right. */
+    private static Optional<Action> otherCluster(Members members) {
+        Predicate<Analysis> hasTopics = history -> history.end()
+            .filter(end -> end.count(kraftaudit.replay.state.Kind.TOPIC) > 0).isPresent();
+        return members.rivals().foreign().stream().filter(other -> Rivals.haveOtherIds(other, members.analysis()))
+            .filter(hasTopics).findFirst().filter(any -> !hasTopics.test(members.analysis()))
+            .map(other -> note("Decide which cluster you want. The quorum has no topics, but cluster "
+                + Names.clusterId(other.cluster().clusterIds().get(0)) + " has. If the controllers were formatted again by "
+                + "mistake, stop here, and run `kraft-audit recover` on only the copies of that cluster."));
     }
 
     /** No other diagnosis may start a node that the rest of the route would have prepared first. */

@@ -59,10 +59,13 @@ final class MemberFacts {
     private final Machines machines;
     private final LastLines lines;
     private final Addresses addresses;
+    private final OtherClusterIds otherIds;
     private final List<Integer> voters;
 
-    MemberFacts(Analysis analysis, Listings listings, Machines machines, LastLines lines, Addresses addresses) {
+    MemberFacts(Analysis analysis, Listings listings, Machines machines, LastLines lines, Addresses addresses,
+        OtherClusterIds otherIds) {
         this.analysis = analysis;
+        this.otherIds = otherIds;
         this.listings = listings;
         this.machines = machines;
         this.lines = lines;
@@ -139,9 +142,12 @@ final class MemberFacts {
         Role role = role(id, settings);
         Disk disk = machine.map(own -> disk(id, own, role)).orElse(Disk.NOT_COPIED);
         Log log = machine.map(own -> log(id, own)).orElse(Log.BEHIND);
+        // An empty node with another cluster id is stopped for the repair of that id, which comes before any other start.
+        boolean takesId = otherIds.includes(id) && disk != Disk.FOREIGN && analysis.last().offset() >= 0;
+        Process process = takesId ? Process.DOWN : process(id, log);
         Set<Trait> traits = traits(id, role, disk, settings);
         if (listings.isDynamic() || analysis.last().offset() < 0) {
-            return new Member(id, role, process(id, log), disk, log, startedWith(id).map(addresses::named).orElse(List.of()),
+            return new Member(id, role, process, disk, log, startedWith(id).map(addresses::named).orElse(List.of()),
                 settings.map(addresses::named).orElse(List.of()), traits);
         }
         Optional<List<Integer>> stored = machine.flatMap(Machine::quorumState)
@@ -152,7 +158,6 @@ final class MemberFacts {
         if (traits.contains(Trait.OTHER_KIND)) {
             configured = List.of();
         }
-        Process process = process(id, log);
         boolean hasNeverRun = log == Log.EMPTY && process != Process.RUNNING;
         return new Member(id, role, process, disk, log, stored.orElse(hasNeverRun ? List.of() : configured), configured, traits);
     }
@@ -184,7 +189,8 @@ final class MemberFacts {
     }
 
     private boolean hasForeignRecords(int id, Machine machine) {
-        return machine.history() != analysis || machines.followedTwin(id) || machines.followedStranger(id);
+        return machine.history() != analysis || machines.followedTwin(id) || machines.followedStranger(id)
+            || otherIds.hasData(id);
     }
 
     private Disk disk(int id, Machine machine, Role role) {

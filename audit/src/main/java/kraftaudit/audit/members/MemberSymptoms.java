@@ -40,6 +40,7 @@ public final class MemberSymptoms {
             case ANY_FAULT -> true;
             case FAULTY_NODE, ABSENT_VOTER -> !nodes.isEmpty() && members.concerned(Concern.Type.values()).containsAll(nodes);
             case SECOND_QUORUM -> !members.rivals().foreign().isEmpty();
+            case OTHER_CLUSTER_ID -> members.otherIds().nodes().stream().anyMatch(members::formatsForClusterId);
             case FOREIGN_LEADER -> members.machines().isLedByStranger();
             case DIVERGED_DUPLICATES -> members.machines().onlyTwinsDiverge();
             case LOST_BRANCH -> members.machines().onlyTwinsDiverge() || !members.concerned(Concern.Type.UNSAVED).isEmpty();
@@ -69,6 +70,10 @@ public final class MemberSymptoms {
         boolean follows = log.nodeId().stream().anyMatch(quorum.ids(member -> member.log() == Log.CAUGHT_UP)::contains);
         if (follows && peer.filter(id -> isFormerVoter(members, id) || endedWithChange(members, id, event)).isPresent()) {
             return true;
+        }
+        if (event.is("CLUSTER_ID_REJECTED")) {
+            return members.otherIds().nodes().stream().anyMatch(members::formatsForClusterId)
+                && log.nodeId().stream().allMatch(id -> members.formatsForClusterId(id) || !members.otherIds().includes(id));
         }
         if (event.is("NOT_AUTHORIZED")) {
             return log.nodeId().stream().anyMatch(members.concerned(Concern.Type.UNAUTHORIZED)::contains);

@@ -34,6 +34,7 @@ public final class Members {
     private final Machines machines;
     private final LastLines lines;
     private final Addresses addresses;
+    private final OtherClusterIds otherIds;
     private final Optional<Quorum> quorum;
     private final List<Concern> concerns;
     private final List<CopyHistory> impostors;
@@ -45,7 +46,8 @@ public final class Members {
         machines = new Machines(isForeign() ? new Rivals(analysis, List.of()) : rivals, listings);
         lines = new LastLines(analysis);
         addresses = new Addresses(listings, machines, lines);
-        quorum = new MemberFacts(analysis, listings, machines, lines, addresses).quorum();
+        otherIds = new OtherClusterIds(analysis, machines);
+        quorum = new MemberFacts(analysis, listings, machines, lines, addresses, otherIds).quorum();
         // In the first moments of a cluster, an empty log has forgotten nothing.
         boolean isJustForming = analysis.last().offset() >= 0 && analysis.cluster().provenEnd() == 0;
         impostors = machines.impostors().stream().flatMap(machine -> machine.log().stream()).toList();
@@ -85,6 +87,20 @@ public final class Members {
     /** Whether this history was begun by mistake, beside another one of the capture that is the cluster. */
     public boolean isForeign() {
         return rivals.kept() != analysis;
+    }
+
+    /** Whether it is foreign, and has the id of another cluster too. */
+    public boolean isOfOtherCluster() {
+        return isForeign() && Rivals.haveOtherIds(analysis, rivals.kept());
+    }
+
+    public OtherClusterIds otherIds() {
+        return otherIds;
+    }
+
+    /** Whether the steps for the members format a node again, so that nothing else has to correct its cluster id. */
+    public boolean formatsForClusterId(int id) {
+        return otherIds.includes(id) && concerned(Concern.Type.FOREIGN, Concern.Type.NEVER_FORMED).contains(id);
     }
 
     /** The history that is the cluster: this one, unless it is foreign. */

@@ -7,16 +7,59 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.lineage.SecondLogs;
+import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.state.Origin;
 
 /**
- * The histories with one cluster id whose nodes were meant to be one cluster.
+ * The histories whose nodes were meant to be one cluster.
  *
  * @param kept    the one that is the cluster
  * @param foreign those that a wrong format or a wrong list of voters has begun beside it
  */
 record Rivals(Analysis kept, List<Analysis> foreign) {
     static Rivals of(Analysis analysis) {
+        Rivals sameId = withOneId(analysis);
+        Analysis kept = hostOf(sameId.kept());
+        Rivals own = kept == sameId.kept() ? sameId : withOneId(kept);
+        Stream<Analysis> strangers = kept.neighbours().stream()
+            .filter(other -> haveOtherIds(other, kept) && hostOf(withOneId(other).kept()) == kept);
+        return new Rivals(kept, Stream.concat(own.foreign().stream(), strangers).toList());
+    }
+
+    static boolean haveOtherIds(Analysis one, Analysis other) {
+        List<String> own = one.cluster().clusterIds();
+        return !own.isEmpty() && !other.cluster().clusterIds().isEmpty()
+            && Collections.disjoint(own, other.cluster().clusterIds());
+    }
+
+    /**
+     * The quorum under another cluster id that the nodes of a history call, or else the history itself. If each can elect a
+     * leader, one that is in use comes first, then the larger and the older one.
+     */
+    private static Analysis hostOf(Analysis history) {
+        List<Analysis> all = Stream.concat(Stream.of(history), history.neighbours().stream()
+            .filter(other -> haveOtherIds(other, history) && Collections.disjoint(ids(other), ids(history))
+                && !Collections.disjoint(called(other), called(history)) && withOneId(other).kept() == other)).toList();
+        // Unrelated clusters can have the same addresses, but each of them then names only controllers that it has.
+        long controllers = history.settings().values().stream().filter(ServerSettings::isController).count();
+        boolean callsStrangers = called(history).stream().distinct().count() > controllers;
+        if (all.size() == 1 || ids(history).isEmpty() || !callsStrangers) {
+            return history;
+        }
+        return all.stream().filter(one -> canElect(one, all))
+            .min(Comparator.comparing((Analysis one) -> isUnused(one, all))
+                .thenComparingInt(one -> -QuorumSigns.atEnd(one).voters().size()).thenComparingLong(Rivals::birth)
+                .thenComparing(one -> ids(one).toString())).orElse(history);
+    }
+
+    /** Whether it has records and one of its voters, and the other histories have not taken a majority of those. */
+    private static boolean canElect(Analysis history, List<Analysis> all) {
+        List<Integer> taken = all.stream().filter(other -> other != history).flatMap(other -> ids(other).stream()).toList();
+        return history.last().offset() >= 0 && !Collections.disjoint(QuorumSigns.atEnd(history).voters(), ids(history))
+            && QuorumSigns.atEnd(history).worksWithout(taken);
+    }
+
+    private static Rivals withOneId(Analysis analysis) {
         List<Analysis> all = SecondLogs.family(analysis).toList();
         Rivals alone = new Rivals(analysis, List.of());
         if (all.size() == 1) {

@@ -333,6 +333,11 @@ final class RouteSteps {
         FileCommands files = new FileCommands(members, move.member());
         String what = files.movesPartitions() ? "Move everything out of its log directories. The cluster has not assigned "
             + "these partitions to this node, so their messages will remain only in OLD." : "Move its metadata aside.";
+        if (members.otherIds().hasData(move.member().id())) {
+            what = "It holds " + members.otherIds().holdings(move.member().id()) + ". " + (files.movesPartitions()
+                ? "Move everything out of its log directories, and keep it: this cluster will not use that data."
+                : "Move only its metadata aside, because this cluster has no other in-sync replica of some partitions.");
+        }
         return new Step(Action.of(Type.REPAIR_FILES, move.nodes(), "On " + name(move, move.nodes()) + ", while it is stopped: "
             + what), files.setAside());
     }
@@ -375,8 +380,7 @@ final class RouteSteps {
     }
 
     private Step format(Move move) {
-        List<String> clusterIds = members.analysis().cluster().clusterIds();
-        KafkaCommand command = KafkaTools.format(clusterIds.size() == 1 ? Optional.of(clusterIds.get(0)) : Optional.empty());
+        KafkaCommand command = KafkaTools.format(members.otherIds().ofQuorum());
         String text = "Format the log directory.";
         if (move.kind() == Kind.FORMAT_FIRST) {
             command = command.then("--standalone");

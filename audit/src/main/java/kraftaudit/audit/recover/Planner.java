@@ -118,7 +118,8 @@ public final class Planner {
         if (all.size() == 2 && replaced.size() == 1) {
             return List.of(replaced.get(0).old());
         }
-        return all.stream().filter(cluster -> !Members.of(whole.analysis(cluster)).isForeign()).toList();
+        return all.stream().filter(cluster -> !Members.of(whole.analysis(cluster)).isForeign()
+            || Members.of(whole.analysis(cluster)).isOfOtherCluster()).toList();
     }
 
     // ---- the source ----

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
@@ -83,11 +85,13 @@ public final class CapturedNodes {
         return clusters.size() == 1 ? clusters : new CapturedNodes(withAllDisks(clusters, others), others).withNewcomers();
     }
 
-    /** A node that was formatted with another cluster id gets no record, and only its settings tie it to a quorum. */
+    /** A node that was formatted with another cluster id gets no record, and only its list of voters ties it to a quorum. */
     private List<CaptureHistory> withNewcomers() {
         List<CaptureHistory> left = new ArrayList<>(clusters);
-        for (CaptureHistory host : clusters.stream().filter(CapturedNodes::hasRecords).toList()) {
-            List<CaptureHistory> guests = left.stream().filter(one -> !hasRecords(one) && wantsToJoin(one, host)).toList();
+        for (CaptureHistory host : clusters.stream().sorted(byClaimToId()).toList()) {
+            boolean isLeft = left.stream().anyMatch(one -> one == host);
+            List<CaptureHistory> guests = left.stream()
+                .filter(one -> isLeft && one != host && !hasRecords(one) && wantsToJoin(one, host)).toList();
             left.removeIf(one -> guests.stream().anyMatch(guest -> guest == one));
             List<CaptureHistory> all = Stream.concat(Stream.of(host), guests.stream()).toList();
             left.replaceAll(one -> one != host || guests.isEmpty() ? one : new CaptureHistory(host.clusterIds(),
@@ -96,6 +100,26 @@ public final class CapturedNodes {
                 host.options()));
         }
         return List.copyOf(left);
+    }
+
+    /** Where no node has a record or a partition, any id will do. That of most controllers needs the fewest changes. */
+    private Comparator<CaptureHistory> byClaimToId() {
+        return Comparator.comparing((CaptureHistory one) -> !hasRecords(one))
+            .thenComparing(one -> all(one).stream().noneMatch(NodeCopy::hasFolders))
+            .thenComparingLong(one -> -all(one).stream()
+                .filter(node -> node.settings().map(ServerSettings::isController).orElse(true)).count())
+            .thenComparingInt(one -> all(one).stream().mapToInt(NodeCopy::id).min().orElse(Integer.MAX_VALUE));
+    }
+
+    /** The ids of the voters that a history's settings, quorum-state files and checkpoints name. */
+    private Set<Integer> listedVoters(CaptureHistory cluster) {
+        Set<Integer> ids = new HashSet<>();
+        all(cluster).forEach(node -> node.settings().ifPresent(settings -> ids.addAll(settings.voterIds())));
+        for (CopyHistory copy : cluster.copies()) {
+            copy.scan().quorumState().flatMap(FileReading::value).ifPresent(state -> ids.addAll(state.currentVoters()));
+            copy.bootstraps().forEach(bootstrap -> bootstrap.voters().ifPresent(voters -> ids.addAll(voters.ids())));
+        }
+        return ids;
     }
 
     private static boolean hasRecords(CaptureHistory cluster) {
@@ -107,8 +131,14 @@ public final class CapturedNodes {
         List<String> controllers = all(host).stream().flatMap(node -> node.settings().stream())
             .flatMap(settings -> settings.controllers().stream()).toList();
         List<Integer> taken = all(host).stream().map(NodeCopy::id).toList();
-        return !all(guest).isEmpty() && all(guest).stream().allMatch(node -> !taken.contains(node.id()) && !node.hasFolders()
-            && node.settings().stream().flatMap(own -> own.controllers().stream()).anyMatch(controllers::contains));
+        Predicate<NodeCopy> belongs = node -> {
+            if (node.settings().isPresent() && !controllers.isEmpty()) {
+                return !Collections.disjoint(node.settings().get().controllers(), controllers);
+            }
+            return listedVoters(host).contains(node.id()) && !Collections.disjoint(listedVoters(guest), taken);
+        };
+        return !all(guest).isEmpty()
+            && all(guest).stream().allMatch(node -> !taken.contains(node.id()) && !node.hasFolders() && belongs.test(node));
     }
 
     private static List<CaptureHistory> withAllDisks(List<CaptureHistory> clusters, List<CapturedFile> others) {

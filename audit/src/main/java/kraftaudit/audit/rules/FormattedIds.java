@@ -2,6 +2,7 @@ package kraftaudit.audit.rules;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,7 +62,10 @@ final class FormattedIds {
     static void check(CaptureInput input, Verdict verdict) {
         Set<Set<Node>> judged = new LinkedHashSet<>();
         for (CaptureHistory cluster : input.clusters()) {
-            judge(verdict, judged, new LinkedHashSet<>(nodes(cluster)), "");
+            // The nodes with the cluster's own id come first, so that a tie blames the others.
+            judge(verdict, judged, nodes(cluster).stream()
+                .sorted(Comparator.comparing(node -> node.clusterId().filter(cluster.clusterIds()::contains).isEmpty()))
+                .collect(Collectors.toCollection(LinkedHashSet::new)), "");
         }
         List<Node> everyone = input.clusters().stream().flatMap(c -> nodes(c).stream()).toList();
         for (CaptureHistory cluster : input.clusters()) {

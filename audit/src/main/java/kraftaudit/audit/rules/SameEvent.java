@@ -18,6 +18,7 @@ import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.Symptoms;
 import kraftaudit.audit.meaning.RuleId;
 import kraftaudit.audit.meaning.Subject;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
@@ -128,6 +129,10 @@ final class SameEvent {
         }
         int node = trouble.node().nodeId().getAsInt();
         List<Integer> faulty = NextStart.of(analysis).of(RuleId.N01.name()).stream().map(Problem::node).toList();
+        List<Integer> strangers = Members.of(analysis).otherIds().nodes();
+        if (!strangers.isEmpty()) {
+            return !strangers.contains(node);
+        }
         return !faulty.isEmpty() && !faulty.contains(node) && hasVote(node, NodeEnd.Vote.LEADS, NodeEnd.Vote.FOLLOWS);
     }
 

@@ -29,6 +29,7 @@ import kraftaudit.replay.crash.Step;
 final class DiskCommands {
     private final BrokerCopy node;
     private final Disk disk;
+    private final List<String> guards = new ArrayList<>();
     private final List<String> checks = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private final List<String> edits = new ArrayList<>();
@@ -79,6 +80,12 @@ final class DiskCommands {
             lines.add("run mkdir -p " + into);
         }
         lines.add("run mv " + here(name) + " " + into);
+        return this;
+    }
+
+    /** The node may have taken records since it was copied, and the copy may lack some. Segments with bytes show both. */
+    DiskCommands unlessUsed() {
+        guards.add("[ -n \"${VERIFY:-}\" ] || must_be_unused");
         return this;
     }
 
@@ -161,10 +168,11 @@ final class DiskCommands {
             .hashCode());
         Task.Done done = new Task.Done(node.id(), "node" + node.id() + "-" + mark);
         String enter = Task.enter(node.node(), disk);
-        List<String> pasted = Stream.of(List.of(enter, Task.call("begin", done.name()), "must_be_stopped"), checks,
+        List<String> pasted = Stream.of(List.of(enter, Task.call("begin", done.name()), "must_be_stopped"), guards, checks,
             List.of("open_keep"), lines, List.of(Task.call("note_done", done.name()))).flatMap(List::stream).toList();
         String change = Task.program(done.name(), node.node(), disk, "change \\\n    " + String.join(" \\\n    ", edits));
-        return new Task(List.of(enter + newIdentity, change)).leaving(done).causing(effects).with(FixProgram.jar())
+        List<String> all = Stream.of(List.of(enter + newIdentity), guards, List.of(change)).flatMap(List::stream).toList();
+        return new Task(all).leaving(done).causing(effects).with(FixProgram.jar())
             .pastedAs(pasted);
     }
 }

@@ -13,11 +13,14 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.KafkaCommand;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.members.MemberAdvice;
 import kraftaudit.audit.members.Members;
+import kraftaudit.audit.members.OtherClusterIds;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.replicas.BrokerCopy;
@@ -26,6 +29,7 @@ import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
@@ -39,6 +43,7 @@ import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.members.Concern;
+import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 
 /** N01: Kafka compares the meta.properties of all log directories with each other, with its settings and with the quorum. */
@@ -59,7 +64,8 @@ final class IdentityChecks {
     static List<Problem> of(Analysis analysis, BrokerCopy node) {
         IdentityChecks checks = new IdentityChecks(analysis, node);
         // Nothing but a copy of a metadata log is a matter for the rules about identity files.
-        if (node.node().hasFolders() || node.node().settings().isPresent() || checks.disks.size() > 1) {
+        if (node.node().hasFolders() || node.node().settings().isPresent() || checks.disks.size() > 1
+            || Members.of(analysis).otherIds().nodes().contains(node.id())) {
             checks.disks.stream().filter(disk -> !node.node().isOutsideLogDirs(disk)).forEach(checks::directory);
             node.node().settings().ifPresent(checks::settings);
             checks.unlisted();
@@ -75,8 +81,12 @@ final class IdentityChecks {
         found.add(Problem.of("N01", Effect.REFUSES, node, what, fix));
     }
 
-    /** The id of most other nodes; without any, that of this node's older file. */
+    /** The quorum's id; else that of most other nodes; without any, that of this node's older file. */
     private Optional<String> clusterId() {
+        OtherClusterIds ids = Members.of(analysis).otherIds();
+        if (!ids.nodes().isEmpty()) {
+            return ids.ofQuorum();
+        }
         Stream<NodeCopy> others = Stream.concat(analysis.nodes().stream(), analysis.neighbours().stream()
             .flatMap(other -> other.nodes().stream()).filter(this::isItsController)).filter(other -> other != node.node());
         Map<String, Long> counts = others
@@ -131,8 +141,7 @@ final class IdentityChecks {
             String where = disks.stream().filter(other -> other.clusterId().equals(cluster)).map(Disk::label).findFirst()
                 .orElse("the quorum");
             otherCluster(disk.label() + " has the cluster id " + disk.clusterId().get() + ", but " + where + " has "
-                + cluster.get(), rewrite(disk, true, "Check that " + cluster.get() + " is the cluster's original id, and that "
-                + "this disk does not belong to another cluster"));
+                + cluster.get(), disk);
         } else if (disk.nodeId().isPresent() && disk.nodeId().getAsInt() != node.id()) {
             refuses(disk.label() + " has the node id " + disk.nodeId().getAsInt(), isRegistered(disk)
                 ? rewrite(disk, true, "Correct the node id, since the broker has registered this disk as its own")
@@ -145,17 +154,59 @@ final class IdentityChecks {
     }
 
     /** Kafka starts if the node's own directories agree. Only the other nodes refuse it then. */
-    private void otherCluster(String what, Action fix) {
-        boolean wasRefused = analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
-            .filter(process -> process.ending().isEmpty()).flatMap(process -> process.reported().stream())
-            .anyMatch(event -> event.is("CLUSTER_ID_REJECTED"));
-        if (!wasRefused || analysis.cluster().options().wasStopped(node.id())) {
-            refuses(what, fix);
+    private void otherCluster(String what, Disk disk) {
+        Members members = Members.of(analysis);
+        if (members.formatsForClusterId(node.id())) {
+            found.add(Problem.of("N01", Effect.REFUSES, node, what, MemberAdvice.REFERRAL).ofMembers());
             return;
         }
-        String summary = IncidentWords.sentence(Nodes.of(analysis).name(List.of(node.id())) + " cannot join: " + what);
-        found.add(Problem.of("N01", Effect.REFUSES, node, what, Action.of(Type.SHUT_DOWN, ""), fix)
-            .assessed(one -> one.saying(summary)));
+        boolean wasRefused = analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
+            .filter(process -> process.ending().isEmpty()).flatMap(process -> process.reported().stream())
+            .anyMatch(event -> event.is("CLUSTER_ID_REJECTED")) && !analysis.cluster().options().wasStopped(node.id());
+        boolean isWholeNode = members.otherIds().nodes().contains(node.id());
+        boolean hasEnded = analysis.replicas().liveness(node.id()).isKnownDown() || analysis.textLogs().ofNode(node.id()).stream()
+            .flatMap(log -> log.current().stream()).anyMatch(process -> process.ending().isPresent());
+        boolean mayRun = wasRefused || isWholeNode && !hasEnded;
+        Action fix = takeId(disk);
+        Problem problem = mayRun ? Problem.of("N01", Effect.REFUSES, node, what, Action.of(Type.SHUT_DOWN, ""), fix,
+            Action.start(List.of())) : Problem.of("N01", Effect.REFUSES, node, what, fix);
+        if (isWholeNode && analysis.last().offset() < 0) {
+            found.add(problem.assessed(one -> withoutAnyRecord(one, members.otherIds())));
+        } else {
+            String summary = IncidentWords.sentence(Nodes.of(analysis).name(List.of(node.id())) + " cannot join: " + what);
+            found.add(mayRun ? problem.assessed(one -> one.saying(summary)) : problem);
+        }
+    }
+
+    private static Assessment withoutAnyRecord(Assessment assessment, OtherClusterIds ids) {
+        return assessment.saying("The nodes refuse each other, because their cluster ids differ: " + ids.all() + ".")
+            .because("No copy has a metadata record, so the plan gives all nodes the id "
+                + Names.clusterId(ids.ofQuorum().orElseThrow()) + ".")
+            .joining(List.of(RootCause.Shared.FAILED_ELECTIONS)).as(Assessment.Role.CAUSE);
+    }
+
+    /** Only an empty directory gets another id, or a further disk of a node that is shown to be this cluster's own. */
+    private Action takeId(Disk disk) {
+        String id = clusterId().orElseThrow();
+        if (disks.get(0).clusterId().equals(Optional.of(id)) && (isRegistered(disk) || hasOnlyKnownTopics(disk))) {
+            return rewrite(disk, true, "The metadata shows that this disk belongs to cluster " + id);
+        }
+        if (disk.hasFolders() || disk.hasMetadataLog() && node.metadataEnd() > 0) {
+            String warning = "Do not edit the id, because " + disk.label() + " holds "
+                + (disk.hasFolders() ? Names.count(disk.contents().folders().size(), "partition") : "metadata records") + ". ";
+            return disk == disks.get(0) ? Action.of(Type.HOLD, warning + "Repeat the audit with the log directory and "
+                + "server.properties of this node and of the controllers that it is meant to join.")
+                : format(warning + "Move them to a folder outside the log directories, together with meta.properties. ");
+        }
+        return rewrite(new DiskCommands(node, disk).unlessUsed().moveOut(FILE), disk, "The copy has no record and no "
+            + "partition, and the script stops if the node has any");
+    }
+
+    private boolean hasOnlyKnownTopics(Disk disk) {
+        List<Optional<DirectoryId>> known = analysis.end().stream().flatMap(end -> end.entities(Kind.TOPIC)).map(Entity::id)
+            .toList();
+        return disk.hasFolders() && disk.contents().folders().stream()
+            .allMatch(folder -> folder.topicId().isPresent() && known.contains(folder.topicId()));
     }
 
     /** Once the log has the cluster id, KIP-1262 lets a node that is only a broker start without meta.properties. */
@@ -245,6 +296,11 @@ final class IdentityChecks {
     }
 
     private Action rewrite(Disk disk, boolean exists, String first) {
+        DiskCommands commands = new DiskCommands(node, disk);
+        return rewrite(exists ? commands.moveOut(FILE) : commands, disk, first);
+    }
+
+    private Action rewrite(DiskCommands commands, Disk disk, String first) {
         if (node.id() < 0) {
             return Action.of(Type.HOLD, first + ". Audit it together with its server.properties and a copy of another node, "
                 + "which have the values for the file.");
@@ -254,8 +310,7 @@ final class IdentityChecks {
                 + "a client, and write meta.properties with " + English.and(lines(disk, "ID")) + ".");
         }
         List<String> lines = lines(disk, clusterId().get());
-        DiskCommands commands = new DiskCommands(node, disk);
-        return (exists ? commands.moveOut(FILE) : commands).write(FILE, lines)
+        return commands.write(FILE, lines)
             .becoming(clusterId().get(), directoryId(disk).orElse(""))
             .repair(first + ". The script writes a new meta.properties with " + English.and(lines));
     }

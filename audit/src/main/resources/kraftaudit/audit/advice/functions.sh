@@ -131,6 +131,11 @@ must_be_empty() {
   [ -z "$(find "./$1" -name '*.log' -size +0)" ] || no "$1 is not empty"
 }
 
+must_be_unused() {
+  [ -z "$(find . -name lost+found -prune -o -type f \( -name '*.log' -size +0 -o -name '0*.checkpoint' \
+    ! -name '00000000000000000000-*' \) -print)" ] || no 'this directory has records: copy the whole of it, and repeat the audit'
+}
+
 # The log start goes by the partition's name, so it can be that of another folder. Kafka deletes what lies below it.
 must_start_at() {
   [ -e log-start-offset-checkpoint ] || return 0
