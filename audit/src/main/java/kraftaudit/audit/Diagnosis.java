@@ -22,11 +22,13 @@ import kraftaudit.replay.nodes.CauseKind;
  * @param causeNodes the nodes at which the cause lies; empty if it lies with the whole cluster, or that is unknown
  * @param shortWhy   the cause alone, in at most three sentences
  * @param related    a sentence for each other trouble that has the same cause
+ * @param isLook     whether it is only worth a look: nothing shows that it does harm
  */
 public record Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time,
                         List<Integer> nodes, List<String> partitions, List<String> evidence, List<Finding> findings,
                         Optional<Incident> incident,
-                        String causeKind, List<Integer> causeNodes, List<String> shortWhy, List<String> related) {
+                        String causeKind, List<Integer> causeNodes, List<String> shortWhy, List<String> related,
+                        boolean isLook) {
     public Diagnosis {
         shortWhy = List.copyOf(shortWhy);
         related = List.copyOf(related);
@@ -36,6 +38,14 @@ public record Diagnosis(Urgency urgency, String clusterId, String summary, List<
         evidence = List.copyOf(evidence);
         findings = List.copyOf(findings);
         causeNodes = List.copyOf(causeNodes);
+    }
+
+    /** A diagnosis that is more than worth a look. */
+    public Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time, List<Integer> nodes,
+        List<String> partitions, List<String> evidence, List<Finding> findings, Optional<Incident> incident,
+        String causeKind, List<Integer> causeNodes, List<String> shortWhy, List<String> related) {
+        this(urgency, clusterId, summary, why, time, nodes, partitions, evidence, findings, incident, causeKind, causeNodes,
+            shortWhy, related, false);
     }
 
     /** A diagnosis whose explanation has no shorter form. */

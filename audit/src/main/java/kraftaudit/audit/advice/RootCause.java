@@ -19,6 +19,8 @@ public sealed interface RootCause {
         /** What that diagnosis takes in. */
         MEMBER_SYMPTOM,
         SPLIT,
+        /** A voter change keeps the leader from committing. */
+        ONGOING_STALL,
         BEGUN_RECOVERY,
         BLOCKED_BY_REPAIR,
         OVERTAKEN_REPAIR,

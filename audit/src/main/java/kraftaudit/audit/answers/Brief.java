@@ -43,6 +43,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         if (isCalm) {
             CalmFacts.behind(report.analysis().whole()).ifPresent(rows::add);
             CalmFacts.settings(report.analysis().whole(), false).ifPresent(rows::add);
+            CalmFacts.withoutReplicas(report.analysis().whole()).ifPresent(rows::add);
             CalmFacts.notes(report, triage).ifPresent(rows::add);
         }
         if (triage.certain().stream().allMatch(diagnosis -> diagnosis.urgency() == Urgency.OVER)) {

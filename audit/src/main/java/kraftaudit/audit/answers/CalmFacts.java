@@ -1,9 +1,11 @@
 package kraftaudit.audit.answers;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import kraftaudit.audit.ClusterReport;
@@ -12,9 +14,14 @@ import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.diagnosis.FindingWords;
 import kraftaudit.audit.nodefacts.NodeFacts;
+import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Lag;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.nodes.NodeEnd;
+import kraftaudit.replay.state.Kind;
 
 /** The rows that an operator would check when no diagnosis asks for action. They do not grow with the cluster. */
 final class CalmFacts {
@@ -51,6 +58,18 @@ final class CalmFacts {
     /** @param all whether to list every setting, for {@code --details} */
     static Optional<NodeAnswer> settings(Analysis analysis, boolean all) {
         return row("Settings differ", NodeFacts.unequalSettings(analysis), all ? Integer.MAX_VALUE : MOST, CalmFacts::inDetails);
+    }
+
+    /** Kafka never moves replicas to a new broker by itself. */
+    static Optional<NodeAnswer> withoutReplicas(Analysis analysis) {
+        Set<Integer> assigned = new HashSet<>();
+        analysis.end().filter(end -> !end.isPartial()).stream().flatMap(end -> end.entities(Kind.PARTITION))
+            .forEach(partition -> partition.partitionState().replicas().stream().forEach(assigned::add));
+        List<Integer> idle = ClusterEnd.of(analysis).nodes().stream()
+            .filter(node -> node.broker() == Broker.Phase.ONLINE && !assigned.contains(node.id())).map(NodeEnd::id).toList();
+        return assigned.isEmpty() || idle.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer("No replicas",
+            Nodes.of(analysis).brief(idle) + Names.verb(idle.size(), "is", "are") + " online, but only other brokers have "
+                + "partitions", ""));
     }
 
     /** What the settings rule out, such as transactions on a single broker. Many healthy clusters have such notes. */

@@ -7,6 +7,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.KafkaCommand;
 import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
@@ -24,6 +25,7 @@ import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
+import kraftaudit.audit.tools.KafkaTools;
 import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.watermarks.SpanRows;
 import kraftaudit.audit.watermarks.Stall;
@@ -87,16 +89,27 @@ final class Doubts {
         }
         outsideLog(report.analysis()).ifPresent(doubts::add);
         NodeFacts.newDifferences(report.analysis().whole()).forEach(fact -> doubts.add(newDifference(fact, report.analysis())));
-        BrokerOverride.of(report.analysis().whole()).stream().filter(BrokerOverride::limitsClients)
-            .forEach(override -> doubts.add(overridden(override)));
+        BrokerOverride.of(report.analysis().whole()).stream().filter(BrokerOverride::isWorthALook)
+            .forEach(override -> doubts.add(overridden(override, report.analysis())));
         return doubts;
     }
 
-    private static Assessment overridden(BrokerOverride override) {
-        return Assessment.worthALook(BrokerOverride.class, override.broker(), override.broker(),
-                IncidentWords.sentence("a broker differs from its peers: " + override.clause()))
-            .needs(Action.of(Action.Type.CHECK, List.of(override.broker()), "If that is not intended, delete the dynamic "
-                + "setting with kafka-configs.sh.").about(Purpose.Simple.OWN));
+    private static Assessment overridden(BrokerOverride override, Analysis analysis) {
+        int broker = override.broker();
+        String what = override.isCordon() ? "broker " + broker + " is cordoned" : "a broker differs from its peers";
+        List<String> why = new ArrayList<>();
+        if (override.isInherited()) {
+            why.add("Broker " + broker + " inherited this setting from an earlier broker with its id, which was unregistered.");
+        }
+        if (override.isCordon()) {
+            why.add("Kafka places no new replicas in a cordoned log directory.");
+        }
+        KafkaCommand delete = new KafkaTools(analysis).viaBroker("kafka-configs.sh").then("--alter --entity-type brokers")
+            .with("--entity-name", broker).with("--delete-config", override.key());
+        return Assessment.worthALook(BrokerOverride.class, broker, broker,
+                IncidentWords.sentence(what + ": " + override.clause())).because(why)
+            .needs(Action.of(Action.Type.CHECK, List.of(broker), "If that is not intended, delete the dynamic setting.")
+                .run(delete));
     }
 
     private static Assessment newDifference(NodeFact fact, Analysis analysis) {
@@ -109,7 +122,7 @@ final class Doubts {
     }
 
     private static Assessment stalled(Stall stall) {
-        return Assessment.of(Urgency.UNCERTAIN, Reconfiguration.class, StallWords.sentences(stall))
+        return Assessment.of(Urgency.UNCERTAIN, RootCause.Shared.ONGOING_STALL, StallWords.sentences(stall))
             .at(stall.record().timestamp()).shownBy(stall.line().stream().toList());
     }
 

@@ -216,7 +216,8 @@ final class Group {
         StallCauses stalls = StallCauses.of(this, groups);
         String summary = insteadOfAllClear(groups) + lead.summary() + more(ranked, names);
         return new Diagnosis(lead.urgency(), clusterId(), summary, stalls.after(Reasons.of(ranked)), time(), nodes(), partitions,
-            evidence(blame), findings, incident(), blame.kind().name(), blame.nodes(), stalls.after(shortWhy), related);
+            evidence(blame), findings, incident(), blame.kind().name(), blame.nodes(), stalls.after(shortWhy), related,
+            lead.isLook());
     }
 
     /** The sentence before the headline if that is only worth a look; otherwise empty. */

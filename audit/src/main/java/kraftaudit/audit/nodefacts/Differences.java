@@ -27,7 +27,7 @@ record Differences(NodeFiles node, List<NodeFiles> peers) {
         return peers.isEmpty() ? List.of() : new Differences(node, peers).facts();
     }
 
-    static boolean isOwnToEachNode(String key) {
+    private static boolean isOwnToEachNode(String key) {
         return OWN_TO_EACH_NODE.matcher(key).matches();
     }
 
@@ -80,7 +80,7 @@ record Differences(NodeFiles node, List<NodeFiles> peers) {
         compare("release", one -> plain(one.release()), one -> one.process().orElseThrow().line().toString())
             .ifPresent(facts::add);
         ValueWords.keys(source(node).settings(), source(peers.get(0)).settings())
-            .filter(OWN_TO_EACH_NODE.asMatchPredicate().negate())
+            .filter(key -> !isOwnToEachNode(key))
             .forEach(key -> compare(key, one -> setting(one, key), one -> source(one).place()).ifPresent(facts::add));
         return facts;
     }

@@ -26,7 +26,6 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Simulated;
 import kraftaudit.audit.Triage;
-import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.cli.Ran;
@@ -91,19 +90,11 @@ class OnePlanTest {
     /** By urgency, but a doubt about messages, a node or a fault that may go on comes before what is over, and no other does. */
     private static void assertInOrder(List<Diagnosis> all) {
         // What is worth a look can stand before what is over, but never before what is pressing.
-        assertTrue(all.stream().dropWhile(one -> !isLook(one)).noneMatch(one -> one.urgency().isPressing()), all::toString);
-        List<Diagnosis> diagnoses = all.stream().filter(one -> !isLook(one)).toList();
+        assertTrue(all.stream().dropWhile(one -> !one.isLook()).noneMatch(one -> one.urgency().isPressing()), all::toString);
+        List<Diagnosis> diagnoses = all.stream().filter(one -> !one.isLook()).toList();
         Comparator<Diagnosis> order = Comparator.comparing((Diagnosis one) -> !one.urgency().isPressing() && !mayBeWrongNow(one))
             .thenComparing(Diagnosis::urgency);
         assertEquals(summaries(diagnoses.stream().sorted(order).toList()), summaries(diagnoses));
-    }
-
-    /** A setting that differs breaks no rule, so its diagnosis has no finding. */
-    private static boolean isLook(Diagnosis diagnosis) {
-        if (diagnosis.findings().isEmpty()) {
-            return diagnosis.summary().contains(" differs from its peers: ");
-        }
-        return diagnosis.findings().stream().limit(1).flatMap(first -> first.assessments().stream()).anyMatch(Assessment::isLook);
     }
 
     private static boolean mayBeWrongNow(Diagnosis doubt) {
