@@ -66,6 +66,10 @@ public sealed interface Purpose {
     record LostMajority(int epoch) implements Purpose {
     }
 
+    /** Changing a setting that only clients need. No node needs it to start or to join, so its restart can wait. */
+    record ForClients(String change) implements Purpose {
+    }
+
     /** Giving the broker in a log directory an id of its own. Its files and its text log both ask for this step. */
     record OwnId(String directory) implements Purpose {
     }

@@ -93,6 +93,8 @@ public final class Diagnoser {
         // The cluster with the most urgent diagnosis gets the first steps. Histories with one cluster id have the same nodes.
         Map<String, ClusterReport> clusters = new LinkedHashMap<>();
         Stream.concat(groups.stream().flatMap(group -> group.cluster().stream()), report.clusters().stream())
+            .filter(cluster -> !Members.of(cluster.analysis()).isOfOtherCluster() || groups.stream()
+                .anyMatch(group -> group.cluster().orElse(null) == cluster))
             .forEach(cluster -> clusters.putIfAbsent(cluster.clusterId(), cluster));
         String first = clusters.keySet().stream().findFirst().orElse("");
         clusters.forEach((id, cluster) -> plan(cluster, clusters.size() > 1, actions(cluster, groups.stream()
@@ -168,7 +170,9 @@ public final class Diagnoser {
     private void plan(ClusterReport cluster, boolean several, List<Action> actions) {
         String name = Names.clusterId(cluster.clusterId());
         Analysis analysis = cluster.analysis().whole();
-        List<Action> wanted = Stream.concat(LeftoverCluster.hold(analysis).stream(), actions.stream()).toList();
+        List<Integer> silent = StartsUnderWay.onlyFenced(analysis);
+        List<Action> wanted = Stream.of(LeftoverCluster.hold(analysis).stream(), actions.stream(),
+            StartsUnderWay.afterEdits(actions, silent).stream()).flatMap(some -> some).toList();
         List<Action> all = cluster.analysis().precedesTrouble() ? List.of(AUDIT_PRESENT)
             : Repairs.of(analysis, StaleNodes.heldIn(cluster.analysis(), wanted)).actions();
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
@@ -176,7 +180,7 @@ public final class Diagnoser {
             cluster.clusterId(), several ? "Cluster " + name + ": " : "", steps.size() + 1,
             new StepWords.Commands(analysis.upgrade(), Pods.of(analysis), folder,
                 ClusterEnd.of(analysis).in(NodeEnd.State.STARTING), ClusterEnd.of(analysis).in(NodeEnd.State.PERHAPS_STARTING),
-                analysis.lossAccepted()));
+                silent, analysis.lossAccepted()));
         files.addAll(plan.files());
         effects.put(cluster.clusterId(), plan.actions().stream().flatMap(action -> action.effects().stream()).toList());
         newVoters.put(cluster.clusterId(), plan.newVoters());

@@ -38,7 +38,8 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
     static Plan of(Nodes nodes, ClusterAtEnd cluster, Optional<Quorum> quorum, List<Action> wanted, String clusterId,
         String prefix, int firstNumber, StepWords.Commands commands) {
         List<Action> checked = StartsUnderWay.awaited(CheckedPlan.of(nodes, cluster, quorum, wanted), commands.starting());
-        List<Integer> perhapsRunning = Stream.concat(commands.starting().stream(), commands.perhapsStarting().stream()).toList();
+        List<Integer> perhapsRunning = Stream.of(commands.starting(), commands.perhapsStarting(), commands.onlyFenced())
+            .flatMap(List::stream).toList();
         List<Action> actions = Repeats.folded(StartsUnderWay.replaced(checked, perhapsRunning, nodes));
         StepWords words = new StepWords(nodes, actions, firstNumber, commands);
         return new Plan(actions, IntStream.range(0, actions.size()).mapToObj(i -> words.step(i, clusterId, prefix)).toList());

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.members.Member.Trait;
 
@@ -17,7 +18,8 @@ import kraftaudit.replay.members.Member.Trait;
 record SettingsRestart(Nodes nodes, List<Integer> restarted) {
 
     /**
-     * Voters restart early, because the other steps may need their settings. Brokers restart after all other starts, so that
+     * Voters restart early if the other steps may need their settings. Otherwise they wait until the quorum has its voters back,
+     * so that the restart does not cost it the leader. Brokers restart after all other starts, so that
      * no broker that still serves is stopped while the broken ones are down. No node restarts
      * while a removed leader leads, because it could not start again.
      *
@@ -27,6 +29,12 @@ record SettingsRestart(Nodes nodes, List<Integer> restarted) {
         List<Action> whole = withRoute.apply(sorted);
         if (restarted.isEmpty()) {
             return whole;
+        }
+        List<Action> edits = sorted.stream().filter(action -> action.type() == Type.CHANGE_SETTING)
+            .filter(action -> !Collections.disjoint(action.nodes(), restarted)).toList();
+        boolean canWait = edits.stream().allMatch(edit -> edit.purpose() instanceof Purpose.ForClients);
+        if (canWait && whole.stream().anyMatch(action -> action.move().isPresent() && action.starts())) {
+            return insert(whole, after(whole, precedes(Type.RESTART).or(action -> action.move().isPresent())));
         }
         if (hasVoter(restarted) && whole.stream().noneMatch(SettingsRestart::hasRemovedLeader)) {
             boolean startsVoters = sorted.stream().anyMatch(action -> action.type() == Type.START && hasVoter(action.nodes()));

@@ -4,10 +4,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.nodes.NodeSigns;
 
 /** Nobody has to start a node that is starting already. To the gate it is the same start, so this comes after the gate. */
 final class StartsUnderWay {
@@ -36,6 +40,22 @@ final class StartsUnderWay {
             }
         }
         return steps;
+    }
+
+    /** The brokers that count as down because they were fenced, and whose text logs show no end of the process. */
+    static List<Integer> onlyFenced(Analysis analysis) {
+        return Nodes.of(analysis).brokers().stream().filter(id -> analysis.replicas().liveness(id).isKnownDown())
+            .filter(id -> analysis.replicas().states().signs(id).filter(signs -> signs.phase() == Broker.Phase.FENCED
+                && !signs.has(NodeSigns.Sign.SAID_STOPPED) && !signs.has(NodeSigns.Sign.SOME_DISK_CLOSED)).isPresent())
+            .filter(id -> analysis.textLogs().ofNode(id).stream().flatMap(log -> log.current().stream())
+                .anyMatch(process -> process.ending().isEmpty())).toList();
+    }
+
+    /** No other step starts such a broker, because it may be running. But a changed setting needs a new process. */
+    static Optional<Action> afterEdits(List<Action> wanted, List<Integer> onlyFenced) {
+        List<Integer> edited = wanted.stream().filter(action -> action.type() == Action.Type.CHANGE_SETTING && !action.isOfRoute())
+            .flatMap(action -> action.nodes().stream()).filter(onlyFenced::contains).toList();
+        return edited.isEmpty() ? Optional.empty() : Optional.of(Action.start(edited));
     }
 
     /** A process that is stuck in its start keeps its old settings, and a second start beside it would change nothing. */

@@ -28,6 +28,7 @@ final class StepWords {
     private final Optional<Pods> pods;
     private final String folder;
     private final Set<String> lossAccepted;
+    private final List<Integer> onlyFenced;
 
     /**
      * What the commands of a plan depend on.
@@ -35,12 +36,13 @@ final class StepWords {
      * @param upgrade the release that the audit asked about
      * @param folder  what they call the folder of the script
      * @param starting the nodes that are starting already
+     * @param onlyFenced the brokers that count as down, although their processes may be paused or cut off
      * @param lossAccepted the partitions in which the operator has chosen the other way
      */
     record Commands(Optional<Release> upgrade, Optional<Pods> pods, String folder, List<Integer> starting,
-        List<Integer> perhapsStarting, Set<String> lossAccepted) {
+        List<Integer> perhapsStarting, List<Integer> onlyFenced, Set<String> lossAccepted) {
         static final Commands USUAL = new Commands(Optional.empty(), Optional.empty(), Script.FOLDER, List.of(), List.of(),
-            Set.of());
+            List.of(), Set.of());
     }
 
     StepWords(Nodes nodes, List<Action> plan, int firstNumber, Commands commands) {
@@ -50,6 +52,7 @@ final class StepWords {
         upgrade = commands.upgrade();
         folder = commands.folder();
         lossAccepted = commands.lossAccepted();
+        onlyFenced = commands.onlyFenced();
         // Only pods that the plan stops need the script. A recovery has its own way of stopping and starting nodes.
         pods = commands.pods().filter(any -> plan.stream().anyMatch(action -> !podsToStop(action).isEmpty()));
         recovering = plan.stream().anyMatch(action -> action.type() == Type.PLACE_RECOVERED_LOG);
@@ -188,7 +191,14 @@ final class StepWords {
     }
 
     private String ifDown(List<Integer> ids) {
-        if (ids.stream().allMatch(id -> nodes.liveness(id).isKnownDown())) {
+        List<Integer> stopped = plan.stream().filter(other -> other.type() == Type.SHUT_DOWN)
+            .flatMap(other -> other.nodes().stream()).toList();
+        boolean isUntouched = plan.stream().filter(other -> other.type().compareTo(Type.START) < 0 && other.type() != Type.CHECK)
+            .allMatch(other -> Collections.disjoint(other.nodes(), ids));
+        if (ids.size() == 1 && onlyFenced.containsAll(ids) && isUntouched) {
+            return " if it is down, or bring it back if it is paused or cut off";
+        }
+        if (ids.stream().allMatch(id -> nodes.liveness(id).isKnownDown() || stopped.contains(id))) {
             return "";
         }
         return ids.size() == 1 ? " if it is down" : " if they are down";

@@ -1,8 +1,12 @@
 package kraftaudit.audit.rules;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
@@ -12,9 +16,11 @@ final class AbsenceSteps {
     private AbsenceSteps() {
     }
 
-    static List<Action> whileAway(Absence absence) {
+    static List<Action> whileAway(Absence absence, Analysis analysis) {
         List<Integer> ids = List.of(absence.culprit());
-        Action check = Action.of(Action.Type.CHECK, ids, AbsenceWords.advice(absence));
+        Optional<String> specific = Optional.of(absence).filter(own -> own.cause() == CauseKind.CUT_OFF)
+            .flatMap(own -> NodeFacts.knownComplaint(analysis, own.culprit())).flatMap(LogWords::adviceFor);
+        Action check = Action.of(Action.Type.CHECK, ids, specific.orElse(AbsenceWords.advice(absence)));
         if (absence.isHeldBack()) {
             return List.of(check, Action.of(Action.Type.FOLLOW_UP, ids, "If the link cannot be made faster, raise "
                 + "controller.quorum.request.timeout.ms and controller.quorum.fetch.timeout.ms, for example to 30000. They apply "

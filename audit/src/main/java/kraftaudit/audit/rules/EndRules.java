@@ -235,7 +235,7 @@ final class EndRules {
             : ", and has not fetched the metadata log since ";
         String found = AbsenceWords.clauses(List.of(absence), nodes::name).get(0) + since + TimeWords.second(absence.from());
         Action start = node.liveness().isKnownDown() ? Action.start(ids) : AbsenceSteps.askWhetherRunning(ids);
-        List<Action> next = absence.isUnheard() ? AbsenceSteps.whileAway(absence)
+        List<Action> next = absence.isUnheard() ? AbsenceSteps.whileAway(absence, analysis)
             : List.of(start, AbsenceSteps.afterwards(absence));
         Absence fault = Histories.of(analysis).chronicle().lasting(node.id()).orElse(absence);
         List<RootCause> roots = List.of(RootCause.own(EndRules.class, absence.cause()), new RootCause.OfFault(fault));

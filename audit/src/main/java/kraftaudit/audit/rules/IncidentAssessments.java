@@ -448,7 +448,7 @@ final class IncidentAssessments {
         Set<Integer> stated = new HashSet<>(failed.isEmpty() ? Set.of() : LoggedTrouble.explainedNodes(analysis));
         for (Absence absence : away) {
             if (absence.isUnheard() || absence.cause() == CauseKind.KILLED) {
-                actions.addAll(AbsenceSteps.whileAway(absence));
+                actions.addAll(AbsenceSteps.whileAway(absence, analysis));
                 stated.add(absence.node());
             } else if (absence.cause() == CauseKind.STOPPED) {
                 stated.add(absence.node());

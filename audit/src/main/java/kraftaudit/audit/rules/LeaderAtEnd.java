@@ -104,10 +104,13 @@ final class LeaderAtEnd {
     private static Assessment openElection(Analysis analysis, Nodes nodes) {
         boolean isCertain = isWithoutLeader(analysis, nodes.quorum());
         String state = isCertain ? "The quorum has no leader: " : "The quorum may have no leader: ";
-        return Assessment.of(isCertain ? Urgency.DOWN : Urgency.AT_RISK, Shared.FAILED_ELECTIONS,
+        Assessment seen = Assessment.of(isCertain ? Urgency.DOWN : Urgency.AT_RISK, Shared.FAILED_ELECTIONS,
                 (isNeverElected(nodes.quorum()) ? "No leader was ever elected: " : state) + campaign(nodes) + ".")
-            .about(nodes.quorum().campaigning()).because(IncidentWords.sentence(epochs(nodes.quorum())))
-            .because("The files do not show why the other voters did not answer.")
+            .about(nodes.quorum().campaigning()).because(IncidentWords.sentence(epochs(nodes.quorum())));
+        if (!nodes.quorum().worksWithout(Members.of(analysis).otherIds().nodes())) {
+            return seen;
+        }
+        return seen.because("The files do not show why the other voters did not answer.")
             .needs(Action.of(Action.Type.CHECK, "Check that a majority of the controllers are running and can reach each "
                 + "other."));
     }
@@ -162,7 +165,7 @@ final class LeaderAtEnd {
         List<Integer> unsure = quorum.silent().stream().filter(id -> !quorum.down().contains(id))
             .filter(id -> running.stream().noneMatch(absence -> absence.node() == id)).toList();
         Action start = unsure.isEmpty() ? Action.start(quorum.down()) : AbsenceSteps.askWhetherRunning(unsure);
-        List<Action> next = Stream.concat(running.stream().flatMap(absence -> AbsenceSteps.whileAway(absence).stream()),
+        List<Action> next = Stream.concat(running.stream().flatMap(absence -> AbsenceSteps.whileAway(absence, analysis).stream()),
             Stream.of(start)).toList();
         long time = causes.stream().mapToLong(Absence::from).max().orElse(analysis.last().timestamp());
         String what = causes.isEmpty() ? nodes.name(quorum.silent()) + " fell silent"
@@ -195,7 +198,7 @@ final class LeaderAtEnd {
         List<Absence> slowLinks = failures(analysis, quorum.voters()).stream()
             .filter(fault -> fault.isHeldBack() && fault.from() <= quorum.shortTerms().get(0).last()).toList();
         if (slowLinks.size() == 1 && quorum.worksWithout(List.of(slowLinks.get(0).node()))) {
-            return disruptedBy(slowLinks.get(0), Nodes.of(analysis)).joining(between);
+            return disruptedBy(slowLinks.get(0), analysis).joining(between);
         }
         return Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS,
             "The quorum has no leader: the controllers reach each other, but too slowly.")
@@ -212,7 +215,8 @@ final class LeaderAtEnd {
     }
 
     /** Without pre-vote, one voter whose fetches time out can end every term, although the others reach each other. */
-    private static Assessment disruptedBy(Absence slowLink, Nodes nodes) {
+    private static Assessment disruptedBy(Absence slowLink, Analysis analysis) {
+        Nodes nodes = Nodes.of(analysis);
         List<Integer> voter = List.of(slowLink.node());
         return Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS,
                 "The quorum has no leader: " + nodes.name(voter) + " has a slow link, and keeps starting new elections.")
@@ -220,7 +224,7 @@ final class LeaderAtEnd {
             .because(AbsenceWords.evidence(slowLink, nodes::name).stream().toList())
             .because("A voter that cannot fetch from the leader starts an election, which can force that leader to step down.")
             .because(IncidentWords.sentence(epochs(nodes.quorum())))
-            .needs(AbsenceSteps.whileAway(slowLink));
+            .needs(AbsenceSteps.whileAway(slowLink, analysis));
     }
 
     private static Assessment failing(ClusterInput input, Nodes nodes) {
@@ -313,7 +317,7 @@ final class LeaderAtEnd {
                 : "An election needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. ")
                 + "Without a quorum leader, Kafka cannot fence brokers or elect partition leaders.")
             .needs(new AwayAtEnd(analysis).faultsInLoss().stream().filter(Absence::isUnheard)
-                .flatMap(fault -> AbsenceSteps.whileAway(fault).stream()).toList())
+                .flatMap(fault -> AbsenceSteps.whileAway(fault, analysis).stream()).toList())
             .needs(Action.start(quorum.down())).needs(afterKills(Histories.of(analysis), quorum.down()));
     }
 

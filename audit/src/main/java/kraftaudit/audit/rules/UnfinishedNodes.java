@@ -123,7 +123,7 @@ final class UnfinishedNodes {
             assessment = assessment.blaming(slowLink.get().blame()).at(slowLink.get().from())
                 .because(AbsenceWords.evidence(slowLink.get(), nodes::name).stream().toList())
                 .because("A voter that hears no leader stands for election, which can unseat the leader.")
-                .needs(AbsenceSteps.whileAway(slowLink.get()));
+                .needs(AbsenceSteps.whileAway(slowLink.get(), analysis));
         } else if (timeouts.isPresent()) {
             assessment = assessment.because("Its requests to the leader time out (" + timeouts.get().line() + "). The files do "
                     + "not show whether its link is slow or cut.")

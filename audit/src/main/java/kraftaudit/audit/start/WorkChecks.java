@@ -9,9 +9,11 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.logs.trouble.LogTrouble;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
@@ -19,6 +21,7 @@ import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.members.Member;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 
@@ -98,7 +101,9 @@ final class WorkChecks {
 
     private void add(Effect effect, List<NodeSettings> nodes, String what, String fix) {
         if (!nodes.isEmpty()) {
-            found.add(Problem.ofNodes(RULE, effect, ids(nodes), what, Action.of(Type.CHANGE_SETTING, ids(nodes), fix)));
+            Action edit = Action.of(Type.CHANGE_SETTING, ids(nodes), fix);
+            found.add(Problem.ofNodes(RULE, effect, ids(nodes), what, effect == Effect.BROKEN ? edit
+                : edit.about(new Purpose.ForClients(fix))));
         }
     }
 
@@ -116,7 +121,11 @@ final class WorkChecks {
     /** Those that have registered, and those that are still to start. */
     private long brokers() {
         Stream<Integer> registered = analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER)).map(Entity::nodeId);
-        return Stream.concat(registered, ids(settings.brokers()).stream()).distinct().count();
+        // The plan formats a broker with another metadata log again, and then starts it.
+        List<Integer> returning = Members.of(analysis).quorum().map(quorum -> quorum.ids(member ->
+            member.disk() == Member.Disk.FOREIGN && member.role() != Member.Role.CONTROLLER)).orElse(List.of());
+        return Stream.of(registered, ids(settings.brokers()).stream(), returning.stream()).flatMap(some -> some).distinct()
+            .count();
     }
 
     private String brokersWords() {

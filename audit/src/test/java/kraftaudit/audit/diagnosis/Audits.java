@@ -1,5 +1,6 @@
 package kraftaudit.audit.diagnosis;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -39,6 +40,16 @@ public final class Audits {
 
     public static String first(JsonNode audit, String field) {
         return audit.get("diagnoses").get(0).get(field).asText();
+    }
+
+    /** @param inOrder the parts that a text must have, joined by {@code " > "} */
+    public static void assertInOrder(String text, String inOrder, String never) {
+        int from = 0;
+        for (String part : inOrder.split(" > ")) {
+            from = text.indexOf(part, from);
+            assertTrue(from >= 0, part + " is missing or out of order in: " + text);
+        }
+        assertFalse(text.contains(never), text);
     }
 
     public static void assertHas(String text, String... parts) {

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import kraftaudit.audit.PackedCaptures;
 import kraftaudit.audit.cli.Ran;
 import kraftaudit.written.Samples;
@@ -71,15 +74,53 @@ class DecidingFactTest {
         voter-other-cluster-id | DOWN Node 3 cannot join > Stop node 3 > meta.properties > Start node 3 | Copy the whole
         added-as-localhost-2 | localhost:23093 for controller 3 > kc3.dc1 > While all voters work, remove | No problem
         addresses-swapped-2 | Controller 6 > Why > answers at quorum-b:23093 > Restart controller 6 | do not show why
+        second-site-own-id | DOWN Controller 3 cannot join > Stop controllers 3 and 4 > cluster.id=HTDEV9Fe > Start | Wait until
+        each-own-cluster-id | cluster ids differ > gives all nodes the id qjNF > Stop nodes 2 and 3 > Start nodes | Cluster 1 of
+        broker-of-other-cluster | the quorum has AAAA > (orders-0) > Decide which cluster > Move everything > id AAAA | fix.sh
+        broker-edited-id | Broker 11 cannot join > (solo-0) > Move only its metadata > --cluster-id AAAA > Restart | fix.sh
+        standalone-own-id | Controller 2 cannot join > Move everything > --no-initial-controllers > add-controller | fix.sh
+        standalone-with-list | Keep controller 1 stopped > Format > Start controller 1 | replication.factor
+        leader-name-unknown | On broker 12: Make the host name kafka-2.site-a.test resolve | Check the network
+        cordon-survives | Broker 13 is cordoned > inherited > --delete-config cordoned.log.dirs > No replicas | No problem
         """)
     void showsTheFact(String name, String inOrder, String never) {
         String said = Ran.run("audit", PackedCaptures.ofScreens(name).toString()).flat();
-        int from = 0;
-        for (String part : inOrder.split(" > ")) {
-            from = said.indexOf(part, from);
-            assertTrue(from >= 0, part + " is missing or out of order in: " + said);
+        Audits.assertInOrder(said, inOrder, never);
+    }
+
+    /** Only two of the three voters work until controller 1 is back. */
+    @Slow
+    @Test
+    void aRestartThatOnlyClientsNeedWaitsUntilTheQuorumCanAffordIt(@TempDir Path folder) throws IOException {
+        Samples.copy(PackedCaptures.ofScreens("standalone-with-list"), folder);
+        for (int node = 2; node <= 3; node++) {
+            Files.writeString(folder.resolve("kafka-" + node + "/server.properties"), "offsets.topic.replication.factor=5\n",
+                StandardOpenOption.APPEND);
         }
-        assertFalse(said.contains(never), said);
+        Audits.assertInOrder(Ran.run("audit", folder.toString()).flat(),
+            "replication.factor=3 > Start controller 1 > Wait until controller 1 > Restart Kafka", "no leader meanwhile");
+    }
+
+    @Slow
+    @Test
+    void checkAsksForNoFilesWhereNoRecordWasEverWritten() {
+        Audits.assertInOrder(Ran.run("check", PackedCaptures.ofScreens("each-own-cluster-id").toString()).flat(),
+            "FAIL The nodes have different cluster ids > has never written a record", "Copy the whole");
+    }
+
+    @Slow
+    @Test
+    void theScriptDoesNotChangeTheIdOfANodeThatHasTakenARecordSince(@TempDir Path folder) throws Exception {
+        Path copies = folder.resolve("copies");
+        Samples.copy(PackedCaptures.ofScreens("second-site-own-id"), copies);
+        Ran.run("plan", copies.toString(), "--output", folder.resolve("fix").toString());
+        Path data = copies.resolve("kafka-3/data");
+        Files.write(data.resolve("__cluster_metadata-0/00000000000000000000.log"), new byte[] {1});
+        ProcessBuilder step = new ProcessBuilder("sh", "fix/fix.sh", "3").directory(folder.toFile()).redirectErrorStream(true);
+        step.environment().putAll(Map.of("DATA", data.toString(), "OLD", folder.resolve("old").toString()));
+        String said = new String(step.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        Audits.assertHas(said, "STOPPED: this directory has records");
+        Audits.assertHas(Files.readString(data.resolve("meta.properties")), "cluster.id=MmEBy4QIzoN5yIY7-xbU_Q");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.Ran;
+import kraftaudit.audit.diagnosis.Audits;
 import kraftaudit.written.Captures;
 import kraftaudit.written.Slow;
 import kraftaudit.written.WrittenLog;
@@ -57,12 +58,7 @@ class FirstScreenTest {
     void saysWhatHappened(String capture, String command, String inOrder, String never) {
         String said = Ran.run(Stream.concat(Stream.of(command.split(" ")), Stream.of(Captures.folder(capture).toString()))
             .toArray(String[]::new)).flat();
-        int from = 0;
-        for (String part : inOrder.split(" > ")) {
-            from = said.indexOf(part, from);
-            assertTrue(from >= 0, part + " is missing or out of order in: " + said);
-        }
-        assertFalse(said.contains(never), said);
+        Audits.assertInOrder(said, inOrder, never);
     }
 
     @Test

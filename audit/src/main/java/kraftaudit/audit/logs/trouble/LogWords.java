@@ -262,6 +262,16 @@ public final class LogWords {
         };
     }
 
+    /** What to do about failed calls, if their exception says more than that the other node was not reached. */
+    public static Optional<String> adviceFor(LogEvent calls) {
+        Optional<String> host = calls.field(Field.ADDRESS).map(address -> address.replaceFirst("(/.*)?:[0-9]+$", ""));
+        if (calls.is("UNKNOWN_HOST") && host.isPresent()) {
+            return Optional.of("Make the host name " + host.get() + " resolve on this node, with DNS or /etc/hosts. Check the "
+                + "names that the other controllers advertise too, because any of them can become the leader.");
+        }
+        return calls.reason().map(KnownMessage::advice).filter(advice -> !advice.isEmpty());
+    }
+
     /** Noun phrases for what is missing from the answer, with the names of the files. */
     public static List<String> unread(List<TextLogs.FileRead> files) {
         List<String> phrases = new ArrayList<>();
