@@ -53,7 +53,8 @@ final class StartsUnderWay {
 
     /** No other step starts such a broker, because it may be running. But a changed setting needs a new process. */
     static Optional<Action> afterEdits(List<Action> wanted, List<Integer> onlyFenced) {
-        List<Integer> edited = wanted.stream().filter(action -> action.type() == Action.Type.CHANGE_SETTING && !action.isOfRoute())
+        List<Integer> edited = wanted.stream()
+            .filter(action -> action.type() == Action.Type.CHANGE_SETTING && !action.isOfRoute())
             .flatMap(action -> action.nodes().stream()).filter(onlyFenced::contains).toList();
         return edited.isEmpty() ? Optional.empty() : Optional.of(Action.start(edited));
     }

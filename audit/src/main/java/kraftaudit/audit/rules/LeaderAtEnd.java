@@ -104,13 +104,10 @@ final class LeaderAtEnd {
     private static Assessment openElection(Analysis analysis, Nodes nodes) {
         boolean isCertain = isWithoutLeader(analysis, nodes.quorum());
         String state = isCertain ? "The quorum has no leader: " : "The quorum may have no leader: ";
-        Assessment seen = Assessment.of(isCertain ? Urgency.DOWN : Urgency.AT_RISK, Shared.FAILED_ELECTIONS,
+        return Assessment.of(isCertain ? Urgency.DOWN : Urgency.AT_RISK, Shared.FAILED_ELECTIONS,
                 (isNeverElected(nodes.quorum()) ? "No leader was ever elected: " : state) + campaign(nodes) + ".")
-            .about(nodes.quorum().campaigning()).because(IncidentWords.sentence(epochs(nodes.quorum())));
-        if (!nodes.quorum().worksWithout(Members.of(analysis).otherIds().nodes())) {
-            return seen;
-        }
-        return seen.because("The files do not show why the other voters did not answer.")
+            .about(nodes.quorum().campaigning()).because(IncidentWords.sentence(epochs(nodes.quorum())))
+            .because("The files do not show why the other voters did not answer.")
             .needs(Action.of(Action.Type.CHECK, "Check that a majority of the controllers are running and can reach each "
                 + "other."));
     }
@@ -123,8 +120,10 @@ final class LeaderAtEnd {
             .orElse(Where.nowhere());
         String found = "the quorum " + (assessment.urgency() == Urgency.DOWN ? outage(input.analysis()) : "may have no leader")
             + ": ";
+        // Different cluster ids explain why a new quorum elects nobody, and have their own steps.
+        boolean isExplained = quorum.lastEpoch() == 0 && !Members.of(input.analysis()).otherIds().nodes().isEmpty();
         verdict.broken(severity, where, "", "", found + (isCampaign(quorum) ? campaign(nodes) + ", and " + epochs(quorum)
-            : reason(nodes)), List.of(assessment));
+            : reason(nodes)), List.of(isExplained ? assessment.withoutActions() : assessment));
     }
 
     private static String outage(Analysis analysis) {

@@ -127,13 +127,8 @@ final class SameEvent {
         if (trouble.cause().filter(cause -> cause.is("CLUSTER_ID_REJECTED")).isEmpty() || trouble.node().nodeId().isEmpty()) {
             return false;
         }
-        int node = trouble.node().nodeId().getAsInt();
-        List<Integer> faulty = NextStart.of(analysis).of(RuleId.N01.name()).stream().map(Problem::node).toList();
         List<Integer> strangers = Members.of(analysis).otherIds().nodes();
-        if (!strangers.isEmpty()) {
-            return !strangers.contains(node);
-        }
-        return !faulty.isEmpty() && !faulty.contains(node) && hasVote(node, NodeEnd.Vote.LEADS, NodeEnd.Vote.FOLLOWS);
+        return !strangers.isEmpty() && !strangers.contains(trouble.node().nodeId().getAsInt());
     }
 
     /** Whether a voter only logs that it waits for a leader, while the files show that it fails to fetch from one. */

@@ -1,11 +1,8 @@
 package kraftaudit.audit.start;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -38,7 +35,6 @@ import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.FolderName;
-import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.replay.cluster.Broker;
@@ -81,34 +77,10 @@ final class IdentityChecks {
         found.add(Problem.of("N01", Effect.REFUSES, node, what, fix));
     }
 
-    /** The quorum's id; else that of most other nodes; without any, that of this node's older file. */
+    /** The quorum's id; if no record shows that, the id of this node's older file. */
     private Optional<String> clusterId() {
-        OtherClusterIds ids = Members.of(analysis).otherIds();
-        if (!ids.nodes().isEmpty()) {
-            return ids.ofQuorum();
-        }
-        Stream<NodeCopy> others = Stream.concat(analysis.nodes().stream(), analysis.neighbours().stream()
-            .flatMap(other -> other.nodes().stream()).filter(this::isItsController)).filter(other -> other != node.node());
-        Map<String, Long> counts = others
-            .filter(other -> other.disks().get(0).hasMetadataLog()
-                || other.settings().filter(ServerSettings::isController).isPresent())
-            .flatMap(other -> other.disks().get(0).clusterId().stream())
-            .collect(Collectors.groupingBy(id -> id, LinkedHashMap::new, Collectors.counting()));
-        Optional<String> own = disks.stream().sorted(Comparator.comparing(disk -> !isRegistered(disk)))
-            .flatMap(disk -> disk.clusterId().stream()).findFirst();
-        boolean voter = node.node().settings().filter(settings -> settings.has("process.roles"))
-            .map(ServerSettings::isController)
-            .orElse(node.phase() == Broker.Phase.UNREGISTERED && disks.get(0).hasMetadataLog());
-        return counts.entrySet().stream().max(Map.Entry.comparingByValue())
-            .filter(most -> own.isEmpty() || !counts.containsKey(own.get()) && most.getValue() > (voter ? 1 : 0))
-            .map(Map.Entry::getKey).or(() -> own);
-    }
-
-    /** A node that was formatted with another cluster id has no log, and only its settings tie it to a quorum. */
-    private boolean isItsController(NodeCopy other) {
-        return node.metadataEnd() == 0 && other.settings().filter(ServerSettings::isController).map(ServerSettings::controllers)
-            .filter(theirs -> node.node().settings().map(ServerSettings::controllers)
-                .filter(ours -> !Collections.disjoint(ours, theirs)).isPresent()).isPresent();
+        return Members.of(analysis).otherIds().ofQuorum().or(() -> disks.stream()
+            .sorted(Comparator.comparing(disk -> !isRegistered(disk))).flatMap(disk -> disk.clusterId().stream()).findFirst());
     }
 
     private List<String> registered() {

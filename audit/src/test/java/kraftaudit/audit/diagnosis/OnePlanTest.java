@@ -16,7 +16,9 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,6 +37,7 @@ import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.screen.AuditedFixtures;
 import kraftaudit.audit.screen.Screen;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.health.Incident;
@@ -75,7 +78,7 @@ class OnePlanTest {
             Optional<Screen> screen = stopped ? Screen.of(List.of(capture), List.of("--stopped")) : AuditedFixtures.of(capture);
             Triage triage = screen.orElseThrow().answers().triage();
             assertEquals(summaries(triage.diagnoses()), report.path("diagnoses").findValuesAsText("summary"));
-            assertInOrder(triage.diagnoses());
+            assertInOrder(triage.diagnoses(), screen.get().report());
             assertLeads(triage, audit);
         }
         if (!report.path("plan").isEmpty()) {
@@ -88,12 +91,18 @@ class OnePlanTest {
     }
 
     /** By urgency, but a doubt about messages, a node or a fault that may go on comes before what is over, and no other does. */
-    private static void assertInOrder(List<Diagnosis> all) {
+    private static void assertInOrder(List<Diagnosis> all, AuditReport report) {
         // What is worth a look can stand before what is over, but never before what is pressing.
         assertTrue(all.stream().dropWhile(one -> !one.isLook()).noneMatch(one -> one.urgency().isPressing()), all::toString);
         List<Diagnosis> diagnoses = all.stream().filter(one -> !one.isLook()).toList();
-        Comparator<Diagnosis> order = Comparator.comparing((Diagnosis one) -> !one.urgency().isPressing() && !mayBeWrongNow(one))
-            .thenComparing(Diagnosis::urgency);
+        // Nothing is committed during a stall, so it ranks with what is down, even where it is only a doubt.
+        List<OptionalLong> stalls = report.clusters().stream()
+            .flatMap(one -> ChangeVerdicts.ongoingStall(one.analysis()).stream())
+            .map(stall -> OptionalLong.of(stall.record().timestamp())).toList();
+        Function<Diagnosis, Urgency> rank = one -> one.findings().isEmpty() && stalls.contains(one.time()) ? Urgency.DOWN
+            : one.urgency();
+        Comparator<Diagnosis> order = Comparator.comparing(
+            (Diagnosis one) -> !rank.apply(one).isPressing() && !mayBeWrongNow(one)).thenComparing(rank);
         assertEquals(summaries(diagnoses.stream().sorted(order).toList()), summaries(diagnoses));
     }
 
@@ -136,7 +145,7 @@ class OnePlanTest {
             JsonNode json = assertDoesNotThrow(() -> new ObjectMapper().readTree(Json.write(Documents.audit(report))));
             assertStepsCanBeFollowed(json.path("plan"));
             assertEquals(summaries(triage.diagnoses()), json.path("diagnoses").findValuesAsText("summary"), truth::toString);
-            assertInOrder(triage.diagnoses());
+            assertInOrder(triage.diagnoses(), report);
             assertEquals(triage.diagnoses().size() + 1, TriageTables.diagnosesCsv(triage, true).split("\r\n").length);
             assertEveryIncidentHasItsRule(report);
         });
