@@ -250,8 +250,7 @@ final class Grouping {
         Map<Group, Integer> order = new HashMap<>();
         for (Group group : ranked) {
             Urgency urgency = group.lead().urgency();
-            // A stall that no rule reports is only a doubt, but nothing is committed while it goes on.
-            urgencies.put(group, group.lead().rootCause() == RootCause.Shared.ONGOING_STALL ? Urgency.DOWN : urgency);
+            urgencies.put(group, StallCauses.isUntold(group, ranked) ? Urgency.DOWN : urgency);
             order.put(group, group.incident().map(places::get).orElse(urgency == Urgency.OVER ? Integer.MAX_VALUE : -1));
         }
         // A lost voter change explains the incident in which it happened, so it takes that place.

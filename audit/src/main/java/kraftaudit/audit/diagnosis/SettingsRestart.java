@@ -19,9 +19,9 @@ record SettingsRestart(Nodes nodes, List<Integer> restarted) {
 
     /**
      * Voters restart early if the other steps may need their settings. Otherwise they wait until the quorum has its voters back,
-     * so that the restart does not cost it the leader. Brokers restart after all other starts, so that
-     * no broker that still serves is stopped while the broken ones are down. No node restarts
-     * while a removed leader leads, because it could not start again.
+     * so that the restart does not cost it the leader. Brokers restart after all other starts, so that no broker that still
+     * serves is stopped while the broken ones are down. No node restarts while a removed leader leads, because it could not
+     * start again.
      *
      * @param withRoute adds the steps that change the quorum's members
      */

@@ -2,6 +2,7 @@ package kraftaudit.audit.diagnosis;
 
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.stalls.StallOutages;
 import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.watermarks.Stall;
@@ -13,6 +14,16 @@ record StallCauses(List<Stall> stalls) {
         return new StallCauses(group.cluster().stream().flatMap(cluster -> StallOutages.of(cluster.analysis()).stream())
             .filter(stall -> ranked.stream().filter(other -> other.cluster().orElse(null) == group.cluster().orElseThrow())
                 .filter(other -> explains(stall, other)).findFirst().orElse(null) == group).toList());
+    }
+
+    /**
+     * Whether a group is an ongoing stall that no present problem has as its cause. It is only a doubt, because no rule reports
+     * it, but nothing is committed while it goes on.
+     */
+    static boolean isUntold(Group group, List<Group> all) {
+        return group.lead().rootCause() == RootCause.Shared.ONGOING_STALL && all.stream()
+            .filter(other -> other.lead().urgency().isPressing() || other.isGraveDoubt())
+            .noneMatch(other -> of(other, List.of(other)).stalls().stream().anyMatch(Stall::isOngoing));
     }
 
     private static boolean explains(Stall stall, Group group) {

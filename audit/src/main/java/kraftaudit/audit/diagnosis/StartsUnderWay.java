@@ -33,13 +33,21 @@ final class StartsUnderWay {
             if (!underWay.get(false).isEmpty()) {
                 steps.add(action.on(underWay.get(false)));
             }
-            if (!underWay.get(true).isEmpty()) {
-                steps.add(Action.of(Action.Type.WAIT, underWay.get(true), "Wait for the start to finish, and do not force an "
+            List<Integer> awaited = underWay.get(true).stream().filter(node -> !isRepairedLater(plan, node)).toList();
+            if (!awaited.isEmpty()) {
+                steps.add(Action.of(Action.Type.WAIT, awaited, "Wait for the start to finish, and do not force an "
                     + "unclean election meanwhile. A restart would lose the progress, so start Kafka only if the process has "
                     + "ended."));
             }
         }
         return steps;
+    }
+
+    /** The start of such a node cannot finish as it is, and the step that repairs it is followed by another start. */
+    private static boolean isRepairedLater(List<Action> plan, int node) {
+        return plan.stream().filter(action -> action.nodes().contains(node))
+            .dropWhile(action -> action.type() != Action.Type.CHANGE_SETTING && action.type() != Action.Type.REPAIR_FILES)
+            .anyMatch(Action::starts);
     }
 
     /** The brokers that count as down because they were fenced, and whose text logs show no end of the process. */

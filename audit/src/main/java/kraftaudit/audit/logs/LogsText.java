@@ -2,6 +2,7 @@ package kraftaudit.audit.logs;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,7 +28,9 @@ import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.CutStarts;
+import kraftaudit.replay.nodes.Meaning;
 import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.WrongAddress;
 
@@ -150,7 +153,10 @@ public final class LogsText {
 
     private static Optional<String> advice(LogTrouble trouble) {
         if (trouble.missing().isPresent()) {
-            return Optional.of(advice(trouble.missing().get(), LogWords.node(trouble.node())));
+            Optional<String> specific = trouble.node().current().filter(any -> trouble.blame().kind() == CauseKind.CUT_OFF)
+                .stream().flatMap(process -> process.reported().stream()).filter(Meaning.Trait.ABOUT_PEER::isIn)
+                .max(Comparator.comparingLong(LogEvent::count)).flatMap(LogWords::adviceFor);
+            return specific.or(() -> Optional.of(advice(trouble.missing().get(), LogWords.node(trouble.node()))));
         }
         if (trouble.kind() == LogTrouble.Kind.VANISHED) {
             return Optional.of(AbsenceWords.advice(trouble.blame().kind()));

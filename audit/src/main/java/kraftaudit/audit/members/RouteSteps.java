@@ -335,7 +335,8 @@ final class RouteSteps {
             + "these partitions to this node, so their messages will remain only in OLD." : "Move its metadata aside.";
         if (members.otherIds().hasData(move.member().id())) {
             what = "It holds " + members.otherIds().holdings(move.member().id()) + ". " + (files.movesPartitions()
-                ? "Move everything out of its log directories, and keep it: this cluster will not use that data."
+                ? "If the wrong disk is mounted, mount the right one and repeat the audit. Otherwise move everything out of its "
+                    + "log directories, and keep it: this cluster will not use that data."
                 : "Move only its metadata aside, because this cluster has no other in-sync replica of some partitions.");
         }
         return new Step(Action.of(Type.REPAIR_FILES, move.nodes(), "On " + name(move, move.nodes()) + ", while it is stopped: "

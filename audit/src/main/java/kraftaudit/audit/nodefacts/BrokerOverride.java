@@ -44,7 +44,9 @@ public record BrokerOverride(int broker, String key, Optional<String> value, boo
             long unregistered = lastUnregistration(analysis, broker);
             for (int i = 0; i < config.size(); i++) {
                 String key = config.attribute(i);
-                boolean isAlone = brokers.size() > 1 && configs.stream().filter(other -> other.value(key).isGiven()).count() == 1;
+                // A reassignment sets throttles on the brokers that it involves.
+                boolean isAlone = brokers.size() > 1 && !key.endsWith(".throttled.rate")
+                    && configs.stream().filter(other -> other.value(key).isGiven()).count() == 1;
                 Optional<String> value = config.value(i) instanceof Value.Text text ? Optional.of(text.text()) : Optional.empty();
                 BrokerOverride override = new BrokerOverride(broker, key, value, isAlone,
                     config.origin(i).offset() < unregistered);

@@ -146,7 +146,7 @@ final class IdentityChecks {
             found.add(problem.assessed(one -> withoutAnyRecord(one, members.otherIds())));
         } else {
             String summary = IncidentWords.sentence(Nodes.of(analysis).name(List.of(node.id())) + " cannot join: " + what);
-            found.add(mayRun ? problem.assessed(one -> one.saying(summary)) : problem);
+            found.add(wasRefused ? problem.assessed(one -> one.saying(summary)) : problem);
         }
     }
 

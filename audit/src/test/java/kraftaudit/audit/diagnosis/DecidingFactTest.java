@@ -76,9 +76,9 @@ class DecidingFactTest {
         addresses-swapped-2 | Controller 6 > Why > answers at quorum-b:23093 > Restart controller 6 | do not show why
         second-site-own-id | DOWN Controller 3 cannot join > Stop controllers 3 and 4 > cluster.id=HTDEV9Fe > Start | Wait until
         each-own-cluster-id | cluster ids differ > gives all nodes the id qjNF > Stop nodes 2 and 3 > Start nodes | Cluster 1 of
-        broker-of-other-cluster | the quorum has AAAA > (orders-0) > Decide which cluster > Move everything > id AAAA | fix.sh
+        broker-of-other-cluster | the quorum has AAAA > (orders-0) > Decide which cluster > move everything > id AAAA | fix.sh
         broker-edited-id | Broker 11 cannot join > (solo-0) > Move only its metadata > --cluster-id AAAA > Restart | fix.sh
-        standalone-own-id | Controller 2 cannot join > Move everything > --no-initial-controllers > add-controller | fix.sh
+        standalone-own-id | Controller 2 cannot join > move everything > --no-initial-controllers > add-controller | fix.sh
         standalone-with-list | Keep controller 1 stopped > Format > Start controller 1 | replication.factor
         leader-name-unknown | On broker 12: Make the host name kafka-2.site-a.test resolve | Check the network
         cordon-survives | Broker 13 is cordoned > inherited > --delete-config cordoned.log.dirs > No replicas | No problem
@@ -99,6 +99,23 @@ class DecidingFactTest {
         }
         Audits.assertInOrder(Ran.run("audit", folder.toString()).flat(),
             "replication.factor=3 > Start controller 1 > Wait until controller 1 > Restart Kafka", "no leader meanwhile");
+    }
+
+    /** Broker 4 is stuck in its start, because its list of voters has wrong ports. Node 1 of the other capture is paused. */
+    @Slow
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        thawed-and-wrong-voters | On broker 4: Put this into server.properties > Restart broker 4 | Wait for the start
+        frozen-after-rolling-restart | Start node 1 if it is down, or bring it back if it is paused | Start node 1.
+        """)
+    void aStepFitsTheStateOfItsNode(String name, String inOrder, String never, @TempDir Path folder) throws IOException {
+        Audits.assertInOrder(Ran.run("audit", Audits.input(folder, name)).flat(), inOrder, never);
+    }
+
+    @Test
+    void logsNamesTheHostThatDoesNotResolve() {
+        Audits.assertInOrder(Ran.run("logs", PackedCaptures.ofScreens("leader-name-unknown").toString()).flat(),
+            "Make the host name kafka-2.site-a.test resolve", "Check the network");
     }
 
     @Slow

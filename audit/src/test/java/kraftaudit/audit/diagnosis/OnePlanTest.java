@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -94,16 +94,16 @@ class OnePlanTest {
     private static void assertInOrder(List<Diagnosis> all, AuditReport report) {
         // What is worth a look can stand before what is over, but never before what is pressing.
         assertTrue(all.stream().dropWhile(one -> !one.isLook()).noneMatch(one -> one.urgency().isPressing()), all::toString);
-        List<Diagnosis> diagnoses = all.stream().filter(one -> !one.isLook()).toList();
-        // Nothing is committed during a stall, so it ranks with what is down, even where it is only a doubt.
+        // An ongoing stall is only a doubt. But it leads, unless the diagnosis that it has caused does.
         List<OptionalLong> stalls = report.clusters().stream()
             .flatMap(one -> ChangeVerdicts.ongoingStall(one.analysis()).stream())
             .map(stall -> OptionalLong.of(stall.record().timestamp())).toList();
-        Function<Diagnosis, Urgency> rank = one -> one.findings().isEmpty() && stalls.contains(one.time()) ? Urgency.DOWN
-            : one.urgency();
-        Comparator<Diagnosis> order = Comparator.comparing(
-            (Diagnosis one) -> !rank.apply(one).isPressing() && !mayBeWrongNow(one)).thenComparing(rank);
+        Predicate<Diagnosis> isStall = one -> one.findings().isEmpty() && stalls.contains(one.time());
+        List<Diagnosis> diagnoses = all.stream().filter(isStall.negate().and(one -> !one.isLook())).toList();
+        Comparator<Diagnosis> order = Comparator.comparing((Diagnosis one) -> !one.urgency().isPressing() && !mayBeWrongNow(one))
+            .thenComparing(Diagnosis::urgency);
         assertEquals(summaries(diagnoses.stream().sorted(order).toList()), summaries(diagnoses));
+        assertTrue(all.stream().noneMatch(isStall) || all.get(0).urgency() != Urgency.OVER, all::toString);
     }
 
     private static boolean mayBeWrongNow(Diagnosis doubt) {

@@ -56,8 +56,8 @@ class TrustedLogsTest {
     void aLogWithoutItsLinesAboutAnElectionIsUnreadAndShowsNoKill(@TempDir Path folder) throws IOException {
         LoggedCapture renamed = OWN.with(folder.resolve("copies"), text -> text.replace("Completed transition", "Moved on"));
         String verdict = renamed.run("check");
-        assertTrue(verdict.startsWith("INCOMPLETE A lost change may not show, because no line of node1/logs/server.log was "
-            + "understood as the election or voter change that the metadata log shows at 2027-01-04 12:4"), verdict);
+        assertTrue(verdict.startsWith("INCOMPLETE A lost change may not show, because node1/logs/server.log lacks the "
+            + "lines around the election at 2027-01-04 12:4"), verdict);
         assertTrue(OWN.run("logs").contains("killed"));
         assertFalse(renamed.run("logs").contains("killed"), renamed.run("logs"));
     }

@@ -127,6 +127,6 @@ class ClusterIdNumbersTest {
         Files.writeString(identity,
             Files.readString(identity).replaceFirst("cluster.id=.*", "cluster.id=AAAAAAAAAAAAAAAAAAAAAg"));
         String said = Ran.run("audit", capture.toString()).flat();
-        assertTrue(said.contains("whether controller " + node + " has it"), said);
+        assertTrue(said.contains("Controller " + node + " cannot join: it has the cluster id AAAAAAAAAAAAAAAAAAAAAg"), said);
     }
 }

@@ -3,7 +3,6 @@ package kraftaudit.replay.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import kraftaudit.replay.CaptureHistory;
 
 /**
@@ -30,15 +29,15 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
      * @param failure       why it could not be read to its end
      * @param unreadOfQuorum those of the lines that were not understood which the Raft client or the controller wrote
      * @param quietLogger   a logger whose INFO lines about the quorum are missing from it
-     * @param missedRecord  the time of an election or a voter change in the metadata log that its controller took part in, and
-     *                      about which no line was found although the file covers that time; in milliseconds since 1970
+     * @param missedRecord  the first record that its controller took part in, and about which no line was found although the
+     *                      file covers that time
      */
     public record FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit,
-        Optional<String> failure, long unreadOfQuorum, Optional<String> quietLogger, OptionalLong missedRecord) {
+        Optional<String> failure, long unreadOfQuorum, Optional<String> quietLogger, Optional<MissedRecord> missedRecord) {
         /** A file that shows every election and voter change that it should. */
         public FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit, Optional<String> failure,
             long unreadOfQuorum, Optional<String> quietLogger) {
-            this(name, lines, notUnderstood, shortened, overLimit, failure, unreadOfQuorum, quietLogger, OptionalLong.empty());
+            this(name, lines, notUnderstood, shortened, overLimit, failure, unreadOfQuorum, quietLogger, Optional.empty());
         }
 
         /** A file that lacks no line about the quorum. */
@@ -50,6 +49,14 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
         public boolean hasMuchUnread() {
             return notUnderstood * 10 > lines || unreadOfQuorum > 0 || missedRecord.isPresent();
         }
+    }
+
+    /**
+     * An election or a voter change in the metadata log.
+     *
+     * @param time in milliseconds since 1970
+     */
+    public record MissedRecord(long time, boolean isElection) {
     }
 
     /** The logs that name the id of a cluster. */

@@ -2,14 +2,16 @@ package kraftaudit.replay.lives;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.traces.RaftMessage;
 
 /**
@@ -110,11 +112,12 @@ final class MissedRecords {
             && (saysNothing || runs.stream().noneMatch(run -> run.hasContext));
     }
 
-    /** The time of the first record that a file should show, and that none of its node's files does. */
-    OptionalLong firstIn(String file) {
+    /** The first record that a file should show, and that none of its node's files does. */
+    Optional<TextLogs.MissedRecord> firstIn(String file) {
         return spans.stream().filter(span -> span.file().equals(file))
             .flatMap(span -> participations.stream().filter(span::covers).filter(part -> isMissed(part, span)))
-            .mapToLong(Participation::time).min();
+            .min(Comparator.comparingLong(Participation::time)).map(part -> new TextLogs.MissedRecord(part.time(),
+                part.kind() == Participation.Kind.WON_ELECTION || part.kind() == Participation.Kind.JOINED_EPOCH));
     }
 
     /** The lines of an unknown node can be those of any controller whose own log is not there. */

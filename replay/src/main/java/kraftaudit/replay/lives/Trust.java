@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -36,12 +35,12 @@ final class Trust {
         boolean hasUnread = read.unreadOfQuorum() > 0;
         Optional<String> quiet = Optional.ofNullable(quietLoggers.get(read.name())).filter(logger -> !hasUnread);
         boolean isExplained = quiet.isPresent() || read.failure().isPresent() || hasUnread && read.overLimit() > 0;
-        OptionalLong missedAt = isExplained ? OptionalLong.empty() : missed.firstIn(read.name());
-        if (missedAt.isPresent() || hasUnread && file.runs.stream().allMatch(run -> run.lastTransition == null)) {
+        Optional<TextLogs.MissedRecord> record = isExplained ? Optional.empty() : missed.firstIn(read.name());
+        if (record.isPresent() || hasUnread && file.runs.stream().allMatch(run -> run.lastTransition == null)) {
             misread.add(read.name());
         }
         return new TextLogs.FileRead(read.name(), read.lines(), read.notUnderstood(), read.shortened(), read.overLimit(),
-            read.failure(), read.unreadOfQuorum(), quiet, missedAt);
+            read.failure(), read.unreadOfQuorum(), quiet, record);
     }
 
     boolean accepts(Run run) {

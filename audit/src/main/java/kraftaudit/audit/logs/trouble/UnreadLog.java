@@ -28,7 +28,7 @@ public record UnreadLog(TextLogs.FileRead file) {
         if (file.failure().isPresent() || file.overLimit() > 0 && file.unreadOfQuorum() > 0) {
             return file.name() + " could not be read to the end";
         }
-        return lacksOnlyRecord(file) ? "no line of " + file.name() + " was understood as " + missedRecord(file)
+        return lacksOnlyRecord(file) ? file.name() + " lacks " + missedRecord(file) + ", or they were not understood"
             : "the layout of " + file.name() + " was not understood";
     }
 
@@ -38,7 +38,9 @@ public record UnreadLog(TextLogs.FileRead file) {
     }
 
     static String missedRecord(TextLogs.FileRead file) {
-        return "the election or voter change that the metadata log shows at " + TimeWords.second(file.missedRecord().getAsLong());
+        TextLogs.MissedRecord record = file.missedRecord().orElseThrow();
+        return "the lines around the " + (record.isElection() ? "election" : "voter change") + " at "
+            + TimeWords.second(record.time());
     }
 
     /** A sentence. */
