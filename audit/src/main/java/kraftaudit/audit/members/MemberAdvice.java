@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
@@ -41,6 +40,7 @@ import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.NodeHistory;
+import kraftaudit.replay.state.Entity;
 
 /** The one diagnosis about the members of a quorum, with the planner's steps. */
 public final class MemberAdvice {
@@ -231,13 +231,14 @@ public final class MemberAdvice {
 
     /** Controllers that have lost their disks often get a new id. Then the quorum is the mistake, and the brokers are right. */
     private static Optional<Action> otherCluster(Members members) {
-        Predicate<Analysis> hasTopics = history -> history.end()
-            .filter(end -> end.count(kraftaudit.replay.state.Kind.TOPIC) > 0).isPresent();
-        return members.rivals().foreign().stream().filter(other -> Rivals.haveOtherIds(other, members.analysis()))
-            .filter(hasTopics).findFirst().filter(any -> !hasTopics.test(members.analysis()))
-            .map(other -> note("Decide which cluster you want. The quorum has no topics, but cluster "
-                + Names.clusterId(other.cluster().clusterIds().get(0)) + " has. If the controllers were formatted again by "
-                + "mistake, stop here, and run `kraft-audit recover` on only the copies of that cluster."));
+        return members.rivals().perhapsReplaced().map(other -> {
+            String id = Names.clusterId(other.cluster().clusterIds().get(0));
+            String reason = Rivals.topics(members.analysis()).isEmpty() ? "The quorum has no topics, but cluster " + id + " has."
+                : "Cluster " + id + " lists " + members.name(members.rivals().claimedBy(other)) + " among its voters, and has "
+                    + "topics that the quorum lacks (" + Names.some(Rivals.topics(other).stream().map(Entity::name)) + ").";
+            return note("Decide which cluster you want. " + reason + " If the controllers were formatted again by mistake, stop "
+                + "here, and run `kraft-audit recover` on only the copies of that cluster.");
+        });
     }
 
     /** No other diagnosis may start a node that the rest of the route would have prepared first. */

@@ -6,11 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.reader.node.PartitionFolder;
+import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.PartitionState;
@@ -80,15 +83,40 @@ public final class OtherClusterIds {
     }
 
     private static List<String> partitions(NodeCopy copy) {
-        return copy.disks().stream().flatMap(disk -> disk.contents().folders().stream()).map(folder -> folder.file().ownName())
-            .sorted().toList();
+        return folders(copy).map(folder -> folder.file().ownName()).sorted().toList();
     }
 
-    /** Whether a node has this cluster's own history, and a partition of which no other broker has an in-sync replica. */
+    private static Stream<PartitionFolder> folders(NodeCopy copy) {
+        return copy.disks().stream().flatMap(disk -> disk.contents().folders().stream());
+    }
+
+    /**
+     * Whether a node holds a partition of this cluster of which no other broker has an in-sync replica. Its metadata log or the
+     * topic id of the folder shows whose it is.
+     */
     boolean hasLastReplica(int node) {
-        return machines.of(node).filter(own -> own.history() == analysis && own.hasRecords()).isPresent()
-            && analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION)).map(Entity::partitionState)
-                .anyMatch(partition -> isLastReplica(partition, node));
+        Machine machine = machines.of(node).orElseThrow();
+        boolean hasOwnHistory = machine.history() == analysis && machine.hasRecords();
+        return dependingOn(node).stream()
+            .anyMatch(partition -> hasOwnHistory || folders(machine.copy()).anyMatch(folder -> isOf(folder, partition)));
+    }
+
+    private static boolean isOf(PartitionFolder folder, Entity partition) {
+        return folder.topicId().isPresent() && folder.topicId().equals(partition.topic().id())
+            && folder.name().number() == partition.partition();
+    }
+
+    /** The partitions that have no in-sync replica on any other broker. */
+    List<Entity> dependingOn(int node) {
+        return analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION))
+            .filter(partition -> isLastReplica(partition.partitionState(), node)).toList();
+    }
+
+    /** Whether every partition folder of a node is shown to be of a topic that this cluster does not have. */
+    boolean hasOnlyForeignPartitions(int node) {
+        Optional<ClusterState> whole = analysis.end().filter(end -> !end.isPartial());
+        return folders(machines.of(node).orElseThrow().copy()).allMatch(folder -> whole.isPresent()
+            && folder.topicId().filter(id -> whole.get().topicWithId(id).isEmpty()).isPresent());
     }
 
     private static boolean isLastReplica(PartitionState partition, int node) {

@@ -3,11 +3,13 @@ package kraftaudit.audit.members;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.lineage.SecondLogs;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
 
 /**
@@ -24,6 +26,21 @@ record Rivals(Analysis kept, List<Analysis> foreign) {
         Stream<Analysis> strangers = kept.neighbours().stream()
             .filter(other -> haveOtherIds(other, kept) && hostOf(withOneId(other).kept()) == kept);
         return new Rivals(kept, Stream.concat(own.foreign().stream(), strangers).toList());
+    }
+
+    /** A history with topics and another cluster id, whose controllers may have been formatted again to make the kept one. */
+    Optional<Analysis> perhapsReplaced() {
+        return foreign.stream().filter(other -> haveOtherIds(other, kept) && !topics(other).isEmpty())
+            .filter(other -> topics(kept).isEmpty() || !claimedBy(other).isEmpty()).findFirst();
+    }
+
+    /** The nodes of the kept history that another one has as its voters. */
+    List<Integer> claimedBy(Analysis other) {
+        return QuorumSigns.atEnd(other).voters().stream().filter(ids(kept)::contains).toList();
+    }
+
+    static List<Entity> topics(Analysis history) {
+        return history.end().stream().flatMap(end -> end.entities(kraftaudit.replay.state.Kind.TOPIC)).toList();
     }
 
     static boolean haveOtherIds(Analysis one, Analysis other) {

@@ -37,6 +37,7 @@ import kraftaudit.replay.members.Move.Kind;
 import kraftaudit.replay.members.Quorum;
 import kraftaudit.replay.members.Quorum.Phase;
 import kraftaudit.replay.members.Route;
+import kraftaudit.replay.state.Entity;
 
 /** Turns the moves of a route into the actions of a plan, with their words and commands. */
 final class RouteSteps {
@@ -335,12 +336,23 @@ final class RouteSteps {
             + "these partitions to this node, so their messages will remain only in OLD." : "Move its metadata aside.";
         if (members.otherIds().hasData(move.member().id())) {
             what = "It holds " + members.otherIds().holdings(move.member().id()) + ". " + (files.movesPartitions()
-                ? "If the wrong disk is mounted, mount the right one and repeat the audit. Otherwise move everything out of its "
-                    + "log directories, and keep it: this cluster will not use that data."
+                ? moveEverything(move.member().id())
                 : "Move only its metadata aside, because this cluster has no other in-sync replica of some partitions.");
         }
         return new Step(Action.of(Type.REPAIR_FILES, move.nodes(), "On " + name(move, move.nodes()) + ", while it is stopped: "
             + what), files.setAside());
+    }
+
+    private String moveEverything(int node) {
+        String text = "If the wrong disk is mounted, mount the right one and repeat the audit. Otherwise move everything out of "
+            + "its log directories, and keep it";
+        List<String> missing = members.otherIds().dependingOn(node).stream().map(Entity::name).toList();
+        if (!missing.isEmpty()) {
+            return "This cluster has no other in-sync replica of " + Names.some(missing.stream()) + ", and the copies do not "
+                + "show that data on this node. If it is there, stop here, and repeat the audit with the complete log "
+                + "directories: these steps would bring it back empty. " + text + ".";
+        }
+        return text + (members.otherIds().hasOnlyForeignPartitions(node) ? ": this cluster will not use that data." : ".");
     }
 
     private Action configure(Move move, Member member) {

@@ -78,6 +78,8 @@ class DecidingFactTest {
         each-own-cluster-id | cluster ids differ > gives all nodes the id qjNF > Stop nodes 2 and 3 > Start nodes | Cluster 1 of
         broker-of-other-cluster | the quorum has AAAA > (orders-0) > Decide which cluster > move everything > id AAAA | fix.sh
         broker-edited-id | Broker 11 cannot join > (solo-0) > Move only its metadata > --cluster-id AAAA > Restart | fix.sh
+        wrong-id-keeps-partitions | Node 3 cannot join > (solo-0 and tri-0) > Move only its metadata > Restart | move everything
+        new-quorum-has-topic | Decide which cluster > nodes 1 and 2 > (orders, solo and tri) > recover > Format | has no topics
         standalone-own-id | Controller 2 cannot join > move everything > --no-initial-controllers > add-controller | fix.sh
         standalone-with-list | Keep controller 1 stopped > Format > Start controller 1 | replication.factor
         leader-name-unknown | On broker 12: Make the host name kafka-2.site-a.test resolve | Check the network
@@ -86,6 +88,15 @@ class DecidingFactTest {
     void showsTheFact(String name, String inOrder, String never) {
         String said = Ran.run("audit", PackedCaptures.ofScreens(name).toString()).flat();
         Audits.assertInOrder(said, inOrder, never);
+    }
+
+    @Slow
+    @Test
+    void aPartitionWithoutTopicIdIsNotCalledUnused(@TempDir Path folder) throws IOException {
+        Samples.copy(PackedCaptures.ofScreens("wrong-id-keeps-partitions"), folder);
+        Files.delete(folder.resolve("n3/d1/solo-0/partition.metadata"));
+        Audits.assertInOrder(Ran.run("audit", folder.toString()).flat(),
+            "no other in-sync replica of solo-0 > stop here > back empty > move everything", "will not use");
     }
 
     /** Only two of the three voters work until controller 1 is back. */
