@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.ByteOrderMark;
 import kraftaudit.reader.capture.Capture;
@@ -29,31 +27,12 @@ public final class Masker {
     /** How the name of a secret ends, in lower case and without separators. */
     private static final String[] ENDINGS = {"password", "passwords", "passwd", "passphrase", "pass", "pwd", "secret", "token",
         "credential", "credentials", "salt", "hmac", "authbytes", "authorization", "license", "userinfo", "jaasconfig", "apikey",
-        "accesskey", "accountkey", "secretkey", "privatekey", "storedkey", "serverkey", "keystorekey"};
-    private static final String NAME = "(?:pass(?:words?|wd|phrase)|pwd|secret|token|credentials?|authorization"
-        + "|(?:api|access|secret|private)[._-]?key)";
+        "accesskey", "accountkey", "secretkey", "privatekey", "storedkey", "serverkey", "keystorekey", "cookie"};
     /** In Kafka's logs, an api key is the number or the name of a kind of request. */
     private static final Pattern REQUEST = Pattern.compile("(?:[0-9]{1,3}|[A-Z][A-Z_]{3,40})(?:[,;)}\\s]|$)");
-    /** In each pattern, the secret follows the first group. A topic or a listener with such a name matches none. */
-    private static final List<Lookalike> LOOKALIKES = List.of(
-        new Lookalike("((?i:" + NAME + ")\\\\?\" ?: ?)(?=\\\\?\").+", "\":", "\" :"),
-        new Lookalike("((?:Authorization|[A-Z]_(?:KEY|PASSWORD|SECRET|TOKEN)): ).+", "ation: ", "KEY: ", "WORD: ", "SECRET: ",
-            "TOKEN: "),
-        new Lookalike("(--[\\w.-]{0,40}?(?:password|secret|token) |[tT]he password (?:is|was) (?!null|not |req|inc|inv)).+", "--",
-            "he password "),
-        new Lookalike("(')[^']++(?=' in JAAS config)", "JAAS"),
-        new Lookalike("(\\b(?:Bearer|Basic) )(?![a-z]++(?:\\s|$))[\\w+/=.~-]{8,}+", "Bearer ", "Basic "),
-        new Lookalike("()\\beyJ[\\w-]{8,}+\\.[\\w.-]++", "eyJ"),
-        new Lookalike("()\\b(?:AKIA|ASIA)[A-Z0-9]{16}\\b", "AKIA", "ASIA"),
-        // The tokens of GitHub, GitLab, Slack and Vault.
-        new Lookalike("()\\b(?:gh[oprsu]_|github_pat_|glpat-|xox[abprs]-|hv[bs]\\.)[\\w-]{20,}+", "ghp_", "gho_", "ghr_",
-            "ghs_", "ghu_", "github_pat_", "glpat-", "xox", "hvb.", "hvs."),
-        new Lookalike("(-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----).+", "-----BEGIN "),
-        // Kafka's own ids are shorter, apart from the one in the name of a partition folder that is set aside. A long name
-        // of a topic consists of words.
-        new Lookalike("()(?<![\\w+/.-])(?!/|(?:[A-Z]?[a-z]{2,}+[0-9]{0,4}+|V[0-9])++\\b)(?=[A-Za-z+/]*+[0-9])[A-Za-z0-9+/]{32,}+"
-            + "={0,2}+(?!-(?:delete|stray|future))", Masker::hasLongWord));
-    private static final Pattern BEGINS_KEY = Pattern.compile("-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----");
+    /** A quoted or random word. After the name of a topic, Kafka prints a number, an object, or an id of 22 characters. */
+    private static final Pattern JAAS_VALUE = Pattern.compile("\\\\?[\"']|(?![\\w-]{22}(?![\\w-]))"
+        + "(?=[^\\s,(\\[]{0,99}[0-9])(?=[^\\s,(\\[]{0,99}[A-Za-z])[^\\s,(\\[{]{4}");
     /** A key in a file of any syntax, and its value. In a manifest, the key can be the value of another field. */
     private static final Pattern SETTING = Pattern.compile("(?<![^\\s\"'{,;])([^\\s=:,;\"'\\\\]{1,200}+)\\\\?[\"']?+"
         + "(?:[ \\t]{0,8}+(?:=|:(?=[\\s\"']))|,?\\s{1,40}+value[\"']?[ \\t]?[=:])[ \\t]{0,8}+"
@@ -62,23 +41,8 @@ public final class Masker {
     /** A frame, or the logger after a dump of settings. */
     private static final Pattern AFTER_MESSAGE = Pattern.compile("\tat .*| \\([\\w.$]++\\)");
     private static final long LARGEST_SETTINGS = 1 << 20;
-    /** 1 or 0 for each character of ASCII. */
-    private static final int[] IN_BASE64 = IntStream.range(0, 0x80)
-        .map(next -> Character.isLetterOrDigit(next) || next == '+' || next == '/' ? 1 : 0).toArray();
 
     private final ValueFinder secrets;
-
-    /** @param mayBeIn a test that is much quicker than the pattern, and true for every line that it matches */
-    private record Lookalike(Pattern pattern, Predicate<String> mayBeIn) {
-        Lookalike(String regex, Predicate<String> mayBeIn) {
-            this(Pattern.compile(regex, Pattern.DOTALL), mayBeIn);
-        }
-
-        /** @param parts every match has one of them */
-        Lookalike(String regex, String... parts) {
-            this(regex, line -> hasAny(line, parts));
-        }
-    }
 
     /** @param settings the texts of files with settings, in any syntax */
     public Masker(List<String> settings) {
@@ -109,7 +73,12 @@ public final class Masker {
         if (key.endsWith("piKey")) {
             return !REQUEST.matcher(text).region(value, text.length()).lookingAt();
         }
-        return namesSecret(key) || key.startsWith("user_") && (text.startsWith("\"", value) || text.startsWith("\\\"", value));
+        return namesSecret(key) || key.startsWith("user_") && isJaasValue(key, text, value);
+    }
+
+    private static boolean isJaasValue(String key, String text, int value) {
+        return text.startsWith("\"", value) || text.contains("LoginModule")
+            || !key.matches(".*-[0-9]+") && JAAS_VALUE.matcher(text).region(value, text.length()).lookingAt();
     }
 
     private static boolean endsWith(String name, String ending) {
@@ -121,11 +90,6 @@ public final class Masker {
             }
         }
         return left == 0;
-    }
-
-    /** Whether a private key continues after this line. */
-    private static boolean beginsKey(String line) {
-        return line.contains("-----BEGIN ") && BEGINS_KEY.matcher(line).find() && !line.contains("-----END");
     }
 
     /** @throws IOException if the secrets of a file are unknown, because it can no longer be read */
@@ -163,44 +127,16 @@ public final class Masker {
         return masked(List.of(line)).get(0);
     }
 
-    /** Masks what looks like a credential in text that has no structure. */
-    public static String withoutLookalikes(String line) {
-        String text = line;
-        for (Lookalike lookalike : LOOKALIKES) {
-            text = lookalike.mayBeIn().test(text) ? lookalike.pattern().matcher(text).replaceAll("$1" + MASK) : text;
-        }
-        return text;
-    }
-
-    private static boolean hasAny(String line, String... parts) {
-        for (String part : parts) {
-            if (line.contains(part)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Whether there are 32 characters in a row that Base64 uses. */
-    private static boolean hasLongWord(String line) {
-        int length = 0;
-        for (int i = 0; i < line.length() && length < 32; i++) {
-            char next = line.charAt(i);
-            length = next < IN_BASE64.length ? (length + 1) * IN_BASE64[next] : 0;
-        }
-        return length == 32;
-    }
-
     /** The lines of one entry. A value or a private key can go on over several, until the stack trace begins. */
     List<String> masked(List<String> lines) {
-        PrintedSettings settings = new PrintedSettings(new Hiding(), Masker::withoutLookalikes);
+        PrintedSettings settings = new PrintedSettings(new Hiding());
         List<String> masked = new ArrayList<>();
         boolean inKey = false;
         for (String line : lines) {
             boolean endsValue = masked.isEmpty() || AFTER_MESSAGE.matcher(line).matches() || Thrown.parse(line).isPresent();
             String text = endsValue ? settings.first(line, lines.size() == 1) : settings.next(line, false);
             masked.add(inKey ? MASK : secrets.replaceAll(text, secret -> MASK));
-            inKey = inKey && !line.contains("-----END") || beginsKey(line);
+            inKey = Lookalikes.isInKeyAfter(line, inKey);
         }
         return masked;
     }
@@ -208,6 +144,11 @@ public final class Masker {
     private static final class Hiding implements PrintedSettings.Hider {
         @Override
         public String value(String key, String value, boolean isInDump) {
+            return MASK;
+        }
+
+        @Override
+        public String lookalike(Lookalikes.Kind kind, String secret) {
             return MASK;
         }
 

@@ -3,7 +3,6 @@ package kraftaudit.audit.loglines;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,17 +24,23 @@ public final class PrintedSettings {
     private static final Pattern PAIR = Pattern.compile("\\(?name='([^']{0,250}+)', (?:\\w++=\\w++, )?value='");
     private static final Pattern REFUSED = Pattern.compile("Invalid value (?![\\w.]+Exception: )");
     private static final Pattern OBJECT = Pattern.compile("[A-Z][A-Za-z]++\\(");
+    /** Unlike {@code Some(VALUE)}, it has named fields or only numbers. */
+    private static final Pattern OBJECT_WITH_FIELDS = Pattern.compile("[A-Z][A-Za-z]++\\((?:\\w++ ?=|[0-9, ]*+\\))");
+    private static final Pattern URL_BEFORE = Pattern.compile("://[^\\s\"]*+");
+    /** The value of a parameter that ends with its URL. That of a JDBC driver can have braces or spaces. */
+    private static final Pattern PARAMETER = Pattern.compile("(?![{'])[^\\s\"]++(?:\\s[^;]*+$|$|\"(?!\\w))");
+    /** The anchor keeps a search from trying every position. */
+    private static final String NEVER = "\\A(?!)";
     private static final String FOR_KEY = " for configuration ";
 
     private final Hider hider;
-    private final UnaryOperator<String> prose;
     /** Every start of Kafka prints some 350 settings, and a log can have thousands of starts. */
     private final Set<String> harmlessLines = new HashSet<>();
     /** The setting whose value may go on in the next line; otherwise null. */
     private Setting open;
 
     /** Gives the text that stands for a value. */
-    public interface Hider {
+    public interface Hider extends Lookalikes.Hider {
         /** @param isInDump whether Kafka has printed it among all its settings, in which it hides the passwords that it knows */
         String value(String key, String value, boolean isInDump);
 
@@ -48,7 +53,7 @@ public final class PrintedSettings {
     /** The ways in which settings are printed. */
     private enum Form {
         /** A line {@code key = value} for each. */
-        DUMP("(?!)", "(?!)", ""),
+        DUMP(NEVER, NEVER, ""),
         /** {@code {key=value, key=value}} */
         MAP(", ([^\\s,=]{1,250}+)=", ", (" + DOTTED + "|listeners)=", "}"),
         /** {@code key -> value,key -> value} */
@@ -56,13 +61,32 @@ public final class PrintedSettings {
         /** {@code (name='key', value='value')} */
         NAMED("'\\)[^']*?" + PAIR, "'\\)[^']*?" + PAIR, "')"),
         /** {@code Invalid value VALUE for configuration KEY} */
-        INVALID("(?!)", "(?!)", FOR_KEY);
+        INVALID(NEVER, NEVER, FOR_KEY),
+        /** {@code key: value, key: value} */
+        LABELLED(", ([^\\s,:]{1,250}+): ", ", (" + DOTTED + "): ", ""),
+        /** {@code "key": "value"} */
+        JSON("(?<!\\\\)\"(?=[\\s,})\\]]|$)"),
+        /** The same inside a string of JSON. */
+        ESCAPED_JSON("(?<!\\\\)\\\\\"(?=[\\s,})\\]]|$)"),
+        /** {@code 'key': 'value'}, or {@code 'key' = 'value' was supplied} */
+        QUOTED("(?<!\\\\)'(?=, ?'|[})\\]]|$| was )");
 
         private final Pattern anyNext;
         private final Pattern certainNext;
         private final String end;
+        /** The quote that ends a value; null if there are no quotes. */
+        private final Pattern quote;
+
+        Form(String quote) {
+            this(NEVER, NEVER, "", Pattern.compile(quote));
+        }
 
         Form(String anyNext, String certainNext, String end) {
+            this(anyNext, certainNext, end, null);
+        }
+
+        Form(String anyNext, String certainNext, String end, Pattern quote) {
+            this.quote = quote;
             this.anyNext = Pattern.compile(anyNext);
             this.certainNext = Pattern.compile(certainNext);
             this.end = end;
@@ -73,10 +97,8 @@ public final class PrintedSettings {
     private record Setting(String key, Form form, int from) {
     }
 
-    /** @param prose gets the text around the settings */
-    public PrintedSettings(Hider hider, UnaryOperator<String> prose) {
+    public PrintedSettings(Hider hider) {
         this.hider = hider;
-        this.prose = prose;
     }
 
     /** Whether the next line may be the rest of a value. */
@@ -138,6 +160,10 @@ public final class PrintedSettings {
 
     /** @param mayClose whether the last bracket of the line can be trusted to close the list */
     private static int end(String text, Setting setting, Matcher next, boolean mayClose) {
+        if (setting.form().quote != null) {
+            Matcher quote = setting.form().quote.matcher(text);
+            return quote.find(setting.from()) ? quote.start() : text.length();
+        }
         if (next.find(setting.from())) {
             return next.start();
         }
@@ -160,27 +186,43 @@ public final class PrintedSettings {
     }
 
     private String around(String text) {
-        return prose.apply(SettingValues.withoutSecretsOfUrls(text, part -> hider.partOfUrl("", part)));
+        return Lookalikes.hidden(SettingValues.withoutSecretsOfUrls(text, part -> hider.partOfUrl("", part)), hider);
     }
 
     /** The first setting from a position on; null if there is none. */
     private static Setting find(String text, int from) {
-        boolean hasEquals = text.indexOf('=', from) >= 0;
-        Setting first = hasEquals ? inSentence(text, from) : null;
-        if (text.contains("onfig") || text.contains("rops") || text.contains("roperties") || text.contains("ettings")
-                || text.contains("verrides")) {
+        Setting label = labelled(text, from);
+        // Fast path: any other form has to begin before it.
+        String head = text.substring(from, label == null ? text.length() : label.from());
+        Setting first = earlier(head.indexOf('=') >= 0 ? inSentence(text, from) : null, label);
+        if (head.contains("onfig") || head.contains("rops") || head.contains("roperties") || head.contains("ettings")
+                || head.contains("verrides")) {
             Matcher list = LIST.matcher(text);
             if (list.find(from)) {
                 Form form = list.group(2).equals("=") ? Form.MAP : Form.ARROWS;
                 first = earlier(new Setting(list.group(1), form, list.end()), first);
             }
         }
-        if (text.indexOf("alue", from) >= 0) {
+        if (head.contains("alue")) {
             Matcher pair = PAIR.matcher(text);
             first = pair.find(from) ? earlier(new Setting(pair.group(1), Form.NAMED, pair.end()), first) : first;
             first = earlier(refused(text, from), first);
         }
         return first;
+    }
+
+    private static Setting labelled(String text, int from) {
+        Labels.Label label = Labels.find(text, from);
+        if (label == null) {
+            return null;
+        }
+        Form form = switch (label.quote()) {
+            case "\"" -> Form.JSON;
+            case "\\\"" -> Form.ESCAPED_JSON;
+            case "'" -> Form.QUOTED;
+            default -> Form.LABELLED;
+        };
+        return new Setting(label.key(), form, label.from());
     }
 
     private static Setting earlier(Setting one, Setting other) {
@@ -201,23 +243,45 @@ public final class PrintedSettings {
     private static Setting inSentence(String text, int from) {
         for (int equals = text.indexOf('=', from); equals >= 0; equals = text.indexOf('=', equals + 1)) {
             int end = equals > 0 && text.charAt(equals - 1) == ' ' ? equals - 1 : equals;
-            int start = end;
-            while (start > Math.max(from, end - LONGEST_KEY) && isInKey(text.charAt(start - 1))) {
-                start--;
-            }
+            int start = startOfKey(text, from, end);
             String key = text.substring(start, end);
             int value = text.startsWith(" ", equals + 1) ? equals + 2 : equals + 1;
-            boolean isInUrl = start > 0 && "?&".indexOf(text.charAt(start - 1)) >= 0 && text.lastIndexOf("://", start) >= 0;
-            if (!isInUrl && mayBeSecret(key, text, value)) {
+            if (!text.startsWith("=>", equals) && mayBeSecret(key, text, value) && !isInUrl(text, start, value)) {
                 return new Setting(key, Form.MAP, value);
             }
         }
         return null;
     }
 
+    /** Such a value is hidden with the other parameters of its URL. */
+    private static boolean isInUrl(String text, int key, int value) {
+        int url = key > 0 && "?&;".indexOf(text.charAt(key - 1)) >= 0 ? text.lastIndexOf("://", key) : -1;
+        return url >= 0 && URL_BEFORE.matcher(text).region(url, value).matches()
+            && PARAMETER.matcher(text).region(value, text.length()).lookingAt();
+    }
+
     private static boolean mayBeSecret(String key, String text, int value) {
-        boolean isSetting = key.indexOf('.') >= 0 && DOTTED_KEY.matcher(key).matches() || Masker.namesSecret(key, text, value);
-        return isSetting && !SettingValues.isHarmless(key) && !OBJECT.matcher(text).region(value, text.length()).lookingAt();
+        if (Masker.namesSecret(key, text, value)) {
+            return !SettingValues.isHarmless(key) && !isObject(text, value);
+        }
+        return isDotted(key) && !SettingValues.isHarmless(key) && !OBJECT.matcher(text).region(value, text.length()).lookingAt();
+    }
+
+    static boolean isDotted(String key) {
+        return key.indexOf('.') >= 0 && DOTTED_KEY.matcher(key).matches();
+    }
+
+    /** Kafka prints one after the name of a topic or a listener. */
+    static boolean isObject(String text, int value) {
+        return OBJECT_WITH_FIELDS.matcher(text).region(value, text.length()).lookingAt();
+    }
+
+    static int startOfKey(String text, int from, int end) {
+        int start = end;
+        while (start > Math.max(from, end - LONGEST_KEY) && isInKey(text.charAt(start - 1))) {
+            start--;
+        }
+        return start;
     }
 
     private static boolean isInKey(char next) {

@@ -23,10 +23,13 @@ public final class SettingValues {
         .collect(Collectors.toUnmodifiableSet());
     /** Whatever follows a space could be another setting. */
     private static final Pattern WORDS = Pattern.compile("(?:[^\\s,]*+, ?)*+\\S*+");
+    /** JSON can escape the slashes. */
+    private static final String SCHEME_END = ":(?://|\\\\/\\\\/)";
     /** A password can have a slash in it. The address of a voter is followed by a comma and the next voter's id. */
-    private static final Pattern USER = Pattern.compile("://(?![\\w.:\\[\\]-]{0,300}:[0-9]++[,/?])([^\\s/?#]{1,500}(?=@)"
+    private static final Pattern USER = Pattern.compile(SCHEME_END
+        + "(?![\\w.:\\[\\]-]{0,300}:[0-9]++[,/?])([^\\s/?#]{1,500}(?=@)"
         + "|[^\\s/:@]{0,200}+:[^\\s@]{1,300}+(?=@))");
-    private static final Pattern QUERY = Pattern.compile("://[^\\s?#;\"]{0,2000}+[?#;]([^\\s\"]++)");
+    private static final Pattern QUERY = Pattern.compile(SCHEME_END + "[^\\s?#;\"]{0,2000}+[?#;]([^\\s\"]++)");
 
     private SettingValues() {
     }
@@ -70,7 +73,7 @@ public final class SettingValues {
     }
 
     private static String replaced(String text, Pattern part, UnaryOperator<String> hide) {
-        return !text.contains("://") ? text : part.matcher(text).replaceAll(url ->
+        return !text.contains("://") && !text.contains(":\\/") ? text : part.matcher(text).replaceAll(url ->
             Matcher.quoteReplacement(text.substring(url.start(), url.start(1)) + hide.apply(url.group(1))));
     }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import kraftaudit.audit.loglines.Masker;
+import kraftaudit.audit.loglines.Lookalikes;
 import kraftaudit.audit.loglines.PrintedSettings;
 import kraftaudit.audit.redact.PlainEntries.Plain;
 import kraftaudit.reader.text.Level;
@@ -28,9 +28,10 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
     private final Removals removals;
     private final LineKinds kinds;
     private final PlainEntries plainEntries;
-    private final PrintedSettings settings = new PrintedSettings(this, Masker::withoutLookalikes);
+    private final PrintedSettings settings = new PrintedSettings(this);
     private State state = State.OUTSIDE;
     private long number;
+    private boolean isInKey;
 
     private enum State {
         /** In a message whose logger has not been printed yet. */
@@ -52,6 +53,7 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
     @Override
     public String entry(long line, Level level, String logger, String message, boolean isWhole) {
         number = line;
+        isInKey = Lookalikes.isInKeyAfter(message, false);
         boolean isRequest = message.startsWith(REQUEST);
         if (isRequest || !level.isAtLeast(Level.INFO) && !KnownEntries.isKnown(message, level)) {
             state = State.LEFT_OUT;
@@ -90,6 +92,7 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
     @Override
     public String exception(long line, String text) {
         number = line;
+        isInKey = Lookalikes.isInKeyAfter(text, false);
         return keepsFrame() ? withoutLengths(noted(text, settings.first(text, false))) : null;
     }
 
@@ -114,13 +117,21 @@ final class LogEditor implements LogRewriter.Editor, PrintedSettings.Hider {
             return text.isBlank() ? text : null;
         }
         state = hasLogger ? State.OUTSIDE : state;
-        return withoutLengths(noted(text, settings.next(text, hasLogger)));
+        String masked = settings.next(text, hasLogger);
+        boolean wasInKey = isInKey;
+        isInKey = Lookalikes.isInKeyAfter(text, wasInKey);
+        return withoutLengths(noted(text, wasInKey ? LogRewriter.MARKER : masked));
     }
 
     @Override
     public String value(String key, String value, boolean isInDump) {
         return removals.placeholderInLog(value)
             .orElseGet(() -> removals.removeFromLog(key, value, isInDump, file + ":" + number));
+    }
+
+    @Override
+    public String lookalike(Lookalikes.Kind kind, String secret) {
+        return removals.placeholderInLog(secret).orElseGet(() -> removals.removeLookalike(kind, secret, file + ":" + number));
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.audit.loglines.Lookalikes;
 import kraftaudit.audit.loglines.Masker;
 import kraftaudit.audit.loglines.SettingValues;
 import kraftaudit.audit.loglines.ValueFinder;
@@ -121,12 +122,27 @@ final class Removals {
     String removeFromLog(String key, String value, boolean isInDump, String place) {
         Kind kind = kindOf(key, value);
         boolean isSearched = !isOrdinary(value.strip()) && (kind.isSecret() || !isInDump);
-        Subject subject = new Subject(kind, KEY.matcher(key).matches() ? key : "a setting");
+        return removeFromLog(value, new Subject(kind, KEY.matcher(key).matches() ? key : "a setting"), place, isSearched);
+    }
+
+    String removeLookalike(Lookalikes.Kind kind, String secret, String place) {
+        if (kind.isCertain()) {
+            return removeFromLog(secret, new Subject(Kind.PASSWORD, kind.name()), place, !isOrdinary(secret.strip()));
+        }
+        // It can be the name of a topic, which is no reason to refuse the run.
+        Subject subject = new Subject(Kind.POSSIBLE, kind.name());
+        String placeholder = remove(secret.getBytes(StandardCharsets.UTF_8), subject, place, false);
+        add(asBytes(secret), new Removed(subject, place, placeholder, false));
+        return placeholder;
+    }
+
+    private String removeFromLog(String value, Subject subject, String place, boolean isSearched) {
         String placeholder = remove(value.getBytes(StandardCharsets.UTF_8), subject, place, isSearched);
-        // The words of a sentence can follow the value.
-        String firstWord = value.strip().split("\\s", 2)[0];
-        if (isSearched && !isLikeName(firstWord)) {
-            add(asBytes(firstWord), new Removed(subject, place, placeholder, false));
+        if (isSearched) {
+            String whole = ValueParts.withoutPunctuation(value.strip());
+            boolean isPassword = subject.kind() == Kind.PASSWORD && !isOrdinary(whole);
+            ValueParts.inLog(value.strip()).stream().filter(part -> !isLikeName(part) || isPassword && part.equals(whole))
+                .forEach(part -> add(asBytes(part), new Removed(subject, place, placeholder, false)));
         }
         return placeholder;
     }
@@ -210,6 +226,10 @@ final class Removals {
             }
         }
         inner.forEach(secret -> add(secret, new Removed(subject, place, Masker.MASK, isUnusual(secret))));
+        if (subject.kind() != Kind.SCRAM) {
+            ValueParts.fields(text).stream().filter(field -> !isLikeName(field))
+                .forEach(field -> add(field, new Removed(subject, place, Masker.MASK, isUnusual(field))));
+        }
     }
 
     private static boolean isUnusual(String value) {

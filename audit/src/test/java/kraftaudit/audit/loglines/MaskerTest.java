@@ -32,6 +32,19 @@ class MaskerTest {
         "validation of configProps {log.dirs=/x, pin=Zq7x} failed", "with properties {a b=Zq7x}", "plugin.pin = Zq7x",
         "new configuration : retention.ms -> 5,pin -> Zq7x", "GET https://idp.example.com/keys?a=Zq7x",
         "Invalid value Zq7x for configuration plugin: too short", "CreatableTopicConfig(name='pin', value='Zq7x')",
+        "password: Zq7x", "Login failed, password: Zq7x", "password is Zq7x", "ssl.keystore.password: Zq7x", "secret: Zq7x",
+        "sasl.jaas.config: a.Module required pin=Zq7x;", "token: Zq7x", "api_key: Zq7x", "client_secret: Zq7x", "password:Zq7x",
+        "X-Vault-Token: Zq7x", "Config(user: bob, password: Zq7x)", "{'password': 'Zq7x'}", "{'password': 'a' Zq7x'}",
+        "java.lang.RuntimeException: password: Zq7x", "Map(password -> Zq7x)", "password => Zq7x", "password   = Zq7x",
+        "password\t=\tZq7x", "PASSWORD WAS Zq7x", "with password 'Zq7x'", "--TOKEN Zq7x", "name=password, value=Zq7x",
+        "{\"name\": \"a.password\", \"value\": \"Zq7x\"}", "password=Some(Zq7x)", "user_bob=Zq7x", "user_bob='Zq7x'",
+        "\"password\" = Zq7x", "{\"password\": [\"Zq7x\"]}", "{\"password\":\"a\\\", Zq7x\"}", "password: two words Zq7x",
+        "see https://a/b and c&password=Zq7x", "jdbc:sqlserver://db:1433;password={a Zq7x}", "jdbc:x://db;password=a Zq7x;b=c",
+        "https://a/b?password=\"Zq7x\"", "{\"acme.unseal\": \"Zq7x\"}", "salt: Zq7x", "acme.unseal: Zq7x",
+        "Loaded acme.unseal: Zq7x",
+        "The configuration 'acme.x' = 'Zq7x' was supplied", "https:\\/\\/u:Zq7x@h", "jdbc:oracle:thin:scott/Zq7x@db",
+        "<password>Zq7x</password>", "Cookie: sid=Zq7x", "Settings {\"pin\":\"Zq7x\"}", "bob:Zq7x@db.example:5432 refused",
+        "Using password Zq7xZq7x for user bob", "{acme.a: b, log.dirs: /x, pin: Zq7x}",
         "signed with wJalrXUtnFEMI/K7MDENG/bPxRfiCYZq7xAMPLEKEY"})
     void aCredentialIsMasked(String line) {
         String masked = masker.masked(line);
@@ -49,6 +62,11 @@ class MaskerTest {
         "Truncating partition user_orders-0 with TruncationState(offset=5)", "Principal = User:password is Denied",
         "\tlisteners = TOKEN://a:1,PASSWORD://b:2", "listener.security.protocol.map=TOKEN:SSL", "voters 1@A://a:1,2@A://b:2",
         "configProps {ssl.keystore.location=/a/b.p12, ssl.keystore.type=PKCS12}", "for partitions {my.token-0=5}",
+        "Error for topic token: it does not exist", "Deleting topic acme.orders: 3 partitions", "topic password is deleted",
+        "Listener PASSWORD: started", "{user_orders=5, user_events=VG5lEsC52nx4_pX68Ms5pQ}", "user_orders: 3 partitions",
+        "Map(token -> Set(0, 1))", "java.net.UnknownHostException: kafka-1.example.com: Name or service not known",
+        "supportedFeatures={kraft.version: 0-1, metadata.version: 7-25}", "Could not read /x/meta.properties: 5",
+        "voters 1@a.example:9093,2@b.example:9093", "{\"log.dirs\": \"/x\", \"password\": null}", "password is not set",
         "Created topic CustomerOrderEventsProcessedDailyV2",
         "ApiVersion(apiKey=18, minVersion=0)", "{\"requestApiKey\":18,\"requestApiVersion\":4}",
         "Rolled new log segment /var/lib/kafka/data/orders0/00000000000000000042.log",
@@ -92,7 +110,7 @@ class MaskerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "'", "Invalid value ", "://", "user_", "--", "eyJ", "\\\"",
-        "a.b=", "config {", "name='", ", a.b=c"})
+        "\"a.b\":\"c\",", ":", "password ", "<token>", "a.b=", "config {", "name='", ", a.b=c"})
     void theLongestLineTakesLittleTime(String piece) {
         String line = piece.repeat(EntryReader.LONGEST_LINE / piece.length());
         assertTimeoutPreemptively(Duration.ofSeconds(5), () -> masker.masked(line));

@@ -19,6 +19,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the copy keeps of text logs and settings, and how it is written. The lines have the forms that Kafka 4.4 prints. */
 @Slow
@@ -57,6 +59,40 @@ class KeptByStructureTest {
         String lines = PlantedNode.line("could not use %1$s") + PlantedNode.line("configProps {pin=%1$s}");
 
         assertEquals(lines.formatted("redacted-1"), logOf(lines.formatted(SECRET)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Settings {\"password\":\"%s\"}", "Authorization: Bearer %s", "sent Bearer %s", "password is %s now",
+        "Config(user: bob, password: %s)", "{'password': '%s'}", "acme.unseal: %s", "Cookie: a=b; sid=%s", "<token>%s</token>",
+        "jdbc:oracle:thin:scott/%s@db", "https:\\/\\/u:%s@h", "password=[%s]", "--password %s --verbose",
+        "x\njava.lang.RuntimeException: password: %s\n\tat a.B.c(B.java:1)"})
+    void whatIsHiddenInOneLineIsRemovedFromTheOthersAndListed(String form) throws IOException {
+        String summary = copyOf(Map.of("server.log", START + PlantedNode.line(form.formatted(SECRET))
+            + PlantedNode.line("Rejected " + SECRET))).get("REDACTED.txt");
+
+        assertTrue(summary.contains("Secrets to rotate") && summary.contains("1 value, first in server.log:"), summary);
+    }
+
+    @Test
+    void aFieldOfARemovedSettingIsRemovedFromTheLogs() throws IOException {
+        Map<String, String> copy = copyOf(Map.of("server.log", START + PlantedNode.line("Rejected " + SECRET + " of orders"),
+            "server.properties", "node.id=1\nprocess.roles=broker\nacme.creds={\"id\":\"orders\",\"k\":\"" + SECRET + "\"}\n"));
+
+        assertTrue(copy.get("server.log").contains("Rejected (hidden) of orders"), copy.toString());
+    }
+
+    @Test
+    void theLastLineOfAPrivateKeyIsLeftOut() throws IOException {
+        String key = PlantedNode.line("-----BEGIN PRIVATE KEY-----\n%s");
+
+        assertEquals(key.formatted("(left out)"), logOf(key.formatted(SECRET + "-----END PRIVATE KEY-----")));
+    }
+
+    @Test
+    void theWordsAfterAJdbcUrlStay() throws IOException {
+        String line = PlantedNode.line("Connect to jdbc:sqlserver://db:1433;%s failed");
+
+        assertEquals(line.formatted("redacted-1"), logOf(line.formatted("user=a;password=" + SECRET)));
     }
 
     @Test
