@@ -260,7 +260,7 @@ public final class LogRewriter {
     /** An unread line about the quorum keeps a verdict from passing, and the progress of a script is expected. */
     private static String marker(String text) {
         String indent = text.substring(0, text.length() - text.stripLeading().length());
-        if (text.contains("[RaftManager ") || text.contains("[QuorumController ") || text.contains("[SnapshotGenerator ")) {
+        if (QuorumPhrases.areIn(text)) {
             return indent + MARKER + " [RaftManager ...]";
         }
         return indent + (ScriptLines.isRoutine(text) ? "+ " : "") + MARKER;
