@@ -56,6 +56,12 @@ final class FinalSearch {
             ? placeholders.get(spelling) : spelling).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
+    /** For words of a text log, which have lost the weak values too. */
+    String asInLogs(String text) {
+        return new String(finder.replaceAll(Removals.asBytes(text), placeholders::get).getBytes(StandardCharsets.ISO_8859_1),
+            StandardCharsets.UTF_8);
+    }
+
     void requireAbsent(List<String> logs) throws RedactionRefused {
         requireAbsent(logs, List.copyOf(placeholders.keySet()));
     }

@@ -136,7 +136,7 @@ public final class Redaction {
             copy.addAtTop(RedactionMarks.ORIGINAL,
                 search.withoutValues(Json.write(new OriginalResult.Stored(1, summary.notShown.results()))));
         }
-        copy.addAtTop(RedactionMarks.SUMMARY, summary.note(firstLine, search::withoutValues));
+        copy.addAtTop(RedactionMarks.SUMMARY, summary.note(firstLine, search));
         search.requireAbsentFromOwn(Stream.concat(copy.names().stream().skip(searched.size()), marks.stream()).toList());
         return summary;
     }

@@ -16,6 +16,8 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.loglines.Masker;
@@ -48,9 +50,15 @@ final class SettingsCopies {
     /** Tells the reader that only the harmless keys were copied. */
     private static final String HARMLESS_KEYS = "# kraft-audit collect: settings 2\n";
     private static final int LONGEST = 4 << 20;
+    /** The name of a variable or a setting at the start of a line, and its value. */
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^[ \\t]*+(?:# ?)?(?:export |- )?(?:name: )?[\"']?"
+        + "([A-Z][A-Z0-9]*+(?:_++[A-Z0-9]++){1,20}+|[a-z][a-z0-9_-]*+(?:\\.[a-z0-9_-]++){1,20}+)"
+        + "(?:\\s++value)?[ \\t]*+[=:](.++)");
 
     private final Copy copy;
     private final Removals removals;
+    /** By the name of each file that may have settings. */
+    private Map<String, String> texts = Map.of();
 
     SettingsCopies(Copy copy, Removals removals) {
         this.copy = copy;
@@ -59,6 +67,7 @@ final class SettingsCopies {
 
     /** @param files all of the capture's, because settings can refer to each other */
     void copyAll(Capture capture, List<CapturedFile> files, Set<String> clusterIds) throws IOException, OutputRefused {
+        texts = Masker.settingsOf(capture);
         List<CapturedFile> used = files.stream()
             .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !file.onlyLooksLikeSettings()).toList();
         List<FileReading<ServerSettings>> readings = IdentityFiles.settingsOfNodes(used, files);
@@ -81,9 +90,21 @@ final class SettingsCopies {
             copy.write(file, (out, positions) -> out.write(text));
         }
         // A text log can quote a password from any file, such as a JAAS file. These are guesses, so ordinary words do not count.
-        Masker.settingsOf(capture).forEach((name, text) -> Masker.secretsIn(text).stream()
-            .filter(value -> !Removals.isOrdinary(value) && !removals.knows(value))
-            .forEach(value -> removals.remove(value, new Subject(Kind.POSSIBLE, "a password in " + name), name)));
+        texts.forEach((name, text) -> Masker.secretsIn(text).stream()
+            .filter(value -> !Removals.isOrdinary(value) && !isKnown(value)).forEach(value ->
+                removals.remove(value, new Subject(Kind.POSSIBLE, nameOf(value, name).orElse("a password in " + name)), name)));
+    }
+
+    /** A guess can end with the quote around a longer value. */
+    private boolean isKnown(String guess) {
+        return removals.knows(guess) || guess.matches(".*[\"']") && removals.knows(guess.substring(0, guess.length() - 1));
+    }
+
+    /** The name under which a file has a value, as the user wrote it. */
+    private Optional<String> nameOf(String value, String file) {
+        Matcher assignment = ASSIGNMENT.matcher(texts.getOrDefault(file, ""));
+        List<String> names = assignment.results().filter(one -> one.group(2).contains(value)).map(one -> one.group(1)).toList();
+        return names.isEmpty() || Removals.isOrdinary(value) ? Optional.empty() : Optional.of(String.join(" and ", names));
     }
 
     private static Optional<byte[]> bytes(CapturedFile file) {
@@ -157,7 +178,7 @@ final class SettingsCopies {
             boolean isNamed = !value.isEmpty() && key.matches("[a-z][a-z0-9_-]*(\\.[a-z0-9_-]+)+");
             String secret = value.isEmpty() && !key.contains(".") ? key : value;
             removals.remove(secret, new Subject(removals.kindOf(value.isEmpty() ? "" : key, secret),
-                isNamed ? key : "a key that Kafka does not define"), file);
+                isNamed ? key : nameOf(value, file).orElse("a key that Kafka does not define")), file);
         } else if (value.contains("${") || value.contains("{{")) {
             removals.remove(value, new Subject(removals.kindOf(key, value), key), file);
             values.put(key, Shape.UNKNOWN);

@@ -2,6 +2,7 @@ package kraftaudit.audit.redact;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,8 +62,12 @@ public final class Summary {
             page.line(2, 2, Names.count(copiedLogs.size(), "text log") + ". " + RedactionMarks.SUMMARY + " lists the kinds "
                 + "of line that kraft-audit does not know. Read one of each, or use --without-text-logs.");
         }
-        notShown.controls().forEach(control -> page.blank().line(0, 2, "The copy cannot show why the original does not pass "
-            + "`check`, so it will not pass either. " + result(control) + " " + control.details()));
+        if (!notShown.controls().isEmpty()) {
+            page.blank().line(0, 2, "The copy cannot show why the original does not pass `check`, so it will not pass either.");
+            notShown.controls().stream().collect(Collectors.groupingBy(Compliance.Control::details, LinkedHashMap::new,
+                Collectors.mapping(control -> control.id() + " " + control.result(), Collectors.joining(", "))))
+                .forEach((details, results) -> page.line(2, 6, results + ": " + details));
+        }
         alsoNames.stream().distinct().forEach(sentence -> page.blank().line(0, 2, "Warning: " + sentence));
         return page.toString();
     }
@@ -71,26 +76,27 @@ public final class Summary {
         return firstLine + "\n" + RedactedCopy.NOTICE + "\nNever start Kafka on these files.\n";
     }
 
-    /** @param withoutValues replaces the removed values in a text */
-    String note(String firstLine, UnaryOperator<String> withoutValues) {
+    String note(String firstLine, FinalSearch search) {
         Page page = new Page(Style.PLAIN);
         write(page, Integer.MAX_VALUE);
         if (!copiedLogs.isEmpty()) {
             page.heading("Files that were taken as text logs");
             copiedLogs.forEach(name -> page.line(2, 6, name));
-            kinds(page, "Lines that were left out", lines.leftOut());
-            kinds(page, "Kinds of line that kraft-audit does not know, and kept; read one of each", lines.kept());
+            kinds(page, "Lines that were left out", lines.leftOut(), UnaryOperator.identity());
+            kinds(page, "Kinds of line that kraft-audit does not know, and kept; read one of each", lines.kept(),
+                search::asInLogs);
         }
         StringBuilder note = new StringBuilder(head(firstLine));
         // The details can have a length or a checksum of the original.
         notShown.controls().forEach(control -> note.append(RedactedCopy.NOT_SHOWN).append(result(control)).append('\n'));
-        return note + "\n" + withoutValues.apply(page.toString().stripLeading());
+        return note + "\n" + search.withoutValues(page.toString().stripLeading());
     }
 
-    private static void kinds(Page page, String heading, List<LineKinds.Kind> kinds) {
+    private static void kinds(Page page, String heading, List<LineKinds.Kind> kinds, UnaryOperator<String> shown) {
         if (!kinds.isEmpty()) {
             page.heading(heading);
-            kinds.forEach(kind -> page.line(2, 6, Names.number(kind.count) + " x " + kind.name + " (" + kind.place + ")"));
+            kinds.forEach(kind -> page.line(2, 6, Names.number(kind.count) + " x " + kind.name(shown)
+                + " (" + kind.place + ")"));
         }
     }
 

@@ -159,6 +159,28 @@ class KeptByStructureTest {
     }
 
     @Test
+    void theLinesOfAPluginAreOnlyAlikeIfTheirWordsAre() throws IOException {
+        String line = "[2026-12-30 07:28:55,001] INFO %s (com.acme.Plugin)\n";
+        String summary = copyOf(Map.of("server.log", START + line.formatted("Connect to a1 in 5 ms")
+            + line.formatted("Connect to b2 in 17 ms") + line.formatted("Connect with ZqMadeUpWord and a1")
+            + line.formatted("password: ZqMadeUpWord and a1"))).get("REDACTED.txt");
+
+        assertTrue(summary.contains("2 x INFO Plugin: Connect to ... in ... ms ... (server.log:2)"), summary);
+        assertTrue(summary.contains("1 x INFO Plugin: Connect with ... (server.log:4)"), summary);
+        assertTrue(summary.contains("1 x INFO Plugin: password: ... (server.log:5)"), summary);
+    }
+
+    @Test
+    void theSecretsOfAnEnvFileAreListedUnderTheirVariables() throws IOException {
+        String summary = copyOf(Map.of("kafka.env", "KAFKA_NODE_ID=2\nKAFKA_PROCESS_ROLES=controller\nAWS_SECRET_ACCESS_KEY="
+            + SECRET + "\nKAFKA_OPTS=\"-Djavax.net.ssl.keyStorePassword=ZqMadeUp02x\"\n")).get("REDACTED.txt");
+
+        assertEquals(List.of("  password or key: KAFKA_OPTS (1 value, first in kafka.env)",
+            "  possible secret: AWS_SECRET_ACCESS_KEY (1 value, first in kafka.env)"),
+            summary.lines().filter(line -> line.contains("first in")).toList());
+    }
+
+    @Test
     void aDifferenceBetweenEnvFilesStillShows() throws IOException {
         String env = "KAFKA_NODE_ID=1\nKAFKA_PROCESS_ROLES=broker\nKAFKA_SSL_KEY_PASSWORD=";
         Map<String, String> copy = copyOf(Map.of("a.env", env + SECRET, "b.env", env + SECRET, "c.env", env + "ZqMadeUp02x"));
