@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
 import org.apache.kafka.common.feature.SupportedVersionRange;
-import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.metadata.MetadataRecordSerde;
@@ -26,7 +25,7 @@ public final class RaftClients {
     public static KafkaRaftClient<ApiMessageAndVersion> create(ReplicaKey key, Endpoints endpoints, String clusterId,
         List<InetSocketAddress> bootstrapServers, RaftLog log, QuorumConfig config, Surroundings around) {
         return new KafkaRaftClient<>(OptionalInt.of(key.id()), key.directoryId().orElseThrow(), MetadataRecordSerde.INSTANCE,
-            around.network(), around.inbox(), log, MemoryPool.NONE, around.clock(), around.timers(), FETCH_MAX_WAIT_MS, true,
+            around.network(), around.inbox(), log, new SmallBuffers(), around.clock(), around.timers(), FETCH_MAX_WAIT_MS, true,
             clusterId, bootstrapServers, endpoints, new SupportedVersionRange((short) 0, (short) 1),
             new LogContext("[RaftManager id=" + key.id() + "] "), around.random(), config);
     }
