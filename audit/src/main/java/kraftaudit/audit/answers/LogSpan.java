@@ -43,7 +43,7 @@ public record LogSpan(Instant start, Instant end) {
     }
 
     /** The last time that the clocks showed this within the log; if they never did, a time near its end or on that day. */
-    Instant place(Moment.Clock clock) {
+    public Instant place(Moment.Clock clock) {
         Instant last = clock.lastUpTo(end.plus(ROUNDING));
         if (last.plus(clock.unit()).isAfter(start) || Duration.between(last, start).compareTo(NEAR) < 0) {
             return last;

@@ -38,7 +38,12 @@ public sealed interface Moment {
 
     /** Like {@link #parse(String)}, with the zone of times that name none. */
     static Moment parse(String text, ZoneId zone) {
-        return MomentParser.parse(text, zone);
+        return parse(text, zone, LocalDate.now(zone).plusDays(1));
+    }
+
+    /** A date without a year, such as {@code Dec 17}, is the last one up to {@code latest}. By default, that is tomorrow. */
+    static Moment parse(String text, ZoneId zone, LocalDate latest) {
+        return MomentParser.parse(text, zone, latest);
     }
 
     /** What this means in one log: never an {@link OffsetOrTime}. */

@@ -38,15 +38,18 @@ final class MomentParser {
     private MomentParser() {
     }
 
-    static Moment parse(String text, ZoneId zone) {
+    static Moment parse(String text, ZoneId zone, LocalDate latest) {
         Optional<Moment> moment;
         try {
-            moment = text.length() > LONGEST ? Optional.empty()
-                : read(text.strip().replaceAll("\\s+", " ").replaceFirst("[,;.]$", "").replaceFirst("^\\[(.*)]$", "$1"), zone);
+            moment = text.length() > LONGEST ? Optional.empty() : read(DateSpellings.inIsoForm(plain(text), latest), zone);
         } catch (NumberFormatException | DateTimeException outOfRange) {
             moment = Optional.empty();
         }
         return moment.orElseThrow(() -> new IllegalArgumentException("expected " + Moment.FORMS + ", got '" + text + "'"));
+    }
+
+    private static String plain(String text) {
+        return text.strip().replaceAll("\\s+", " ").replaceFirst("[,;.]$", "").replaceFirst("^\\[(.*)]$", "$1");
     }
 
     private static Optional<Moment> read(String text, ZoneId zone) {

@@ -64,7 +64,7 @@ class MomentFormsTest {
 
     @ParameterizedTest
     @CsvSource({"2026-10-25 02:30, came twice; add +02:00 or +01:00", "2026-03-29 02:30, was skipped",
-        "09:00 CST, several meanings", "17.12.2026, expected", "13:00pm, expected", "'1,60', expected"})
+        "09:00 CST, several meanings", "01/02/2026, expected", "13:00pm, expected", "'1,60', expected"})
     void anAmbiguousMomentIsRefusedWithTheCause(String text, String cause) {
         String message = assertThrows(IllegalArgumentException.class, () -> Moment.parse(text, BERLIN)).getMessage();
         assertTrue(message.contains(cause), message);
