@@ -67,7 +67,8 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
     }
 
     public String historyCsv(CsvForm form) {
-        Cells cells = table(form, HISTORY, List.of("generation", "event", "effective_from", "effective_until", "written"));
+        Cells cells = table(form, HISTORY, List.of("generation", "event", "effective_from", "effective_until", "written",
+            "stalled_from", "stalled_until", "stall_waited_for", "stall_ongoing"));
         for (Cluster cluster : clusters) {
             for (HistoryRow row : cluster.history()) {
                 cells.text(cluster.clusterId()).text(row.from()).text(row.until()).number(row.highWatermarkFrom())
@@ -76,7 +77,11 @@ public record CheckDocument(int schemaVersion, Result verdict, List<Cluster> clu
                     .text(row.evidence());
                 cluster.capture().ifPresent(cells::text);
                 cells.number(row.generation()).text(row.event()).text(row.effectiveFrom()).text(row.effectiveUntil())
-                    .text(row.written()).end();
+                    .text(row.written());
+                Optional<HistoryRow.Stalled> stall = row.stall();
+                cells.text(stall.flatMap(HistoryRow.Stalled::from)).text(stall.flatMap(HistoryRow.Stalled::until))
+                    .text(stall.map(known -> QuorumDocument.joined(known.waitedFor())))
+                    .text(stall.map(known -> Boolean.toString(known.ongoing()))).end();
             }
         }
         return cells.toString();

@@ -28,10 +28,21 @@ import kraftaudit.replay.lineage.Break;
 public record HistoryRow(Optional<String> from, Optional<String> until, OptionalLong highWatermarkFrom,
     OptionalLong highWatermarkTo, Optional<List<Integer>> committedVoters, String change, Outcome outcome,
     Optional<String> metadataVersion, Optional<Result> clusterIdCheck, String evidence, int generation,
-    Optional<String> event, Optional<String> effectiveFrom, Optional<String> effectiveUntil, Optional<String> written) {
+    Optional<String> event, Optional<String> effectiveFrom, Optional<String> effectiveUntil, Optional<String> written,
+    Optional<Stalled> stall) {
 
     /** What became of the voters or the change in a row. A restore or a wipe is LOST, and {@code event} says which. */
     public enum Outcome { COMMITTED, LOST, ABORTED, UNDECIDED, SPLIT, NOT_EXAMINED, CHANGING }
+
+    /**
+     * How long the voter change of a row kept the quorum from committing.
+     *
+     * @param until     it lasted at least until then
+     * @param waitedFor empty if the evidence does not name the controllers
+     * @param ongoing   whether it had not ended when the files were copied
+     */
+    public record Stalled(Optional<String> from, Optional<String> until, List<Integer> waitedFor, boolean ongoing) {
+    }
 
     /** One row, or two if the voters of the line were changing at first. */
     static List<HistoryRow> of(QuorumLine line, ClusterVerdict verdict) {
@@ -49,7 +60,7 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
         QuorumRow row = line.row().get();
         List<HistoryRow> rows = new ArrayList<>();
         if (row.settled() > row.from()) {
-            rows.add(changing(line, row, generation));
+            rows.add(changing(line, row, verdict.history(), generation));
         }
         if (line.standing() != Standing.CHANGING) {
             rows.add(ofRange(line, verdict.history(), undone, generation, effect));
@@ -73,21 +84,26 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
             facts.filter(known -> known.level().isPresent()).map(Facts::levelName),
             facts.map(known -> check(row)),
             facts.isPresent() ? evidence(line, row, history.partWith(row)) + undone : line.change(), generation,
-            Optional.empty(), from(effect), until(effect), written(line));
+            Optional.empty(), from(effect), until(effect), written(line), stall(line, history));
     }
 
-    private static HistoryRow changing(QuorumLine line, QuorumRow row, int generation) {
+    private static HistoryRow changing(QuorumLine line, QuorumRow row, QuorumTable history, int generation) {
         TookEffect effect = row.effect().orElseThrow();
         Facts facts = row.facts().orElseThrow();
         return new HistoryRow(Times.iso(row.from()), Times.iso(Math.min(row.settled(), row.until())), OptionalLong.empty(),
             OptionalLong.empty(), Optional.empty(), "the voters were changing to " + line.voters(), Outcome.CHANGING,
             facts.level().map(known -> facts.levelName()), Optional.of(check(row)),
             "the change took effect " + EffectWords.withEvidence(effect, row.from()), generation, Optional.empty(),
-            from(row.effect()), until(row.effect()), written(line));
+            from(row.effect()), until(row.effect()), written(line), stall(line, history));
     }
 
     private static Optional<String> written(QuorumLine line) {
         return line.cause().flatMap(change -> Times.iso(change.timestamp()));
+    }
+
+    private static Optional<Stalled> stall(QuorumLine line, QuorumTable history) {
+        return line.cause().flatMap(history::stallOf).map(stall -> new Stalled(Times.iso(stall.record().timestamp()),
+            Times.iso(stall.until()), stall.waitsFor(), stall.isOngoing()));
     }
 
     private static Optional<String> from(Optional<TookEffect> effect) {
@@ -103,13 +119,13 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
         return new HistoryRow(Times.iso(event.time()), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
             Optional.empty(), BreakWords.clause(event), event.isCertain() ? outcome : Outcome.UNDECIDED, Optional.empty(),
             Optional.empty(), BreakWords.evidence(event), generation, Optional.of(BreakWords.label(event)), Optional.empty(),
-            Optional.empty(), Optional.empty());
+            Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     static HistoryRow notExamined(String reason) {
         return new HistoryRow(Optional.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(), Optional.empty(),
             "", Outcome.NOT_EXAMINED, Optional.empty(), Optional.empty(), reason, 1, Optional.empty(), Optional.empty(),
-            Optional.empty(), Optional.empty());
+            Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private static HistoryRow ofChange(QuorumLine line, ClusterVerdict verdict, String undone, int generation,
@@ -121,7 +137,8 @@ public record HistoryRow(Optional<String> from, Optional<String> until, Optional
         return new HistoryRow(written(line), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(),
             outcome == Outcome.COMMITTED ? Optional.of(change.after()) : Optional.empty(), change.summary(), outcome,
             Optional.empty(), Optional.empty(), (reason.isEmpty() ? "" : reason + "; ") + change.evidence()
-                + verdict.acceptance(line) + undone, generation, Optional.empty(), from(effect), until(effect), written(line));
+                + verdict.acceptance(line) + undone, generation, Optional.empty(), from(effect), until(effect), written(line),
+            stall(line, verdict.history()));
     }
 
     private static Outcome outcome(VoterAnswer answer) {
