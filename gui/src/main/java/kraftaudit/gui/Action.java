@@ -27,6 +27,8 @@ enum Action {
 
     SEARCH(Page.FIND, "search for a topic, a time or any words", w -> w.tools().search(), "/", "G", "Ctrl+F"),
     PLAN(Page.FIND, "read the whole plan", view(CaptureView::plan), "Shift+P"),
+    PERIOD(Page.LOOK, "choose the period", MainWindow::choosePeriod, "Q"),
+    VERDICT(Page.LOOK, "show the controls, and export the report", MainWindow::showVerdict, "Shift+Q"),
     WHOLE_CLUSTER(Page.FIND, "show the whole cluster again", view(v -> v.exploration().narrow(Scope.ALL)), "X"),
     NEXT_CHANGE(Page.FIND, "next voter change", view(v -> v.voterSteps().step(true)), "J"),
     PREVIOUS_CHANGE(Page.FIND, "previous voter change", view(v -> v.voterSteps().step(false)), "Shift+J"),

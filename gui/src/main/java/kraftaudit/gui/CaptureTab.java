@@ -2,22 +2,21 @@ package kraftaudit.gui;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.application.Platform;
-import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.ListChangeListener;
 import javafx.geometry.Insets;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.ProgressBar;
 import javafx.scene.control.Tab;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -26,7 +25,9 @@ import javafx.scene.layout.VBox;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.answers.ComplianceRequest;
 import kraftaudit.audit.answers.Reconfigurations;
+import kraftaudit.audit.explore.ChosenPeriod;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
@@ -93,26 +94,30 @@ final class CaptureTab extends Tab {
         loading.ifPresent(Loading::giveUp);
         forget();
         view.set(Optional.empty());
-        ProgressBar bar = new ProgressBar(0);
-        bar.setPrefWidth(320);
-        bar.setAccessibleText("Loading");
-        Label words = new Label("Looking for log directories");
-        Button cancel = Controls.button("Cancel", this::cancel);
-        cancel.setId("cancel");
-        cancel.setCancelButton(true);
-        VBox box = new VBox(14, new Label("Loading " + getText()), bar, words, cancel);
-        box.setAlignment(Pos.CENTER);
+        with.ifPresent(saved -> services = services.asking(asked(saved.question(), services.verdict())));
+        Loading next = new Loading(paths, services);
+        VBox box = next.shown("Loading " + getText(), this::cancel);
         box.setId("loading");
         content.setTop(null);
         content.setCenter(box);
-        Loading next = new Loading(paths, services);
-        // Below 0 the bar would run to and fro, which takes more of the processor than a small capture.
-        bar.progressProperty().bind(Bindings.max(0, next.progressProperty()));
-        words.textProperty().bind(next.messageProperty());
         loading = Optional.of(next);
         next.setOnSucceeded(e -> ended(next, () -> show(next.getValue())));
         next.setOnFailed(e -> ended(next, () -> problem(next.problem())));
         next.start();
+    }
+
+    /** The command line counts before a session. */
+    private ComplianceRequest asked(Session.Question saved, ComplianceRequest given) {
+        ComplianceRequest request = given.expectedVoters().isEmpty() ? given.withExpectedVoters(saved.expectedVoters()) : given;
+        if (given.since().isPresent() || given.until().isPresent()) {
+            return request;
+        }
+        try {
+            return new ChosenPeriod(saved.since(), saved.until()).in(request, ZoneOffset.UTC, LocalDate.now(ZoneOffset.UTC));
+        } catch (IllegalArgumentException unreadable) {
+            services.status().accept("The period of the session was not used: " + unreadable.getMessage());
+            return request;
+        }
     }
 
     /** Ignores a load that a later one has replaced. */
@@ -236,6 +241,14 @@ final class CaptureTab extends Tab {
         });
     }
 
+    /** The period and the expected voters stay when the user reloads the capture or chooses another cluster. */
+    private void keepQuestion(Verdicts verdicts) {
+        verdicts.shown().addListener((of, old, now) -> services = services.asking(now.request()));
+        if (!verdicts.shown().get().request().equals(services.verdict())) {
+            verdicts.ask(services.verdict(), () -> { }, services.status());
+        }
+    }
+
     private void cluster(int index) {
         Loading.Loaded all = loaded.orElseThrow();
         view.get().ifPresent(CaptureView::close);
@@ -253,6 +266,7 @@ final class CaptureTab extends Tab {
             next.begin(at);
         }
         keepNotes(next, index);
+        keepQuestion(next.exploration().verdicts());
         selection = Optional.empty();
         session = Optional.empty();
         at = Optional.empty();

@@ -2,6 +2,7 @@ package kraftaudit.gui;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -37,7 +38,9 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.answers.Recovering;
+import kraftaudit.audit.explore.ChosenPeriod;
 import kraftaudit.audit.explore.Explorer;
+import kraftaudit.audit.explore.PeriodVerdict;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.report.Json;
@@ -99,7 +102,7 @@ final class CaptureView extends BorderPane implements Links {
         ClusterReport cluster = explorer.report();
         model = new ClusterViewModel(cluster, explorer.timeline());
         actions = new MomentActions(capture, model, services);
-        exploration = new Exploration(explorer, model, services.queries());
+        exploration = new Exploration(explorer, model, services.queries(), new Verdicts(explorer, services.background()));
         report = new AuditReport(whole.capture(), whole.profile(), List.of(cluster), whole.shared(), whole.files());
         Lookup lookup = new Lookup(services.settings());
         records = locator -> lookup.find(cluster.cluster(), locator);
@@ -160,7 +163,7 @@ final class CaptureView extends BorderPane implements Links {
             summary);
         setTop(new VerdictBanner(answers, ofCluster, explorer.table(), cluster.cluster().branches().size() > 1
             || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0),
-            new ComplianceButton(explorer.compliance(), services.sheets()), model.whole()));
+            new VerdictButtons(exploration.verdicts(), run), model.whole()));
         setCenter(new ProportionalSplit(Orientation.HORIZONTAL, DIAGNOSES, left, right));
         exploration.readChanges();
     }
@@ -302,6 +305,9 @@ final class CaptureView extends BorderPane implements Links {
             .ifPresent(first -> exploration.tell(Story.of(first)));
         // Zooming in on an incident would hide what happened to the quorum before and after it.
         exploration.landmarks().showWholeAxis();
+        if (!exploration.verdicts().shown().get().isOfEverything()) {
+            exploration.showPeriod();
+        }
         if (model.cursor().get() == ClusterViewModel.NONE) {
             ChangeVerdicts.ofMain(model.report().analysis()).map(ChangeVerdicts::endOfPresentVoters).filter(end -> end > 0)
                 .ifPresent(end -> model.cursor().set(model.clamped(end)));
@@ -441,7 +447,10 @@ final class CaptureView extends BorderPane implements Links {
     Session session(List<Path> paths, int cluster) {
         Optional<LogLine> line = lines().page().selectedLine();
         String tab = drawer().section() == Drawer.Section.VOTERS ? "" : drawer().section().name();
-        return model.session(paths, cluster).with(new Session.Reading(model.askedTime().get(), tab,
+        PeriodVerdict verdict = exploration.verdicts().shown().get();
+        ChosenPeriod period = ChosenPeriod.of(verdict.period(), ZoneOffset.UTC);
+        Session.Question question = new Session.Question(period.since(), period.until(), verdict.request().expectedVoters());
+        return model.session(paths, cluster).with(question).with(new Session.Reading(model.askedTime().get(), tab,
             line.map(LogLine::file).orElse(""), line.map(LogLine::number).orElse(0L)));
     }
 

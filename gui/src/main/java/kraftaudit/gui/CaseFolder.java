@@ -1,40 +1,132 @@
 package kraftaudit.gui;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.cli.ExitCode;
+import kraftaudit.audit.compliance.ClusterVerdict;
+import kraftaudit.audit.compliance.ComplianceCheck;
+import kraftaudit.audit.explore.ChosenPeriod;
+import kraftaudit.audit.explore.PeriodVerdict;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.files.CompliancePackage;
 import kraftaudit.audit.files.OutputFolder;
+import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.files.RunFacts;
+import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.words.Zone;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.access.Authorizer;
 
 /**
- * Writes the folder that {@code audit --output} writes. The capture is read again, since the manifest needs the hash of every
- * file.
+ * Writes the folder of {@code check --output} or {@code audit --output}, and gives the SHA-256 of its manifest. The capture is
+ * read again, since the manifest needs the hash of every file.
  */
-record CaseFolder(Path folder, List<Path> paths, WindowServices services) {
-    void write() throws Exception {
-        try (OutputFolder writing = OutputFolder.open(folder, false, paths);
-             Archives archives = new Archives(services.limits())) {
-            Set<Path> packed = paths.stream().filter(Archives::isArchive).collect(Collectors.toSet());
-            List<String> commandLine = Stream.concat(Stream.of("gui"), paths.stream().map(Path::toString)).toList();
-            RunFacts facts = RunFacts.begin(commandLine, Instant.now(), paths, Optional.empty(), Optional.empty(), packed)
-                .readWith(services.options());
-            CaptureInput capture = Pipe.load(CaptureFinder.findGiven(archives.given(paths)), services.settings(),
-                Pipe.Progress.NONE, true);
-            AuditReport report = Rules.check(capture);
-            CompliancePackage.writeWhole(writing, capture, report, services.verdict(), ExitCode.of(report), facts);
-            writing.commit();
+final class CaseFolder extends Reading<String> {
+    /** Which command's folder it is. */
+    enum Content { CHECK, AUDIT }
+
+    /** What the user has chosen. */
+    record Order(Content content, Path folder, Optional<String> caseName, Optional<String> examiner) {
+    }
+
+    private final Order order;
+    private final List<Path> paths;
+    private final WindowServices services;
+    private final PeriodVerdict shown;
+    private boolean isCommitted;
+
+    /** @param shown the verdict in the window, whose request the folder answers */
+    CaseFolder(Order order, List<Path> paths, WindowServices services, PeriodVerdict shown) {
+        this.order = order;
+        this.paths = paths;
+        this.services = services;
+        this.shown = shown;
+    }
+
+    @Override
+    synchronized void giveUp() {
+        if (!isCommitted) {
+            cancel(false);
         }
+    }
+
+    @Override
+    protected String call() throws Exception {
+        // What is stored stays in UTC.
+        Zone.enter(ZoneOffset.UTC);
+        updateMessage("Looking for log directories");
+        try (OutputFolder writing = OutputFolder.open(order.folder(), false, paths);
+             Archives archives = new Archives(services.limits())) {
+            RunFacts facts = facts();
+            boolean isCheck = order.content() == Content.CHECK;
+            CaptureInput capture = Pipe.load(CaptureFinder.findGiven(isCheck
+                ? archives.givenAsSeries(paths, services.settings().threads()) : archives.given(paths)),
+                services.settings(), this, true);
+            updateMessage("Writing the report");
+            String hash = isCheck ? writeCheck(writing, capture, facts) : writeAudit(writing, capture, facts);
+            commit(writing);
+            return hash;
+        }
+    }
+
+    private RunFacts facts() {
+        List<String> commandLine = new ArrayList<>(List.of("gui"));
+        commandLine.addAll(ChosenPeriod.of(shown.period(), ZoneOffset.UTC).options());
+        if (!shown.request().expectedVoters().isEmpty()) {
+            commandLine.addAll(List.of("--expect-voters", ComplianceSheet.text(shown.request().expectedVoters())));
+        }
+        paths.forEach(path -> commandLine.add(path.toString()));
+        Set<Path> packed = paths.stream().filter(Archives::isArchive).collect(Collectors.toSet());
+        return RunFacts.begin(commandLine, Instant.now(), paths, order.caseName(), order.examiner(), packed)
+            .readWith(services.options());
+    }
+
+    private String writeCheck(OutputFolder writing, CaptureInput capture, RunFacts facts) throws IOException, OutputRefused {
+        List<ClusterVerdict> verdicts = ClusterVerdict.counting(
+            ComplianceCheck.all(ComplianceCheck.applyRules(capture), shown.request()));
+        if (verdicts.isEmpty()) {
+            throw new IOException("No copy can be read any more");
+        }
+        Compliance.Result verdict = Compliance.Result.verdictOf(
+            verdicts.stream().map(one -> one.compliance().verdict()).toList());
+        int code = verdict == Compliance.Result.PASS ? ExitCode.NOTHING : ExitCode.FINDINGS;
+        return CompliancePackage.writeVerdicts(verdicts, writing, "", capture, false, code, facts);
+    }
+
+    private String writeAudit(OutputFolder writing, CaptureInput capture, RunFacts facts) throws IOException, OutputRefused {
+        ComplianceRequest request = shown.request();
+        if (shown.isOfEverything()) {
+            AuditReport report = Rules.check(capture);
+            return CompliancePackage.writeWhole(writing, capture, report, request, ExitCode.of(report), facts);
+        }
+        List<Period> periods = new ArrayList<>();
+        for (CaptureHistory cluster : capture.clusters()) {
+            periods.add(Period.between(request.since(), request.until(), cluster));
+        }
+        PeriodTables tables = PeriodTables.of(capture, periods, Authorizer.UNKNOWN, false);
+        AuditReport report = Rules.check(tables.narrowed());
+        return CompliancePackage.writeWith(ComplianceCheck.all(ComplianceCheck.applyRules(capture), request), writing, "", tables,
+            report, Set.of(), ExitCode.of(report), facts);
+    }
+
+    private synchronized void commit(OutputFolder writing) throws OutputRefused {
+        stopIfCancelled();
+        writing.commit();
+        isCommitted = true;
     }
 }

@@ -6,6 +6,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.feather.Feather;
 
@@ -17,6 +18,16 @@ final class Controls {
     static Label label(String words, String... styles) {
         Label label = new Label(words);
         label.getStyleClass().addAll(styles);
+        return label;
+    }
+
+    /** The label of a field. It gives the field its id, and its name for a screen reader. */
+    static Label naming(String words, String id, TextField field) {
+        field.setId(id);
+        field.setAccessibleText(words);
+        Label label = new Label(words);
+        label.setLabelFor(field);
+        label.setMinWidth(Label.USE_PREF_SIZE);
         return label;
     }
 

@@ -13,8 +13,11 @@ import kraftaudit.audit.explore.ChangeIndex;
 import kraftaudit.audit.explore.Excerpt;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.Scope;
+import kraftaudit.audit.explore.Span;
 import kraftaudit.audit.explore.Story;
+import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.CursorAnswers.Then;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.reader.capture.SystemReason;
@@ -27,6 +30,7 @@ final class Exploration {
     private final Explorer explorer;
     private final ClusterViewModel model;
     private final Executor queries;
+    private final Verdicts verdicts;
     private final Landmarks landmarks;
     private final CursorAnswers answers;
     private final VoterChanges voterChanges;
@@ -44,10 +48,11 @@ final class Exploration {
     private volatile boolean closed;
 
     /** @param queries runs quick work outside the window's thread, in order */
-    Exploration(Explorer explorer, ClusterViewModel model, Executor queries) {
+    Exploration(Explorer explorer, ClusterViewModel model, Executor queries, Verdicts verdicts) {
         this.explorer = explorer;
         this.model = model;
         this.queries = queries;
+        this.verdicts = verdicts;
         landmarks = new Landmarks(explorer, model);
         answers = new CursorAnswers(model);
         voterChanges = new VoterChanges(model.whole());
@@ -97,6 +102,15 @@ final class Exploration {
 
     ClusterViewModel model() {
         return model;
+    }
+
+    Verdicts verdicts() {
+        return verdicts;
+    }
+
+    /** The period of the shown verdict. */
+    Span period() {
+        return Span.of(model.whole(), verdicts.shown().get().period());
     }
 
     Landmarks landmarks() {
@@ -191,6 +205,20 @@ final class Exploration {
     void narrow(Scope wanted) {
         scope.set(wanted);
         cut();
+    }
+
+    /** Fills the timeline with as much of the verdict's period as the axis has. */
+    void showPeriod() {
+        Span period = period();
+        Viewport view = model.viewport().get();
+        boolean byTime = view.axis() == Axis.TIME;
+        double from = Math.max(byTime ? period.timeFrom() : period.offsetFrom(), model.limits().start());
+        double to = Math.min((byTime ? period.timeTo() : period.offsetTo()) + 1, model.limits().end());
+        if (period.isAll() || to <= from) {
+            model.fit();
+        } else {
+            model.range(view.x(from), view.x(to));
+        }
     }
 
     /** Drops the selection and shows all of the axis. */

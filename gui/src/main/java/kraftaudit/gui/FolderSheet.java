@@ -53,7 +53,11 @@ final class FolderSheet {
     }
 
     private File typed() {
-        String text = path.getText();
+        return typed(path.getText());
+    }
+
+    /** The folder that a user means by a text. */
+    static File typed(String text) {
         return new File(text.startsWith("~/") ? System.getProperty("user.home") + text.substring(1) : text).getAbsoluteFile();
     }
 

@@ -1,5 +1,7 @@
 package kraftaudit.gui;
 
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +10,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.explore.Explorer;
+import kraftaudit.audit.report.Times;
+import kraftaudit.audit.timeline.Axis;
+import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.timeline.Viewport;
+import kraftaudit.audit.words.Zone;
 import kraftaudit.gui.model.Search;
 import kraftaudit.replay.cluster.LogLine;
 
@@ -25,7 +33,7 @@ record Hit(String text, Consumer<CaptureView> show) {
     private static final Pattern LINE = Pattern.compile("(.+):([1-9][0-9]{0,17})");
 
     /** Offsets, times and locators first, then topics, partitions, brokers and principals, then what happened. */
-    static List<Hit> of(Explorer explorer, String text, BooleanSupplier stop) {
+    static List<Hit> of(Explorer explorer, Viewport onScreen, String text, BooleanSupplier stop) {
         List<Search.Result> results = Search.of(explorer.timeline(), text, stop);
         List<Hit> names = explorer.directory().find(text).stream()
             .map(scope -> new Hit("Show only " + scope.words(), view -> view.exploration().choose(scope))).toList();
@@ -34,9 +42,10 @@ record Hit(String text, Consumer<CaptureView> show) {
         explorer.references().named(text).forEach(entry -> hits.add(new Hit(entry.row().line() + ": " + entry.row().summary(),
             view -> view.exploration().inspect(new Focus.OfLog(entry)))));
         hits.addAll(otherLines(explorer, text.strip()));
-        OptionalLong time = Search.timeIn(explorer.timeline(), text);
+        OptionalLong time = time(explorer.timeline(), onScreen, text);
         results.stream().filter(result -> result.item().isEmpty()).map(result -> time.isEmpty() ? of(result)
-            : new Hit(result.text(), view -> view.model().goToTime(time.getAsLong(), Optional.empty()))).forEach(hits::add);
+            : new Hit("go to " + Times.shown(time.getAsLong()).replace(".000", ""),
+                view -> view.model().goToTime(time.getAsLong(), Optional.empty()))).forEach(hits::add);
         hits.addAll(names.subList(0, first));
         results.stream().filter(result -> result.item().isPresent()).map(Hit::of).forEach(hits::add);
         hits.addAll(names.subList(first, names.size()));
@@ -47,6 +56,20 @@ record Hit(String text, Consumer<CaptureView> show) {
             }));
         }
         return hits;
+    }
+
+    /** A time of day is on the day that is on screen, if only one is. Otherwise it means the same as for {@code --at}. */
+    private static OptionalLong time(Timeline timeline, Viewport onScreen, String text) {
+        OptionalLong time = Search.timeIn(timeline, text);
+        if (time.isEmpty() || !(Moment.parse(text, Zone.current()) instanceof Moment.Clock clock)) {
+            return time;
+        }
+        Viewport times = onScreen.on(Axis.TIME, timeline);
+        LocalDate first = LocalDate.ofInstant(Instant.ofEpochMilli((long) times.from()), clock.zone());
+        // A day that is shown whole ends at the next midnight.
+        LocalDate last = LocalDate.ofInstant(Instant.ofEpochMilli((long) times.to() - 1), clock.zone());
+        return first.equals(last) ? OptionalLong.of(first.atTime(clock.clock()).atZone(clock.zone()).toInstant().toEpochMilli())
+            : time;
     }
 
     /** For a text such as {@code server.log:574}, the lines at which the audit has no event. */

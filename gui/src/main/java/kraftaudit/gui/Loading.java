@@ -4,10 +4,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import javafx.concurrent.Task;
 import kraftaudit.audit.Audit;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
@@ -28,7 +25,7 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
 
 /** Loads a capture in the background. */
-final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
+final class Loading extends Reading<Loading.Loaded> {
     /**
      * A loaded capture: the report, its answers, and each cluster ready to be explored.
      *
@@ -46,8 +43,6 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
     private final WindowServices services;
     private final ZoneId zone = Zone.current();
     private final Archives archives;
-    private final AtomicLong read = new AtomicLong();
-    private volatile long total = -1;
     private boolean ended;
 
     Loading(List<Path> paths, WindowServices services) {
@@ -56,13 +51,7 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
         this.archives = new Archives(services.limits());
     }
 
-    void start() {
-        Thread thread = new Thread(this, "load");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    /** Cancels loading and deletes what was unpacked. */
+    @Override
     synchronized void giveUp() {
         cancel(false);
         if (ended) {
@@ -90,6 +79,9 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
                 .flatMap(cluster -> cluster.history().stream()).flatMap(LostChanges::of).map(LostChanges::id));
             if (unknown.isPresent()) {
                 throw new WrongUsage("--accept: " + unknown.get());
+            }
+            if (loaded.clusters().stream().anyMatch(cluster -> cluster.verdict().period().isReversed())) {
+                throw new WrongUsage("the period ends before it begins");
             }
             whole = true;
             return loaded;
@@ -123,36 +115,5 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
         return thrown instanceof NothingFound nothing ? Problem.nothingFound(paths, nothing.lines())
             : thrown instanceof ArchiveRefused refused ? Problem.refused(refused.getMessage())
             : thrown instanceof OutOfMemoryError ? Problem.tooLarge() : Problem.fault(thrown);
-    }
-
-    private void stopIfCancelled() {
-        if (isCancelled()) {
-            throw new CancellationException();
-        }
-    }
-
-    @Override
-    public void total(long bytes) {
-        stopIfCancelled();
-        total = bytes;
-    }
-
-    @Override
-    public void read(long bytes) {
-        stopIfCancelled();
-        long now = read.addAndGet(bytes);
-        updateProgress(total <= 0 ? -1 : now, Math.max(1, total));
-        updateMessage(now >= total ? "Replaying and auditing" : "Reading " + megabytes(now) + " of " + megabytes(total));
-    }
-
-    @Override
-    public void examined(int percent) {
-        stopIfCancelled();
-        updateProgress(percent, 100);
-        updateMessage("Examining the history");
-    }
-
-    private static String megabytes(long bytes) {
-        return bytes < 1 << 20 ? bytes / 1024 + " KiB" : bytes / (1 << 20) + " MiB";
     }
 }

@@ -6,7 +6,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -261,30 +260,22 @@ final class MainWindow extends StackPane {
         view().ifPresent(view -> write(file, export.of(view, palette)));
     }
 
-    /** Asks for the name of a new folder and writes the whole audit there, while the window goes on. */
-    void exportCase() {
-        save("case", this::exportCase);
+    /** The sheet for a case folder of what is open. */
+    Optional<CaseSheet> caseSheet() {
+        return tab().flatMap(tab -> view().map(view -> new CaseSheet(this, tab, view)));
     }
 
-    /** Writes the whole audit into a new folder. */
-    void exportCase(Path folder) {
-        CaseFolder writing = new CaseFolder(folder, tab().map(CaptureTab::paths).orElse(List.of()),
-            tab().map(CaptureTab::services).orElse(services));
-        status.setText("Writing " + folder + " …");
-        background.execute(() -> {
-            try {
-                // What is stored stays in UTC.
-                Zone.enter(ZoneOffset.UTC);
-                writing.write();
-                Platform.runLater(() -> status.setText("Saved " + folder));
-            } catch (Exception refused) {
-                Platform.runLater(() -> {
-                    status.setText("");
-                    tell(refused instanceof RuntimeException ? Problem.fault(refused)
-                        : new Problem("Nothing was written", refused.getMessage() + ".\nChoose a new folder.", ""));
-                });
-            }
-        });
+    void exportCase(CaseFolder.Content content) {
+        caseSheet().ifPresent(sheet -> sheet.show(content));
+    }
+
+    void choosePeriod() {
+        view().ifPresent(view -> new PeriodSheet(view.exploration(), sheets, sheets::close).show());
+    }
+
+    void showVerdict() {
+        view().ifPresent(view -> new ComplianceSheet(view.exploration(), sheets, () -> exportCase(CaseFolder.Content.CHECK))
+            .show());
     }
 
     /** Asks for a name and writes the session there. */

@@ -18,13 +18,14 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
 import javafx.stage.Popup;
 import kraftaudit.audit.explore.Explorer;
+import kraftaudit.audit.timeline.Viewport;
 
 /** The search field, with a list of results below it. Enter opens the selected result. */
 final class SearchField extends TextField {
     private static final double ROW = 28;
     private static final int MOST_ROWS = 12;
 
-    private final Supplier<Optional<Explorer>> explorer;
+    private final Supplier<Optional<CaptureView>> view;
     private final Consumer<Hit> chosen;
     private final Runnable left;
     private final Executor background;
@@ -39,12 +40,12 @@ final class SearchField extends TextField {
     private boolean entered;
 
     /**
-     * @param explorer what to search; empty if nothing is open
+     * @param view     what to search; empty if nothing is open
      * @param chosen   receives the chosen result
      * @param left     runs when Escape leaves the field
      */
-    SearchField(Supplier<Optional<Explorer>> explorer, Consumer<Hit> chosen, Runnable left, Executor background) {
-        this.explorer = explorer;
+    SearchField(Supplier<Optional<CaptureView>> view, Consumer<Hit> chosen, Runnable left, Executor background) {
+        this.view = view;
         this.chosen = chosen;
         this.left = left;
         this.background = background;
@@ -57,7 +58,7 @@ final class SearchField extends TextField {
         list.setFixedCellSize(ROW);
         list.setFocusTraversable(false);
         list.setPlaceholder(none);
-        list.setCellFactory(view -> new ListCell<>() {
+        list.setCellFactory(any -> new ListCell<>() {
             {
                 // Long results are cut off instead of making the list scroll sideways.
                 setPrefWidth(0);
@@ -87,15 +88,17 @@ final class SearchField extends TextField {
         String text = typed.startsWith("/") ? typed.substring(1) : typed;
         long question = asked.incrementAndGet();
         entered = false;
-        Optional<Explorer> searched = explorer.get();
+        Optional<CaptureView> searched = view.get();
         if (text.isBlank() || searched.isEmpty()) {
             popup.hide();
             list.setItems(FXCollections.observableArrayList());
             shown = question;
             return;
         }
+        Explorer explorer = searched.get().exploration().explorer();
+        Viewport onScreen = searched.get().model().viewport().get();
         background.execute(() -> {
-            List<Hit> results = Hit.of(searched.get(), text, () -> question != asked.get());
+            List<Hit> results = Hit.of(explorer, onScreen, text, () -> question != asked.get());
             Platform.runLater(() -> {
                 if (question == asked.get()) {
                     show(results);

@@ -67,6 +67,7 @@ final class Tables {
             refresh();
         });
         exploration.excerpt().addListener(any -> refresh());
+        exploration.verdicts().shown().addListener((of, old, now) -> refresh());
         refresh();
     }
 
@@ -101,15 +102,20 @@ final class Tables {
         Excerpt excerpt = exploration.excerpt().get();
         Story story = exploration.story().get();
         Viewport viewport = exploration.model().viewport().get();
-        Span span = Span.of(exploration.model().whole(), viewport);
+        Span period = exploration.period();
+        Span inView = Span.of(exploration.model().whole(), viewport);
+        boolean showsAll = inView.isAll() || !period.isAll() && inView.includes(period);
+        Span span = showsAll ? period : inView.within(period);
         Asked now = new Asked(excerpt, story, span);
         if (exploration.awaitsExcerpt() || asked.filter(now::isSame).isPresent()) {
             return;
         }
         asked = Optional.of(now);
-        narrowed.set(!story.isNone() || !span.isAll());
+        narrowed.set(!story.isNone() || !showsAll);
         String scope = excerpt.scope().isAll() ? "" : "of " + excerpt.scope().words() + " ";
-        String range = span.isAll() ? "in the whole capture" : range(viewport);
+        String whole = period.isAll() ? "in the whole capture" : "in the period";
+        String part = range(viewport) + (period.isAll() ? "" : ", within the period");
+        String range = showsAll ? whole : part;
         partitions.show(() -> new RowTable.Rows<>(excerpt.partitions(story, span), scope + about(story, span, range)));
         String ofChanges = excerpt.changes().isPresent() ? scope + range
             : exploration.unreadable().map(why -> "can be shown: " + why).orElse("yet: the log is being read …");

@@ -62,7 +62,7 @@ final class ToolBarPane extends StackPane {
 
     ToolBarPane(MainWindow window, Executor background) {
         this.window = window;
-        search = new SearchField(() -> followed.map(view -> view.exploration().explorer()), this::found,
+        search = new SearchField(() -> followed, this::found,
             window::toTimeline, background);
         zone = new ZoneMenu(window);
         open.getItems().setAll(List.of(item(Action.OPEN_FOLDER, "open-folder"), item(Action.OPEN_FILES, "open-files"),
@@ -85,7 +85,10 @@ final class ToolBarPane extends StackPane {
         theme.setId("theme");
         export.getItems().setAll(java.util.stream.Stream.of(Export.values())
             .map(x -> item(x.words() + " …", "export-" + x.extension(), () -> window.export(x))).toList());
-        export.getItems().add(item("The whole audit, as a folder for a case file …", "export-case", window::exportCase));
+        export.getItems().add(item("The compliance report for the period …", "export-check",
+            () -> window.exportCase(CaseFolder.Content.CHECK)));
+        export.getItems().add(item("The whole audit of the period, as a case folder …", "export-case",
+            () -> window.exportCase(CaseFolder.Content.AUDIT)));
         export.getItems().add(new SeparatorMenuItem());
         export.getItems().add(item(Action.SAVE, "save-session"));
         FlowPane controls = new FlowPane(open, reload, back, forward, fit, new HBox(byOffset, byTime), search, stopped, zone,

@@ -44,7 +44,7 @@ final class VerdictBanner extends HBox {
      * @param differ  whether it matters which copy one takes
      * @param check   the verdict of {@code check}, which stands on the right
      */
-    VerdictBanner(Answers answers, ClusterAnswers cluster, Optional<QuorumTable> table, boolean differ, ComplianceButton check,
+    VerdictBanner(Answers answers, ClusterAnswers cluster, Optional<QuorumTable> table, boolean differ, VerdictButtons check,
         Timeline timeline) {
         getStyleClass().addAll("verdict", tone(answers));
         setId("verdict");

@@ -8,9 +8,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.explore.PeriodVerdict;
 import kraftaudit.audit.explore.QuorumMarks;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
@@ -49,12 +52,18 @@ final class VotersTable {
         table.onRow(go, open, QuorumLine::isTrouble);
 
         ClusterViewModel model = exploration.model();
-        List<QuorumLine> lines = quorum.map(QuorumLines::ofVoters).orElse(List.of());
-        table.show(() -> new RowTable.Rows<>(lines, "in the whole capture"));
+        ObjectProperty<List<QuorumLine>> shown = new SimpleObjectProperty<>();
+        Consumer<PeriodVerdict> fill = verdict -> {
+            List<QuorumLine> lines = verdict.history().map(QuorumLines::ofVoters).orElse(List.of());
+            shown.set(lines);
+            table.show(() -> new RowTable.Rows<>(lines, verdict.isOfEverything() ? "in the whole capture" : "in the period"));
+        };
+        fill.accept(exploration.verdicts().shown().get());
+        exploration.verdicts().shown().addListener((of, old, now) -> fill.accept(now));
         quorum.flatMap(QuorumTable::blindSpot).ifPresent(table::footnote);
         Runnable follow = () -> table.follow(model.selected().get().flatMap(marks::change)
-            .flatMap(change -> lines.stream().filter(line -> line.cause().equals(Optional.of(change))).findFirst())
-            .or(() -> atCursor(lines.stream().filter(line -> isShown(line, exploration)).toList(), lost, model)));
+            .flatMap(change -> shown.get().stream().filter(line -> line.cause().equals(Optional.of(change))).findFirst())
+            .or(() -> atCursor(shown.get().stream().filter(line -> isShown(line, exploration)).toList(), lost, model)));
         model.cursor().addListener((of, old, now) -> follow.run());
         model.selected().addListener((of, old, now) -> follow.run());
         return table;

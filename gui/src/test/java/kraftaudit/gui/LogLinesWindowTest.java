@@ -63,7 +63,7 @@ class LogLinesWindowTest {
 
     private void search(String text, String result) {
         CaptureView view = opened.view();
-        opened.run(() -> Hit.of(view.exploration().explorer(), text, () -> false).stream()
+        opened.run(() -> Hit.of(view.exploration().explorer(), view.model().viewport().get(), text, () -> false).stream()
             .filter(hit -> hit.text().startsWith(result)).findFirst().orElseThrow().show().accept(view));
     }
 

@@ -133,7 +133,7 @@ class SameAsCommandsTest {
     /** Selects what has only a time: the changes from text logs, and one state of a controller. */
     private static void cursorAgrees(Explorer cluster, String path) throws Exception {
         ClusterViewModel model = new ClusterViewModel(cluster.report(), cluster.timeline());
-        Exploration exploration = new Exploration(cluster, model, Runnable::run);
+        Exploration exploration = new Exploration(cluster, model, Runnable::run, new Verdicts(cluster, Runnable::run));
         for (Item item : Stream.concat(timed(cluster, "voter changes"), timed(cluster, "controller ").limit(1)).toList()) {
             Screenshots.onWindow(() -> model.show(item));
             Screenshots.onWindow(() -> { });

@@ -139,7 +139,8 @@ class SavingTest {
     void theWholeAuditIsWhatTheCommandWrites() throws Exception {
         opened.open("lost-voter-change");
         Path written = folder.resolve("case");
-        opened.run(() -> opened.window().exportCase(written));
+        CaseFolder.Order order = new CaseFolder.Order(CaseFolder.Content.AUDIT, written, Optional.empty(), Optional.empty());
+        opened.run(() -> opened.window().caseSheet().orElseThrow().write(order));
         opened.until(() -> opened.words("status").startsWith("Saved "));
         Path expected = folder.resolve("expected");
         assertEquals(0, CommandLineTool.run(new String[] {"audit", "--output", expected.toString(),
@@ -149,7 +150,7 @@ class SavingTest {
                 assertEquals(-1, Files.mismatch(file, written.resolve(file.getFileName())), file.toString());
             }
         }
-        opened.run(() -> opened.window().exportCase(written));
+        opened.run(() -> opened.window().caseSheet().orElseThrow().write(order));
         opened.until(() -> opened.window().lookup("#told") != null);
         assertTrue(opened.words("told").contains("Nothing was written"), "it is not written over");
     }

@@ -100,7 +100,8 @@ public final class Screenshots {
     private static void enter(String input, MainWindow window) {
         CaptureView view = window.view().orElseThrow();
         Action.of(input).ifPresentOrElse(action -> action.run(window),
-            () -> Hit.of(view.exploration().explorer(), input, () -> false).get(0).show().accept(view));
+            () -> Hit.of(view.exploration().explorer(), view.model().viewport().get(), input, () -> false).get(0)
+                .show().accept(view));
     }
 
     /** Gives the window time for the layout and for reading files. */

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Moment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,6 +34,14 @@ final class GuiCommand implements Callable<Integer> {
     private VerdictOptions verdict;
     @Option(names = "--at", paramLabel = "LOCATOR", description = "the same as a LOCATOR after the PATHs")
     private Optional<String> at = Optional.empty();
+    @Option(names = "--since", paramLabel = "MOMENT", converter = MomentConverter.class,
+        description = "the first moment of the period, as for check")
+    private Optional<Moment> since = Optional.empty();
+
+    @Option(names = "--until", paramLabel = "MOMENT", converter = MomentConverter.class,
+        description = "the last moment of the period")
+    private Optional<Moment> until = Optional.empty();
+
     @Option(names = "--session", paramLabel = "FILE", description = "open a session that the window saved")
     private Optional<Path> session = Optional.empty();
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
@@ -53,8 +63,14 @@ final class GuiCommand implements Callable<Integer> {
         if (verdict.isGiven() && given.paths().isEmpty()) {
             throw new WrongUsage("--accept and --expect-voters need the PATH that they are about");
         }
+        if ((since.isPresent() || until.isPresent()) && given.paths().isEmpty()) {
+            throw new WrongUsage("--since and --until need the PATH that they are about");
+        }
+        ComplianceRequest asked = verdict.request(new PeriodOptions());
+        asked = since.map(asked::withSince).orElse(asked);
+        asked = until.map(asked::withUntil).orElse(asked);
         Window.Request request = new Window.Request(given.paths(), input.settings(), input.limits(), place.or(given::locator),
-            session, CaptureCommand.readingOptions(spec), verdict.request(new PeriodOptions()));
+            session, CaptureCommand.readingOptions(spec), asked);
         Window window = ServiceLoader.load(Window.class).findFirst()
             .orElseThrow(() -> new WrongUsage("this installation has no window (module kraftaudit.gui)"));
         Optional<String> obstacle = window.obstacle();

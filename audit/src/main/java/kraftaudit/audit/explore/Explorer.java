@@ -1,6 +1,8 @@
 package kraftaudit.audit.explore;
 
 import java.io.IOException;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.compliance.ClusterVerdict;
 import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.compliance.Decision;
 import kraftaudit.audit.compliance.WholeHistory;
@@ -33,6 +36,7 @@ import kraftaudit.audit.loglines.LogLines;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.audit.partitions.PartitionsText;
+import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.replicas.Outlook;
@@ -43,6 +47,7 @@ import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.WindowLanes;
+import kraftaudit.audit.words.Zone;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.health.Episode;
@@ -57,6 +62,7 @@ public final class Explorer {
     private static final Style WIDE = new Style(false, Integer.MAX_VALUE);
 
     private final CaptureInput capture;
+    private final AuditReport whole;
     private final ClusterReport report;
     private final List<Diagnosis> diagnoses;
     private final Map<Episode, Incident> incidents = new IdentityHashMap<>();
@@ -71,7 +77,7 @@ public final class Explorer {
     private final LogReferences references;
     private final Optional<QuorumTable> table;
     private final Optional<QuorumTable> history;
-    private final Decision compliance;
+    private final PeriodVerdict verdict;
     private final List<Emergencies.Mark> emergencies;
 
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage) {
@@ -80,6 +86,7 @@ public final class Explorer {
 
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage, ComplianceRequest request) {
         this.capture = capture;
+        this.whole = whole;
         this.report = report;
         for (Incident incident : analysis().incidents()) {
             incident.episodes().forEach(episode -> incidents.putIfAbsent(episode, incident));
@@ -104,7 +111,7 @@ public final class Explorer {
         Map<Branch, List<Change>> aside = changesAside();
         table = table(report);
         history = history(whole);
-        compliance = check(whole, request);
+        verdict = verdict(request);
         emergencies = Emergencies.of(report, diagnoses);
         Map<String, Item> onNodes = new LinkedHashMap<>();
         emergencies.forEach(mark -> onNodes.put(names.row(mark.node()), mark.item()));
@@ -136,11 +143,19 @@ public final class Explorer {
         }
     }
 
-    private Decision check(AuditReport whole, ComplianceRequest request) {
+    /** What {@code check} answers. Only the records near the bounds of the period are read. */
+    public PeriodVerdict verdict(ComplianceRequest request) {
+        AskedPeriod period = AskedPeriod.UNBOUNDED;
         try {
-            return ComplianceCheck.of(whole, table.orElseThrow(IOException::new), request).decision();
+            period = AskedPeriod.of(request, report.cluster());
+            if (period.isReversed()) {
+                return new PeriodVerdict(request, period, Decision.unreadable("the period ends before it begins."), history);
+            }
+            ClusterVerdict decided = ComplianceCheck.of(whole, table.orElseThrow(IOException::new), request);
+            return new PeriodVerdict(request, period, decided.decision(),
+                period.equals(AskedPeriod.UNBOUNDED) ? history : Optional.of(decided.history()));
         } catch (IOException gone) {
-            return Decision.unreadable("a file could not be read a second time.");
+            return new PeriodVerdict(request, period, Decision.unreadable("a file could not be read a second time."), history);
         }
     }
 
@@ -218,9 +233,19 @@ public final class Explorer {
         return timeline;
     }
 
-    /** What {@code check} answers without any option. */
+    /** The answer to the request that this was prepared with. */
+    public PeriodVerdict verdict() {
+        return verdict;
+    }
+
     public Decision compliance() {
-        return compliance;
+        return verdict.decision();
+    }
+
+    /** A date without a year is the last such date up to this one. A period can reach a quarter beyond the evidence. */
+    public static LocalDate latestDate(Timeline timeline) {
+        Instant end = timeline.hasTimes() ? Instant.ofEpochMilli(timeline.timeTo()) : Instant.now();
+        return LocalDate.ofInstant(end, Zone.current()).plusMonths(3);
     }
 
     public QuorumMarks quorumMarks() {

@@ -1,5 +1,9 @@
 package kraftaudit.audit.explore;
 
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import kraftaudit.audit.quorum.AskedPeriod;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.Viewport;
@@ -25,6 +29,36 @@ public record Span(Axis axis, double offsetFrom, double offsetTo, double timeFro
         double timeTo = axis == Axis.TIME ? viewport.to() : timeline.clock().timeAt(viewport.to());
         return new Span(axis, fromStart ? -OPEN : timeline.offset(axis, viewport.from()),
             toEnd ? OPEN : timeline.offset(axis, viewport.to()), fromStart ? -OPEN : timeFrom, toEnd ? OPEN : timeTo);
+    }
+
+    /** The period of a verdict. A bound that was given as an offset gets the time that the timeline has there. */
+    public static Span of(Timeline timeline, AskedPeriod period) {
+        if (period.equals(AskedPeriod.UNBOUNDED)) {
+            return ALL;
+        }
+        boolean byTime = Stream.of(period.since(), period.until()).flatMap(Optional::stream)
+            .allMatch(bound -> bound.time().isPresent());
+        Function<AskedPeriod.Bound, Double> time = bound -> bound.time().isPresent() ? (double) bound.time().getAsLong()
+            : timeline.clock().timeAt(bound.highWatermark());
+        return new Span(byTime ? Axis.TIME : Axis.OFFSET,
+            period.since().map(bound -> (double) bound.highWatermark()).orElse(-OPEN),
+            period.until().map(bound -> bound.highWatermark() - 1.0).orElse(OPEN),
+            period.since().map(time).orElse(-OPEN), period.until().map(time).orElse(OPEN));
+    }
+
+    /** The part of this that lies in a period. */
+    public Span within(Span period) {
+        if (period.isAll()) {
+            return this;
+        }
+        return new Span(period.axis, Math.max(offsetFrom, period.offsetFrom), Math.min(offsetTo, period.offsetTo),
+            Math.max(timeFrom, period.timeFrom), Math.min(timeTo, period.timeTo));
+    }
+
+    /** Whether all of a period is in view, by the axis of the view. */
+    public boolean includes(Span period) {
+        return axis == Axis.TIME ? timeFrom <= period.timeFrom + 1 && period.timeTo <= timeTo + 1
+            : offsetFrom <= period.offsetFrom + 1 && period.offsetTo <= offsetTo + 1;
     }
 
     public boolean isAll() {

@@ -3,13 +3,6 @@ package kraftaudit.gui.model;
 import static kraftaudit.gui.text.AnyCase.contains;
 
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +11,9 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.answers.LogSpan;
+import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.timeline.Item;
@@ -143,29 +139,23 @@ public final class Search {
         return Optional.of(Result.at("go to " + Instant.ofEpochMilli(at.getAsLong()), h));
     }
 
-    /** The time that a text names, in milliseconds since 1970. */
+    /** The time that a text names, as {@code --at} reads it, in milliseconds since 1970. */
     public static OptionalLong timeIn(Timeline timeline, String text) {
-        return timeline.hasTimes() && text.contains(":") ? instant(timeline, text.strip()) : OptionalLong.empty();
-    }
-
-    /** A full time, or a time of the first day of the timeline. Without a final Z it is in the zone of the window. */
-    private static OptionalLong instant(Timeline timeline, String text) {
-        ZoneId zone = text.endsWith("Z") ? ZoneOffset.UTC : Zone.current();
-        String iso = text.replace(' ', 'T');
-        try {
-            TemporalAccessor time = DateTimeFormatter.ISO_DATE_TIME.parseBest(iso, Instant::from, LocalDateTime::from);
-            return OptionalLong.of((time instanceof LocalDateTime local ? local.atZone(zone).toInstant() : Instant.from(time))
-                .toEpochMilli());
-        } catch (DateTimeParseException noInstant) {
-            // It can still be a time of day.
-        }
-        try {
-            LocalTime time = LocalTime.parse(text.endsWith("Z") ? text.substring(0, text.length() - 1) : text);
-            return OptionalLong.of(Instant.ofEpochMilli(timeline.timeFrom()).atZone(zone).toLocalDate().atTime(time)
-                .atZone(zone).toInstant().toEpochMilli());
-        } catch (DateTimeParseException noTime) {
+        if (!timeline.hasTimes()) {
             return OptionalLong.empty();
         }
+        Moment moment;
+        try {
+            moment = Moment.parse(text, Zone.current(), Explorer.latestDate(timeline));
+        } catch (IllegalArgumentException noMoment) {
+            return OptionalLong.empty();
+        }
+        LogSpan span = new LogSpan(Instant.ofEpochMilli(timeline.timeFrom()), Instant.ofEpochMilli(timeline.timeTo()));
+        if (moment instanceof Moment.Clock clock) {
+            return OptionalLong.of(span.place(clock).toEpochMilli());
+        }
+        boolean isTime = moment instanceof Moment.Time || moment instanceof Moment.Before;
+        return isTime ? OptionalLong.of(moment.time(span.end()).toEpochMilli()) : OptionalLong.empty();
     }
 
     private static Optional<Result> locator(Timeline timeline, Locator locator) {

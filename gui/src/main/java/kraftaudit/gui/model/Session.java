@@ -37,10 +37,11 @@ import kraftaudit.replay.Status;
  * @param notes   by offset
  * @param generation which log the view and its notes are about, if the cluster was restored or wiped; otherwise empty
  * @param reading  what was open below the timeline
+ * @param question what the verdict was asked
  */
 public record Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor, OptionalLong pin,
     Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes, String generation,
-    Reading reading) {
+    Reading reading, Question question) {
     private static final String KIND = "kraft-audit session";
     private static final int VERSION = 1;
     private static final long LONGEST = 16L << 20;
@@ -59,6 +60,24 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
         public static final Reading NONE = new Reading(OptionalLong.empty(), "", "", 0);
     }
 
+    /**
+     * @param since as for {@code check --since}, in UTC; empty for the beginning
+     * @param until the same for the end
+     */
+    public record Question(String since, String until, List<Integer> expectedVoters) {
+        public static final Question NONE = new Question("", "", List.of());
+
+        public Question {
+            expectedVoters = List.copyOf(expectedVoters);
+        }
+    }
+
+    /** A view without a period or expected voters. */
+    public Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor, OptionalLong pin,
+        Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes, String generation, Reading reading) {
+        this(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, generation, reading, Question.NONE);
+    }
+
     /** A view with the usual tab. */
     public Session(List<Path> paths, int cluster, Axis axis, double from, double to, OptionalLong cursor, OptionalLong pin,
         Optional<String> selected, Layout.Choice choice, Filter filter, List<Note> notes, String generation) {
@@ -66,7 +85,13 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
     }
 
     public Session with(Reading other) {
-        return new Session(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, generation, other);
+        return new Session(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, generation, other,
+            question);
+    }
+
+    public Session with(Question other) {
+        return new Session(paths, cluster, axis, from, to, cursor, pin, selected, choice, filter, notes, generation, reading,
+            other);
     }
 
     /** A view that names no generation. */
@@ -108,6 +133,10 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
         if (!reading.file().isEmpty()) {
             json.put("textLog", reading.file()).put("line", reading.line());
         }
+        if (!question.since().isEmpty() || !question.until().isEmpty()) {
+            json.put("since", question.since()).put("until", question.until());
+        }
+        question.expectedVoters().forEach(voter -> json.withArray("expectedVoters").add(voter));
         ArrayNode written = json.putArray("notes");
         notes.forEach(note -> written.addObject().put("offset", note.offset()).put("text", note.text()));
         return (json.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
@@ -157,12 +186,17 @@ public record Session(List<Path> paths, int cluster, Axis axis, double from, dou
                 json.path("to").asDouble(), number(json, "cursor"), number(json, "pin"),
                 Optional.ofNullable(json.path("selected").textValue()), choice, filter(json), notes,
                 json.path("generation").asText(), new Reading(number(json, "time"), json.path("tab").asText(),
-                    json.path("textLog").asText(), json.path("line").asLong()));
+                    json.path("textLog").asText(), json.path("line").asLong()), question(json));
         } catch (JacksonException | IllegalArgumentException broken) {
             String why = broken instanceof InvalidPathException ? "names a path that is not valid"
                 : "is not a session: " + firstLine(broken);
             throw new IOException(file + " " + why, broken);
         }
+    }
+
+    private static Question question(JsonNode json) {
+        return new Question(json.path("since").asText(), json.path("until").asText(),
+            texts(json, "expectedVoters").stream().map(Integer::valueOf).toList());
     }
 
     private static Filter filter(JsonNode json) {

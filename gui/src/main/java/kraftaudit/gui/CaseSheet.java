@@ -1,0 +1,113 @@
+package kraftaudit.gui;
+
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.VBox;
+import javafx.stage.DirectoryChooser;
+import kraftaudit.audit.words.Zone;
+
+/** Asks for the name and the place of a case folder, shows the progress of writing it, and then what was written. */
+final class CaseSheet {
+    private final MainWindow window;
+    private final CaptureTab tab;
+    private final Verdicts verdicts;
+    private final Sheets sheets;
+
+    CaseSheet(MainWindow window, CaptureTab tab, CaptureView view) {
+        this.window = window;
+        this.tab = tab;
+        verdicts = view.exploration().verdicts();
+        sheets = window.sheets();
+    }
+
+    void show(CaseFolder.Content content) {
+        TextField name = new TextField();
+        TextField examiner = new TextField();
+        TextField folder = new TextField(unused(Path.of(System.getProperty("user.home", "."))).toString());
+        List.of(name, examiner).forEach(field -> field.setPromptText("optional, for the first page"));
+        folder.setPrefColumnCount(32);
+        Button choose = Controls.button("Choose …", () -> {
+            DirectoryChooser chooser = new DirectoryChooser();
+            chooser.setTitle("Where to create the case folder");
+            Optional.ofNullable(chooser.showDialog(window.getScene().getWindow()))
+                .ifPresent(parent -> folder.setText(unused(parent.toPath()).toString()));
+        });
+        GridPane form = new GridPane();
+        form.setHgap(8);
+        form.setVgap(8);
+        form.addRow(0, new Label("Period"), new Label(verdicts.period().words()));
+        form.addRow(1, Controls.naming("Name of the case", "case-name", name), name);
+        form.addRow(2, Controls.naming("Examiner", "examiner", examiner), examiner);
+        form.addRow(3, Controls.naming("New folder", "case-folder", folder), folder, choose);
+
+        Button write = Controls.button("Export", () -> {
+            try {
+                write(new CaseFolder.Order(content, FolderSheet.typed(folder.getText().strip()).toPath(), given(name),
+                    given(examiner)));
+            } catch (InvalidPathException invalid) {
+                refuse(invalid.getMessage());
+            }
+        });
+        write.setId("write-case");
+        write.setDefaultButton(true);
+        write.disableProperty().bind(folder.textProperty().isEmpty().or(verdicts.isDeciding()));
+        sheets.show("case-sheet", content == CaseFolder.Content.CHECK ? "Export the compliance report" : "Export the whole audit",
+            form, name, write);
+    }
+
+    private static Optional<String> given(TextField field) {
+        return Optional.of(field.getText().strip()).filter(text -> !text.isEmpty());
+    }
+
+    private static Path unused(Path parent) {
+        String name = "kraft-audit-" + LocalDate.now(Zone.current());
+        Path folder = parent.resolve(name);
+        for (int number = 2; Files.exists(folder); number++) {
+            folder = parent.resolve(name + "-" + number);
+        }
+        return folder;
+    }
+
+    void write(CaseFolder.Order order) {
+        CaseFolder work = new CaseFolder(order, tab.paths(), tab.services(), verdicts.shown().get());
+        VBox progress = work.shown("Writing " + CanvasPen.printable(order.folder().toString()), work::giveUp);
+        progress.setId("writing");
+        Consumer<String> status = tab.services().status();
+        status.accept("Writing " + order.folder() + " …");
+        work.setOnCancelled(e -> {
+            status.accept("The export was cancelled, and nothing was written.");
+            sheets.close();
+        });
+        work.setOnFailed(e -> {
+            status.accept("");
+            if (work.getException() instanceof RuntimeException || work.getException() instanceof Error) {
+                window.tell(Problem.fault(work.getException()));
+            } else {
+                refuse(work.getException().getMessage());
+            }
+        });
+        work.setOnSucceeded(e -> {
+            status.accept("Saved " + order.folder());
+            TextArea text = Sheets.text("written", "Report: " + order.folder().resolve("report.html")
+                + "\n\nSHA-256 of manifest.json, to keep apart from the folder:\n" + work.getValue());
+            text.setPrefHeight(120);
+            sheets.show("case-written", "The case folder was written", text, null);
+        });
+        sheets.show(progress, progress.lookup("#cancel"));
+        work.start();
+    }
+
+    private void refuse(String reason) {
+        window.tell(new Problem("Nothing was written", reason + ".\nChoose a new folder.", ""));
+    }
+}

@@ -1,0 +1,105 @@
+package kraftaudit.gui;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import kraftaudit.audit.answers.Compliance;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.compliance.ComplianceWords;
+import kraftaudit.audit.compliance.Decision;
+import kraftaudit.audit.explore.PeriodVerdict;
+
+/** The verdict of {@code check} with its controls, and the ways to change the question and to export the answer. */
+final class ComplianceSheet {
+    private final Exploration exploration;
+    private final Sheets sheets;
+    private final Runnable export;
+
+    ComplianceSheet(Exploration exploration, Sheets sheets, Runnable export) {
+        this.exploration = exploration;
+        this.sheets = sheets;
+        this.export = export;
+    }
+
+    static String title(Decision decision) {
+        return "Quorum history: " + ComplianceWords.word(decision.compliance().verdict());
+    }
+
+    static String style(Compliance.Result result) {
+        return "check-" + result.name().toLowerCase(Locale.ROOT);
+    }
+
+    static String text(List<Integer> voters) {
+        return voters.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    void show() {
+        PeriodVerdict verdict = exploration.verdicts().shown().get();
+        TextField voters = new TextField(text(verdict.request().expectedVoters()));
+        voters.setPromptText("such as 1,2,3");
+        voters.setPrefColumnCount(8);
+        Label problem = Controls.label("", "check-fail");
+        problem.setId("voters-problem");
+        Button check = Controls.button("Check", () -> expect(voters.getText(), problem, this::show));
+        voters.setOnAction(e -> check.fire());
+        // Voters that were typed count, also if nobody pressed Check.
+        Button period = Controls.button("Period: " + exploration.verdicts().period().words() + " …",
+            () -> expect(voters.getText(), problem, new PeriodSheet(exploration, sheets, this::show)::show));
+        period.setId("choose-period");
+        Button write = Controls.button("Export the report …", () -> expect(voters.getText(), problem, export));
+        write.setId("export-report");
+        write.getStyleClass().add("accent");
+
+        Paragraphs out = new Paragraphs();
+        out.setSpacing(12);
+        out.add(Controls.row(8, period, Controls.naming("Expected voters at its end", "expected-voters", voters), voters, check,
+            problem));
+        describe(verdict.decision(), out);
+        ScrollPane page = Sheets.page("controls-page", out);
+        sheets.fit(page);
+        sheets.show("controls", title(verdict.decision()), page, period, write);
+    }
+
+    private void expect(String typed, Label problem, Runnable next) {
+        List<String> words = Stream.of(typed.split("[\\s,;]+")).filter(word -> !word.isEmpty()).toList();
+        if (!words.stream().allMatch(word -> word.matches("[0-9]{1,9}")) || Set.copyOf(words).size() < words.size()) {
+            problem.setText("Give each node id once, such as 1,2,3.");
+            return;
+        }
+        ComplianceRequest old = exploration.verdicts().shown().get().request();
+        ComplianceRequest request = old.withExpectedVoters(words.stream().map(Integer::valueOf).toList());
+        if (request.equals(old)) {
+            next.run();
+            return;
+        }
+        exploration.verdicts().ask(request, () -> {
+            if (problem.getScene() != null) {
+                next.run();
+            }
+        }, problem::setText);
+    }
+
+    private static void describe(Decision decision, Paragraphs out) {
+        Compliance compliance = decision.compliance();
+        out.text(compliance.summary(), "strong");
+        out.text("Period: " + decision.period() + ". Only these controls decide the verdict.", "small");
+        compliance.nextSteps().forEach(step -> out.text("Next: " + FactGrid.unmarked(step)));
+        compliance.notes().forEach(note -> out.text(note, "small"));
+        for (Compliance.Control control : compliance.controls()) {
+            Paragraphs text = new Paragraphs();
+            text.setMinWidth(0);
+            text.text(control.title(), "strong");
+            text.text(control.details());
+            text.text(control.evidence(), "small");
+            Label result = Controls.label(ComplianceWords.word(control.result()), "check-result", style(control.result()));
+            out.add(new HBox(result, text));
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package kraftaudit.gui;
+
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import javafx.application.Platform;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.explore.ChosenPeriod;
+import kraftaudit.audit.explore.Explorer;
+import kraftaudit.audit.explore.PeriodVerdict;
+import kraftaudit.audit.words.Zone;
+
+/** The verdict that a view shows. It is decided again, without loading the capture, when the user asks another question. */
+final class Verdicts {
+    private final Explorer explorer;
+    private final Executor background;
+    private final ReadOnlyObjectWrapper<PeriodVerdict> shown;
+    private final ReadOnlyBooleanWrapper isDeciding = new ReadOnlyBooleanWrapper();
+    /** The number of the latest request. Answers to earlier ones are dropped. */
+    private long asked;
+
+    Verdicts(Explorer explorer, Executor background) {
+        this.explorer = explorer;
+        this.background = background;
+        shown = new ReadOnlyObjectWrapper<>(explorer.verdict());
+    }
+
+    ReadOnlyObjectProperty<PeriodVerdict> shown() {
+        return shown.getReadOnlyProperty();
+    }
+
+    ReadOnlyBooleanProperty isDeciding() {
+        return isDeciding.getReadOnlyProperty();
+    }
+
+    /** The period of the shown verdict, in the zone of the window. */
+    ChosenPeriod period() {
+        return ChosenPeriod.of(shown.get().period(), Zone.current());
+    }
+
+    /**
+     * @param answered runs once the new verdict is shown
+     * @param refused  gets the reason if the request does not fit this log; the old verdict then stays
+     */
+    void ask(ComplianceRequest request, Runnable answered, Consumer<String> refused) {
+        long number = ++asked;
+        isDeciding.set(true);
+        background.execute(() -> {
+            PeriodVerdict verdict = explorer.verdict(request);
+            Platform.runLater(() -> {
+                if (number != asked) {
+                    return;
+                }
+                isDeciding.set(false);
+                if (verdict.period().isReversed()) {
+                    refused.accept("The period ends before it begins.");
+                } else {
+                    shown.set(verdict);
+                    answered.run();
+                }
+            });
+        });
+    }
+}
