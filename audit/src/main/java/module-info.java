@@ -31,6 +31,7 @@ module kraftaudit.audit {
 
     exports kraftaudit.audit.access to kraftaudit.gui;
     exports kraftaudit.audit.advice to kraftaudit.gui;
+    exports kraftaudit.audit.casefile to kraftaudit.gui;
     exports kraftaudit.audit.controllers to kraftaudit.gui;
     exports kraftaudit.audit.compliance to kraftaudit.gui;
     exports kraftaudit.audit.diagnosis to kraftaudit.gui;

@@ -30,7 +30,7 @@ final class AccessTable {
                 + (row.patternType() == Resource.Match.PREFIXED ? "*" : "")),
             Column.text("Operation", row -> row.operation().name()),
             Column.text("Decision", row -> row.decision().name()),
-            Column.text("Because", AccessRow::because)), services.background(), services.saver());
+            Column.text("Because", AccessRow::because)), services.background(), services);
         Consumer<AccessRow> describe = row -> exploration.inspect(new Focus.OfText(
             row.decision() + ": " + row.operation() + " on " + row.resourceType() + " " + row.resource(),
             List.of("For " + row.principal() + " from host " + row.host() + ".", EntryWords.capital(row.because()) + ".")));

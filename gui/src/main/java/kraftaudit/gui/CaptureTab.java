@@ -174,6 +174,7 @@ final class CaptureTab extends Tab {
 
     private void show(Loading.Loaded result) {
         loaded = Optional.of(result);
+        services = services.of(result.answers());
         if (result.clusters().isEmpty() && !result.capture().textLogs().files().isEmpty()) {
             content.setCenter(new TextLogsView(result.capture(), services));
             return;

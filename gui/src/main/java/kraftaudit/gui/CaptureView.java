@@ -66,6 +66,7 @@ final class CaptureView extends BorderPane implements Links {
 
     private final AuditReport report;
     private final Triage triage;
+    private final String headline;
     private final ClusterViewModel model;
     private final Exploration exploration;
     private final TimelinePane timeline;
@@ -97,6 +98,7 @@ final class CaptureView extends BorderPane implements Links {
         AuditReport whole = loaded.report();
         Answers answers = loaded.answers();
         triage = answers.triage();
+        headline = FactGrid.unmarked(answers.lead());
         ClusterAnswers ofCluster = answers.clusters().get(index);
         Explorer explorer = loaded.clusters().get(index);
         ClusterReport cluster = explorer.report();
@@ -234,6 +236,15 @@ final class CaptureView extends BorderPane implements Links {
     /** The report on this cluster and on the capture as a whole. */
     AuditReport report() {
         return report;
+    }
+
+    WindowServices services() {
+        return services;
+    }
+
+    /** The first line of the banner. */
+    String headline() {
+        return headline;
     }
 
     ClusterViewModel model() {

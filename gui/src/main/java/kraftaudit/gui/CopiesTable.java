@@ -47,7 +47,7 @@ final class CopiesTable {
             Column.number("End offset", copy -> copy.ranked().endOffset()),
             Column.<Copy>text("Lacks proven", CopiesTable::lacks)
                 .orderedBy(Comparator.comparingLong(copy -> copy.ranked().lacksProven())),
-            Column.text("Records after the fork", Copy::holds)), services.background(), services.saver());
+            Column.text("Records after the fork", Copy::holds)), services.background(), services);
         Consumer<Copy> describe = copy -> exploration.inspect(new Focus.OfText("Copy " + copy.ranked().copy(), sentences(copy)));
         table.onRow(describe, describe, copy -> !copy.ranked().holdsProven());
         Hyperlink whole = Controls.link("Full comparison", () -> services.background().execute(() -> {

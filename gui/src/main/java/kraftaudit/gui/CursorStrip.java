@@ -107,8 +107,10 @@ final class CursorStrip extends GridPane {
             .filter(row -> row.clusterIdResult() == first.clusterIdCheck()).findFirst().map(QuorumWords::check)
             .orElse("not examined");
         Optional<String> provisos = answers.size() == 1 ? AnswerWords.provisos(first) : Optional.empty();
-        String rest = Stream.of(provisos, AnswerWords.changeBriefly(first), AnswerWords.highWatermark(first),
-            Optional.of("Cluster id check: " + check + ".")).flatMap(Optional::stream).collect(Collectors.joining(" "));
+        Optional<String> checked = Optional.of("Cluster id check: " + check + ".")
+            .filter(any -> exploration.explorer().checksClusterId());
+        String rest = Stream.of(provisos, AnswerWords.changeBriefly(first), AnswerWords.highWatermark(first), checked)
+            .flatMap(Optional::stream).collect(Collectors.joining(" "));
         line(rest, first.clusterIdCheck() == ClusterIdCheck.Result.FAIL ? "alarm" : "small");
     }
 

@@ -22,6 +22,7 @@ import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 import javafx.scene.transform.Transform;
 import javax.imageio.ImageIO;
+import kraftaudit.audit.casefile.WithNotice;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.TimelineCsv;
 import kraftaudit.audit.report.TimelineDocuments;
@@ -58,16 +59,19 @@ enum Export {
     byte[] of(CaptureView view, Palette palette) {
         TimelinePane pane = view.timeline();
         ClusterViewModel model = pane.model();
+        boolean isRedacted = view.services().isOfRedactedCopy();
         return switch (this) {
             case PNG -> png(titled(view, palette));
-            case SVG -> TimelineSvg.svg(pane.wholePicture(), palette).getBytes(StandardCharsets.UTF_8);
-            case CSV -> TimelineCsv.render(model.whole(), chosen(model), false).getBytes(StandardCharsets.UTF_8);
-            case JSON -> Json.write(chosen(model).stream().map(c -> TimelineDocuments.onLane(c.lane(), c.item())).toList())
+            case SVG -> TimelineSvg.svg(pane.wholePicture(), palette, isRedacted).getBytes(StandardCharsets.UTF_8);
+            case CSV -> TimelineCsv.render(model.whole(), chosen(model), view.services().csvForm())
+                .getBytes(StandardCharsets.UTF_8);
+            case JSON -> Json.write(chosen(model).stream()
+                .map(c -> WithNotice.of(TimelineDocuments.onLane(c.lane(), c.item()), isRedacted)).toList())
                 .getBytes(StandardCharsets.UTF_8);
         };
     }
 
-    /** The lanes between a title and the legend, so that the picture can be read without the window. */
+    /** The lanes between the headline and the legend, so that the picture can be read without the window. */
     private static Image titled(CaptureView view, Palette palette) {
         Image lanes = view.timeline().image();
         double scale = lanes.getWidth() / view.legend().getWidth();
@@ -75,13 +79,20 @@ enum Export {
         Text title = new Text("Timeline of cluster " + (id.isEmpty() ? "without a known id" : CanvasPen.printable(id)));
         title.setFont(Font.font(16 * scale));
         title.setFill(Color.web(palette.text()));
-        VBox.setMargin(title, new Insets(12 * scale));
+        VBox.setMargin(title, new Insets(12 * scale, 12 * scale, 4 * scale, 12 * scale));
+        String notice = view.services().isOfRedactedCopy() ? "\n" + WithNotice.NOTICE : "";
+        Text headline = new Text(CanvasPen.printable(view.headline()) + notice);
+        headline.setFont(Font.font(13 * scale));
+        headline.setFill(title.getFill());
+        headline.setWrappingWidth(lanes.getWidth() - 24 * scale);
+        VBox.setMargin(headline, new Insets(0, 12 * scale, 8 * scale, 12 * scale));
         SnapshotParameters plain = new SnapshotParameters();
         plain.setFill(Color.web(palette.background()));
         SnapshotParameters enlarged = new SnapshotParameters();
         enlarged.setFill(plain.getFill());
         enlarged.setTransform(Transform.scale(scale, scale));
-        return new VBox(title, new ImageView(lanes), new ImageView(view.legend().snapshot(enlarged, null))).snapshot(plain, null);
+        return new VBox(title, headline, new ImageView(lanes), new ImageView(view.legend().snapshot(enlarged, null)))
+            .snapshot(plain, null);
     }
 
     /** An image as a PNG file. */

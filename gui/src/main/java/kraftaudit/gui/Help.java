@@ -118,7 +118,7 @@ final class Help {
             case PROBLEM -> "a finding, a logged error or an unclean leader";
             case EVENT -> "a note, a metadata change, a start or a stop";
             case INCIDENT -> "shaded behind all lanes";
-            case PASSED, SPLIT, PLAIN, CROWDED -> "";
+            case STALLED, STALL, PASSED, SPLIT, PLAIN, CROWDED -> "";
         };
     }
 }

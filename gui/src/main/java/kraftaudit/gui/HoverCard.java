@@ -6,10 +6,13 @@ import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
+import kraftaudit.audit.explore.StalledVoters;
 import kraftaudit.audit.figures.Figure;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Picture;
+import kraftaudit.audit.watermarks.Stall;
 
 /** The card at the pointer that describes the item under it. */
 final class HoverCard extends VBox {
@@ -42,7 +45,7 @@ final class HoverCard extends VBox {
     void show(Picture.Hit hit, Optional<Measure> time, boolean atEnd, double x, double y) {
         Item item = hit.item();
         Optional<Figure> figure = hit.lane().figure(item);
-        title.setText(shortened(figure.map(Figure::title).orElseGet(() -> title(item))));
+        title.setText(shortened(figure.map(Figure::heading).orElseGet(() -> title(item))));
         fields.getChildren().clear();
         for (Figure.Field field : figure.map(Figure::fields).orElseGet(() -> fields(hit, time, atEnd))) {
             fields.addRow(fields.getRowCount(), Controls.label(field.name(), "small"), new Label(shortened(field.value())));
@@ -73,6 +76,12 @@ final class HoverCard extends VBox {
         List<Figure.Field> fields = new ArrayList<>();
         time.ifPresent(its -> fields.addAll(Figure.Field.period((long) its.from(),
             (long) (item.kind().isMark() ? its.from() : its.to()), atEnd)));
+        Optional<Stall> stall = changes.stallOf(hit.lane(), item);
+        if (stall.isPresent()) {
+            fields.add(new Figure.Field("High watermark", StalledVoters.highWatermark(stall.get())));
+            fields.add(new Figure.Field("Waits for", StallWords.awaited(stall.get())));
+            return fields;
+        }
         changes.effectOf(item).ifPresent(fields::add);
         if (item.isPlaced() && !item.locator().isEmpty()) {
             fields.add(new Figure.Field("In the log", hit.lane().where(item)));

@@ -18,6 +18,8 @@ final class LanesInView {
     private static final double LOW_CHART = 58;
     private static final double FAIR_CHART = 80;
     private static final double HIGH_CHART = 150;
+    /** For room that no other line needs. */
+    private static final double HIGHEST_CHART = 480;
     private static final double ROW = Symbol.BAR + 4;
     /** A chart only grows beyond a fair height if the other lines have this much room, as for an incident. */
     private static final double AMPLE = 134;
@@ -45,7 +47,9 @@ final class LanesInView {
         boolean isLow = heightOf(resized(LOW_CHART, false), quorum) + Math.min(others, LEAST) > height;
         double forChartAndOthers = height - heightOf(resized(0, isLow), quorum);
         double atLeast = Math.max(LOW_CHART, Math.min(FAIR_CHART, forChartAndOthers - Math.min(others, 2 * LEAST)));
-        all = resized(Math.floor(Math.max(atLeast, Math.min(HIGH_CHART, forChartAndOthers - Math.min(others, AMPLE)))), isLow);
+        double shared = Math.min(HIGH_CHART, forChartAndOthers - Math.min(others, AMPLE));
+        double unused = Math.min(HIGHEST_CHART, forChartAndOthers - others);
+        all = resized(Math.floor(Math.max(atLeast, Math.max(shared, unused))), isLow);
         double answers = heightOf(all, (int) all.lines().stream().takeWhile(line -> line.row().filter(isAnswer).isPresent())
             .count());
         if (heightOf(all, quorum) + Math.min(others, LEAST) <= height) {

@@ -58,6 +58,9 @@ final class LineTable extends TableView<MaskedLine> {
             if (getColumns().size() == TEXT_COLUMN) {
                 column.setCellFactory(any -> new TextCell());
             }
+            if (getColumns().size() == cells.size() - 1) {
+                column.getStyleClass().add("place");
+            }
             getColumns().add(column);
         }
         setRowFactory(any -> new TableRow<>() {
@@ -81,6 +84,7 @@ final class LineTable extends TableView<MaskedLine> {
                 pseudoClassStateChanged(PseudoClass.getPseudoClass("cited"), isShown && cited.contains(line.line()));
                 pseudoClassStateChanged(PseudoClass.getPseudoClass("grave"),
                     isShown && line.level().compareTo(LogLevel.ERROR) >= 0);
+                pseudoClassStateChanged(PseudoClass.getPseudoClass("warned"), isShown && line.level() == LogLevel.WARN);
                 pseudoClassStateChanged(PseudoClass.getPseudoClass("at-cursor"), isShown && getIndex() == cursor);
             }
         });

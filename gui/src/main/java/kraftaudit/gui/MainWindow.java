@@ -80,7 +80,7 @@ final class MainWindow extends StackPane {
         this.memory = memory;
         services = new WindowServices(settings, options, limits, audit, new KeptNotes(memory.resolveSibling("notes")), sheets,
             status::setText, (name, content) -> save(name, file -> write(file, content)), background, queries,
-            ComplianceRequest.DEFAULT);
+            ComplianceRequest.DEFAULT, false);
         remembered = Remembered.read(memory);
         palette = remembered.dark() ? Palette.DARK : Palette.LIGHT;
         tools = new ToolBarPane(this, queries);

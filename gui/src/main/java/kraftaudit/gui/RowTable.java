@@ -32,6 +32,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.words.Names;
 import kraftaudit.gui.text.AnyCase;
@@ -77,16 +78,17 @@ final class RowTable<T> extends VBox implements Drawer.Barred {
     /** The query that still has to be run. */
     private Optional<Query<T>> due = Optional.empty();
     private Optional<T> followed = Optional.empty();
+    private final CsvForm form;
     private boolean refilling;
 
     /**
      * @param noun  what a row is, such as {@code partition}
-     * @param save  asks for a file of a name, and writes the content there
      */
-    RowTable(String id, String noun, List<Column<T>> columns, Executor executor, WindowServices.Saver save) {
+    RowTable(String id, String noun, List<Column<T>> columns, Executor executor, WindowServices services) {
         this.noun = noun;
         this.columns = columns;
         this.executor = executor;
+        form = services.csvForm();
         setId(id + "-page");
         setVisible(false);
         table.setId(id);
@@ -116,7 +118,7 @@ final class RowTable<T> extends VBox implements Drawer.Barred {
         field(filter, id + "-filter", "Filter rows").textProperty().addListener(any -> refresh());
         bar.getChildren().addAll(note, filter, sortMenu(id),
             button(id + "-copy", Feather.COPY, "Copy the selected rows, or all (Ctrl+C)", this::copy),
-            button(id + "-export", Feather.DOWNLOAD, "Export all rows as CSV", () -> export(id, save)));
+            button(id + "-export", Feather.DOWNLOAD, "Export all rows as CSV", () -> export(id, services.saver())));
         bar.getStyleClass().add("table-bar");
         bar.setMinHeight(USE_PREF_SIZE);
         VBox.setVgrow(table, Priority.ALWAYS);
@@ -398,7 +400,7 @@ final class RowTable<T> extends VBox implements Drawer.Barred {
     }
 
     String csv(List<T> rows) {
-        Cells cells = new Cells(false, columns.stream().map(Column::csvName).toList());
+        Cells cells = new Cells(form, columns.stream().map(Column::csvName).toList());
         for (T row : rows) {
             columns.forEach(column -> column.csv().accept(cells, row));
             cells.end();

@@ -47,11 +47,11 @@ final class Tables {
 
     Tables(Exploration exploration, WindowServices services, Links links) {
         this.exploration = exploration;
-        partitions = new RowTable<>("partitions", "partition", partitionColumns(), services.queries(), services.saver());
+        partitions = new RowTable<>("partitions", "partition", partitionColumns(), services.queries(), services);
         partitions.onRow(row -> exploration.inspect(new Focus.OfPartition(row)),
             row -> row.since().ifPresent(since -> links.record(Locator.offset("", since.offset()))),
             row -> false);
-        changes = new RowTable<>("changes", "change", changeColumns(), services.queries(), services.saver());
+        changes = new RowTable<>("changes", "change", changeColumns(), services.queries(), services);
         changes.onRow(row -> exploration.inspect(new Focus.OfChange(row)), row -> links.record(row.locator()),
             row -> row.status() == Status.LOST);
         logs = ofLogs(services);
@@ -72,7 +72,7 @@ final class Tables {
     }
 
     static RowTable<LogEntry> ofLogs(WindowServices services) {
-        return new RowTable<>("log-events", "log event", logColumns(), services.queries(), services.saver());
+        return new RowTable<>("log-events", "log event", logColumns(), services.queries(), services);
     }
 
     static boolean isError(LogEntry entry) {

@@ -307,10 +307,14 @@ final class TimelinePane extends Region {
 
     /** All lanes, also those that would have to be scrolled into view, at twice their size: sharp enough to print. */
     Image image() {
-        double height = RULER + model.layout().get().height() + 8;
+        // The headings of closed groups are controls, which a picture does not need.
+        Layout layout = model.layout().get();
+        List<Layout.Line> open = layout.lines().stream().filter(line -> line.row().isPresent() || !line.folded()).toList();
+        double lanes = open.stream().mapToDouble(line -> line.y() + line.height()).max().orElse(0);
+        double height = RULER + lanes + 8;
         double scale = Math.min(2, LARGEST / height);
         Canvas whole = new Canvas(canvas.getWidth() / textScale * scale, height * scale);
-        draw(whole, new CanvasPen(whole.getGraphicsContext2D(), palette), scale, wholePicture());
+        draw(whole, new CanvasPen(whole.getGraphicsContext2D(), palette), scale, picture(new Layout(open, lanes)));
         return whole.snapshot(null, null);
     }
 }

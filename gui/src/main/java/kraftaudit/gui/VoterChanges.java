@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.explore.StalledVoters;
 import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.timeline.Fact;
@@ -15,12 +16,18 @@ import kraftaudit.replay.Status;
 
 /** Tells the panes when the voter changes of a timeline took effect, which can be long after their records were written. */
 final class VoterChanges {
+    private final Timeline timeline;
     private final List<ChangeFigure> figures;
 
     VoterChanges(Timeline timeline) {
+        this.timeline = timeline;
         figures = timeline.lanes().stream().filter(Lane::hasFigures)
             .flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
             .filter(ChangeFigure.class::isInstance).map(ChangeFigure.class::cast).toList();
+    }
+
+    Optional<Stall> stallOf(Lane lane, Item bar) {
+        return StalledVoters.of(timeline, lane, bar);
     }
 
     /** For a bar of voters, the interval in which they took effect. */

@@ -35,13 +35,15 @@ final class VotersTable {
                 .orderedBy(Comparator.comparingLong(line -> first(line).orElse(0))),
             Column.text("Voters", QuorumLine::voters),
             Column.text("Change", QuorumLine::change),
-            Column.text("Outcome", QuorumLine::outcome),
-            Column.text("Cluster id check", QuorumLine::check)));
+            Column.text("Outcome", QuorumLine::outcome)));
+        if (exploration.explorer().checksClusterId()) {
+            columns.add(Column.text("Cluster id check", QuorumLine::check));
+        }
         if (quorum.filter(QuorumTable::hasLoggedChanges).isPresent()) {
             columns.add(Column.text("Logged at",
                 line -> line.cause().flatMap(Reconfiguration::line).map(Object::toString).orElse("")));
         }
-        RowTable<QuorumLine> table = new RowTable<>("voters", "row", columns, services.queries(), services.saver());
+        RowTable<QuorumLine> table = new RowTable<>("voters", "row", columns, services.queries(), services);
         List<Transition> lost = quorum.map(QuorumTable::lost).orElse(List.of());
         QuorumMarks marks = exploration.explorer().quorumMarks();
         Consumer<QuorumLine> go = line -> line.cause().flatMap(marks::markOf).ifPresentOrElse(exploration.model()::show,

@@ -9,7 +9,9 @@ import java.util.function.Supplier;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.casefile.CsvForm;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.gui.model.KeptNotes;
 import kraftaudit.replay.ReplayOptions;
@@ -27,7 +29,8 @@ import kraftaudit.replay.ReplayOptions;
  */
 record WindowServices(Pipe.Settings settings, List<String> options, ArchiveLimits limits,
                       Function<CaptureInput, AuditReport> audit, KeptNotes notes, Sheets sheets, Consumer<String> status,
-                      Saver saver, Executor background, Executor queries, ComplianceRequest verdict) {
+                      Saver saver, Executor background, Executor queries, ComplianceRequest verdict,
+                      boolean isOfRedactedCopy) {
     static final String STOPPED = "--stopped";
     static final String RUNNING = "--running";
 
@@ -40,12 +43,24 @@ record WindowServices(Pipe.Settings settings, List<String> options, ArchiveLimit
         List<String> words = new ArrayList<>(options);
         words.removeIf(word -> word.startsWith(STOPPED) || word.startsWith(RUNNING));
         words.addAll(flags);
-        return new WindowServices(next, words, limits, audit, notes, sheets, status, saver, background, queries, verdict);
+        return new WindowServices(next, words, limits, audit, notes, sheets, status, saver, background, queries, verdict,
+            isOfRedactedCopy);
     }
 
     /** For a tab whose verdict has options. */
     WindowServices asking(ComplianceRequest request) {
-        return new WindowServices(settings, options, limits, audit, notes, sheets, status, saver, background, queries, request);
+        return new WindowServices(settings, options, limits, audit, notes, sheets, status, saver, background, queries, request,
+            isOfRedactedCopy);
+    }
+
+    /** For a tab that has loaded its capture. The exports of a redacted copy say that they are of one. */
+    WindowServices of(Answers answers) {
+        return new WindowServices(settings, options, limits, audit, notes, sheets, status, saver, background, queries, verdict,
+            answers.isOfRedactedCopy());
+    }
+
+    CsvForm csvForm() {
+        return new CsvForm(false, isOfRedactedCopy);
     }
 
     /** Asks for a file, and writes it outside of the window's thread. */

@@ -98,7 +98,7 @@ class LanesTest extends LostVoterChange {
         opened.settle();
         robot.clickOn("Keep the lane at the top (K)");
         opened.settle();
-        assertEquals("node2", lines().get(2), "right below the two answers");
+        assertEquals("node2", lines().get(1), "right below the committed voters");
         robot.rightClickOn(name("node2"));
         opened.settle();
         robot.clickOn("Show all lanes in their usual order (L)");
@@ -131,8 +131,8 @@ class LanesTest extends LostVoterChange {
         assertEquals("node2", opened.get(() -> model().layout().get().lines().get(copies - 1).row().orElseThrow().name()));
         robot.push(KeyCode.K);
         opened.settle();
-        assertEquals("node2", opened.get(() -> model().layout().get().lines().get(2).row().orElseThrow().name()));
-        opened.run(() -> pane.currentRow(2));
+        assertEquals("node2", opened.get(() -> model().layout().get().lines().get(1).row().orElseThrow().name()));
+        opened.run(() -> pane.currentRow(1));
         robot.push(KeyCode.H);
         opened.settle();
         assertTrue(opened.get(() -> model().choice().get().hidden().contains("COPIES/node2")));

@@ -23,6 +23,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.explore.ChangeEntry;
 import kraftaudit.audit.explore.ChosenPeriod;
@@ -102,6 +104,16 @@ class PeriodWindowTest {
         assertTrue(inPeriod.stream().allMatch(row -> 10 <= row.at().offset() && row.at().offset() < 30), inPeriod.toString());
         assertFalse(inPeriod.isEmpty());
         opened.section(Drawer.Section.VOTERS).shows("voters-note", "in the period");
+    }
+
+    @Test
+    void thePeriodOfTheCommandLineIsShown() {
+        ComplianceRequest request = ComplianceRequest.DEFAULT.withSince(Moment.parse("2026-10-01"))
+            .withUntil(Moment.parse("2026-12-31"));
+        opened.run(() -> opened.window().open(List.of(Samples.folder(SAMPLE)), Optional.empty(), Optional.empty(), request));
+
+        opened.shows("period", "Period: 2026-10-01 to 2026-12-31");
+        opened.shows("check", "Quorum history: INCOMPLETE");
     }
 
     @Test

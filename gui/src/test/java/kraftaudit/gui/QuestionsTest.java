@@ -210,7 +210,7 @@ class QuestionsTest {
         assertTrue(opened.entries().stream().noneMatch(entry -> entry instanceof Entry.Changed changed
             && changed.change().offset() == 54), "the diagnosis tells it, and nothing else does");
         assertTrue(opened.words("cursor").contains("the committed voters were 1, 2, 3 (proven).\nA change to 1, 2, 3, 4 was in "
-            + "progress, and was lost later. Cluster id check: not applicable."), opened.words("cursor"));
+            + "progress, and was lost later."), opened.words("cursor"));
         opened.section(Drawer.Section.CHANGES);
 
         ChangeEntry lost = opened.rows(tables().changes(), rows -> !rows.isEmpty()).stream()

@@ -50,7 +50,8 @@ class ReconfigurationWindowTest {
 
     private void search(String text) {
         CaptureView view = opened.view();
-        opened.run(() -> Hit.of(view.exploration().explorer(), view.model().viewport().get(), text, () -> false).get(0).show().accept(view));
+        opened.run(() -> Hit.of(view.exploration().explorer(), view.model().viewport().get(), text, () -> false).get(0)
+            .show().accept(view));
     }
 
     @Slow

@@ -69,7 +69,7 @@ class WindowTest extends LostVoterChange {
             .map(r -> r.title()).toList());
         assertTrue(rows.containsAll(List.of("findings", "epochs", "metadata log", "voters", "controller 1",
             "controller 2", "controller 3", "controller 4",
-            "node1", "node2", "node3", "node4", "kraft.version", "metadata.version", "cluster id check")), rows.toString());
+            "node1", "node2", "node3", "node4", "kraft.version", "metadata.version")), rows.toString());
     }
 
     @Slow
@@ -138,8 +138,8 @@ class WindowTest extends LostVoterChange {
         List<Layout.Line> before = opened.get(() -> pane.picture().layout().lines());
         wheel(50, 200, -80);
         List<Layout.Line> after = opened.get(() -> pane.picture().layout().lines());
-        assertEquals(before.subList(0, 8), after.subList(0, 8), "the quorum and the chart stay on top");
-        assertNotEquals(before.get(8).row(), after.get(8).row());
+        assertEquals(before.subList(0, 7), after.subList(0, 7), "the quorum and the chart stay on top");
+        assertNotEquals(before.get(7).row(), after.get(7).row());
         assertEquals(0, model().viewport().get().from(), "and does not zoom");
     }
 

@@ -73,7 +73,7 @@ final class Outages {
         return found;
     }
 
-    /** An outage as a voter ends with the removal. What became of the machine afterwards is unknown. */
+    /** An outage as a voter ends with the removal. What became of the machine afterwards is unknown, unless it logged that. */
     private void retired(long removed) {
         long lastSign = processes.stream().mapToLong(process -> process.last().millis()).reduce(aliveBefore(Outage.OPEN),
             Math::max);
@@ -85,7 +85,16 @@ final class Outages {
             Type type = fault.get().cause() == CauseKind.KILLED ? Type.DOWN : Type.UNREACHABLE;
             add(type, Math.max(lastSign, fault.get().from()), removed, fault.get().cause(), line(fault.get()));
         }
-        add(Type.UNKNOWN, lastSign, Outage.OPEN, CauseKind.NOT_SHOWN, Optional.empty());
+        Optional<Ending> later = ending.filter(known -> lastSign >= removed && isLogged(known));
+        if (later.isPresent()) {
+            down(lastSign, lastSign, Outage.OPEN, CauseKind.of(later.get()), later.map(Ending::line));
+        } else {
+            add(Type.UNKNOWN, lastSign, Outage.OPEN, CauseKind.NOT_SHOWN, Optional.empty());
+        }
+    }
+
+    private static boolean isLogged(Ending ending) {
+        return ending.kind() != Ending.Kind.VANISHED && ending.kind() != Ending.Kind.SHUTDOWN_UNFINISHED;
     }
 
     private void betweenProcesses() {
@@ -108,7 +117,7 @@ final class Outages {
         long start = next.first().millis();
         long lastLine = ended.last().millis();
         Optional<Absence> fault = Optional.ofNullable(byEnding.get(ending));
-        boolean isLogged = ending.kind() != Ending.Kind.VANISHED && ending.kind() != Ending.Kind.SHUTDOWN_UNFINISHED;
+        boolean isLogged = isLogged(ending);
         long gone = isLogged ? lastLine : fault.map(Absence::from).orElse(start);
         long lastSign = Math.max(lastLine, aliveBefore(start));
         CauseKind cause = fault.map(Absence::cause).orElse(isLogged ? CauseKind.of(ending) : CauseKind.NOT_SHOWN);

@@ -111,14 +111,19 @@ final class SideFinder {
         for (Map.Entry<Branch, List<Integer>> other : apart) {
             List<Integer> own = other.getValue().stream().filter(controllers::contains).toList();
             own.forEach(controllers::remove);
-            sides.add(side(other.getKey(), new Roles(analysis, other.getKey()), own));
+            sides.add(side(other.getKey(), new Roles(analysis, other.getKey()), own, List.of()));
         }
-        sides.add(0, side(main, ofMain, List.copyOf(controllers)));
+        sides.add(0, side(main, ofMain, List.copyOf(controllers), apart.stream().map(Map.Entry::getKey).toList()));
         return List.copyOf(sides);
     }
 
-    private Controllers.Side side(Branch branch, Roles roles, List<Integer> nodes) {
+    /** @param otherSides a clone has the same node ids, but its terms are not those of these controllers */
+    private Controllers.Side side(Branch branch, Roles roles, List<Integer> nodes, List<Branch> otherSides) {
         long end = end();
+        otherSides.stream().flatMap(other -> leaders.get(other).stream())
+            .filter(term -> term.leader().stream().anyMatch(nodes::contains))
+            .filter(term -> leaders.get(branch).stream().noneMatch(own -> own.from() == term.from()))
+            .forEach(term -> terms(term.leader().getAsInt()).remove(term.from()));
         SortedMap<Integer, List<ControllerState>> states = new TreeMap<>();
         nodes.forEach(node -> states.put(node, recorded.getCount() == 0 ? List.of() : states(node, roles.of(node), end)));
         List<Leadership> all = new ArrayList<>(leaders.get(branch));

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
@@ -50,6 +51,7 @@ import kraftaudit.audit.timeline.WindowLanes;
 import kraftaudit.audit.words.Zone;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.clusterid.ClusterIdCheck;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
@@ -77,6 +79,7 @@ public final class Explorer {
     private final LogReferences references;
     private final Optional<QuorumTable> table;
     private final Optional<QuorumTable> history;
+    private final boolean checksClusterId;
     private final PeriodVerdict verdict;
     private final List<Emergencies.Mark> emergencies;
 
@@ -116,7 +119,9 @@ public final class Explorer {
         Map<String, Item> onNodes = new LinkedHashMap<>();
         emergencies.forEach(mark -> onNodes.put(names.row(mark.node()), mark.item()));
         Timeline withLogs = WindowLanes.with(plain, report.cluster(), marks(), aside);
-        timeline = table.map(known -> WindowLanes.withAnswers(withLogs, known, onNodes)).orElse(withLogs);
+        Timeline answered = table.map(known -> WindowLanes.withAnswers(withLogs, known, onNodes)).orElse(withLogs);
+        checksClusterId = history.filter(Explorer::neverApplies).isEmpty();
+        timeline = checksClusterId ? answered : WindowLanes.withoutCheck(answered);
         quorumMarks = new QuorumMarks(timeline);
         directory = new Directory(analysis(), aside.values().stream().flatMap(List::stream).toList(), logs, folders.keySet());
     }
@@ -124,6 +129,17 @@ public final class Explorer {
     /** The same table across all generations, with the breaks between them. */
     public Optional<QuorumTable> history() {
         return history;
+    }
+
+    /** Whether the cluster id check applies, or may apply, to any copied record. */
+    public boolean checksClusterId() {
+        return checksClusterId;
+    }
+
+    private static boolean neverApplies(QuorumTable history) {
+        return history.parts().stream().flatMap(part -> Stream.concat(part.rows().stream(), part.others().stream()))
+            .filter(row -> row.facts().isPresent()).map(QuorumRow::clusterIdResult).collect(Collectors.toSet())
+            .equals(Set.of(ClusterIdCheck.Result.NOT_APPLICABLE));
     }
 
     private Optional<QuorumTable> history(AuditReport whole) {

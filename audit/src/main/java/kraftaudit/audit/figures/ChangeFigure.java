@@ -43,7 +43,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
             };
             case LOST -> Symbol.LOST;
             case ABORTED -> Symbol.ABORTED;
-            case UNDECIDED -> Symbol.UNDECIDED;
+            case UNDECIDED -> stall.isPresent() ? Symbol.STALLED : Symbol.UNDECIDED;
         };
     }
 
@@ -78,7 +78,7 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
             return List.of(what + ": " + missed, missed, what + ": " + outcome(), outcome());
         }
         if (stall.isPresent()) {
-            String briefly = done ? "waited " + TimeWords.lasted(stall.get().lasted()) : "stalled";
+            String briefly = done ? "stalled for " + TimeWords.lasted(stall.get().lasted()) : "stalled";
             return List.of(what + (done ? ", " : ": ") + briefly, briefly);
         }
         return done ? List.of(what) : List.of(what + ": " + outcome(), outcome());
@@ -87,6 +87,11 @@ public record ChangeFigure(Reconfiguration change, Optional<Shortfall> shortfall
     @Override
     public String title() {
         return English.sentences(List.of(change.summary())) + ": " + outcome();
+    }
+
+    @Override
+    public String heading() {
+        return symbol() == Symbol.STALLED ? English.sentences(List.of(change.summary())) + ": stalled" : title();
     }
 
     @Override

@@ -34,7 +34,13 @@ public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, 
     /** The first one that fits is drawn. */
     List<String> captions();
 
+    /** Its label in CSV and JSON. */
     String title();
+
+    /** The first line of its tooltip. */
+    default String heading() {
+        return title();
+    }
 
     List<Field> fields();
 
@@ -44,6 +50,7 @@ public sealed interface Figure permits StateFigure, ChangeFigure, LeaderFigure, 
     }
 
     default String tooltip() {
-        return title() + fields().stream().map(field -> "; " + field.name() + ": " + field.value()).collect(Collectors.joining());
+        return heading() + fields().stream().map(field -> "; " + field.name() + ": " + field.value())
+            .collect(Collectors.joining());
     }
 }

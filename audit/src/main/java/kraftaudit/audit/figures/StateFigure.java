@@ -19,6 +19,9 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
 
     @Override
     public Symbol symbol() {
+        if (isRetired()) {
+            return Symbol.ROUTINE;
+        }
         if (state.outage().isPresent()) {
             return switch (state.outage().get().type()) {
                 case DOWN, UNREACHABLE -> Symbol.DOWN;
@@ -46,6 +49,12 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
         return names();
     }
 
+    /** A controller that was shut down when it was no voter, and stayed off, is no fault. */
+    private boolean isRetired() {
+        return isLast && state.role() == ControllerState.Role.OBSERVER && state.is(Outage.Type.DOWN)
+            && state.outage().orElseThrow().cause() == CauseKind.STOPPED;
+    }
+
     private List<String> names() {
         String role = state.role() == ControllerState.Role.UNKNOWN ? "role unknown" : words(state.role());
         if (state.outage().isEmpty()) {
@@ -54,7 +63,7 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
         Outage outage = state.outage().get();
         boolean namesCause = outage.cause() == CauseKind.FROZEN || outage.cause() == CauseKind.CUT_OFF;
         String condition = switch (outage.type()) {
-            case DOWN -> "down";
+            case DOWN -> isRetired() ? "stopped" : "down";
             case UNREACHABLE -> namesCause ? words(outage.cause()) : "unreachable";
             case WENT_DOWN -> "went down";
             case NOT_FOLLOWING -> "not following";

@@ -27,12 +27,15 @@ public enum Symbol {
     LOST("lost", "#cf222e #b3202c", "#ff7b72 #ff9a92"),
     ABORTED("aborted", "#9a6700 #855900", "#e3b341 #e3b341"),
     UNDECIDED("undecided", "#6e40c9 #6e40c9", "#c39bff #c39bff"),
+    /** The mark of a voter change that waits for a majority. Its caption and the chart name it. */
+    STALLED("", "#bc5a10 #7a3d00", "#f0883e #ffd9a0"),
     /** A finding that needs attention, an error in a text log, or an unclean leader. */
     PROBLEM("problem", "#cf222e #b3202c", "#ff7b72 #ff9a92"),
     /** A note, a change of the metadata, or the start or end of a process. */
     EVENT("event", "#57606a #434b54", "#a9bccd #bcc5cd"),
     INCIDENT("incident", "#fef6ee #d9772b", "#1e1915 #f0883e"),
     /** The following symbols always have a caption that explains them, and so no entry in the legend. */
+    STALL("", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
     PASSED("", "#c9e9cf #14461f", "#1c4a2a #d2f4da"),
     SPLIT("", "#b3202c #ffffff", "#ff8a80 #2b0605"),
     PLAIN("", "#e9edf1 #1f2328", "#272f39 #e6edf3"),
@@ -93,7 +96,7 @@ public enum Symbol {
     /** A mark is centred in the box, and a bar fills it. */
     public void draw(Ink ink, double x, double y, double width, double height) {
         switch (this) {
-            case ADDED, REMOVED, COMMITTED, LOST, ABORTED, UNDECIDED -> mark(ink, x + width / 2, y + height / 2);
+            case ADDED, REMOVED, COMMITTED, LOST, ABORTED, UNDECIDED, STALLED -> mark(ink, x + width / 2, y + height / 2);
             case PROBLEM -> triangle(ink, x + width / 2, y + height / 2);
             case EVENT -> {
                 ink.disc(x + width / 2, y + height / 2, 3.5, colour(ink));
@@ -178,6 +181,10 @@ public enum Symbol {
             case LOST -> {
                 ink.stroke(paper, x - 2.7, y - 2.7, x + 2.7, y + 2.7);
                 ink.stroke(paper, x - 2.7, y + 2.7, x + 2.7, y - 2.7);
+            }
+            case STALLED -> {
+                ink.stroke(paper, x - 2, y - 3, x - 2, y + 3);
+                ink.stroke(paper, x + 2, y - 3, x + 2, y + 3);
             }
             case ABORTED -> {
                 ink.stroke(paper, x, y - 3.8, x, y + 0.6);

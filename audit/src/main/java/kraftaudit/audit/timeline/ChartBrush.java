@@ -181,14 +181,14 @@ final class ChartBrush {
                 ink.fill(left + from, ceiling - LEAST, to - from, floor - ceiling + 2 * LEAST, Symbol.INCIDENT.textColour(ink));
                 taken.add(new Box(from, to, ceiling - LEAST, floor + LEAST));
             } else {
-                end.areas(limit, left).forEach(area -> ink.polygon(Symbol.DEGRADED.colour(ink), area));
+                end.areas(limit, left).forEach(area -> ink.polygon(Symbol.STALL.colour(ink), area));
                 ink.stroke(Symbol.INCIDENT.textColour(ink), left + from, floor, left + to, floor);
             }
         });
         drawn.add(limit);
         // A long caption could be taken for that of a neighbour.
         List<String> texts = stalls.size() == 1 ? List.of(words, "stalled") : List.of("stalled");
-        captions.add(new Caption(texts, new Box(from, to, floor - LEAST, floor), Symbol.DEGRADED));
+        captions.add(new Caption(texts, new Box(from, to, floor - LEAST, floor), Symbol.STALL));
     }
 
     private void side(Ink ink, LogChart.Side side, Trace line) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.rows.QuorumRow;
@@ -16,6 +17,7 @@ import kraftaudit.audit.timing.SilentEnd;
 import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.lineage.Break;
 
 /** The lane of the committed voters, with the high watermarks, times and outcomes of the rows that {@code voters} prints. */
 final class CommittedLane {
@@ -57,7 +59,30 @@ final class CommittedLane {
             Item last = bars.remove(bars.size() - 1);
             bars.add(during(last, last.offsetTo(), last.timestampFrom(), silent));
         }
-        return new Lane(sets.subject(), sets.row(), sets.name(), sets.detail(), sets.copy(), sets.clock(), bars);
+        return new Lane(sets.subject(), sets.row(), sets.name(), sets.detail(), sets.copy(), sets.clock(),
+            bars.stream().flatMap(bar -> withoutUndoneTime(bar, Generations.breaksOf(table.cluster().analysis())).stream())
+                .toList());
+    }
+
+    /** The present log does not show the voters of the time that a restore took back. */
+    private static List<Item> withoutUndoneTime(Item bar, List<Break> breaks) {
+        List<Item> parts = new ArrayList<>();
+        Item rest = bar;
+        for (Break event : breaks) {
+            long kept = event.fork().map(Break.Fork::keptTime).orElse(-1L);
+            long fork = event.fork().map(Break.Fork::offset).orElse(-1L);
+            boolean isWithin = rest.timestampFrom() < kept && kept < event.time() && event.time() <= rest.timestampTo()
+                && rest.offsetFrom() < fork && fork < rest.offsetTo();
+            if (event.kind().isSuccession() && Clock.isUsable(kept) && isWithin) {
+                parts.add(during(rest, fork, rest.timestampFrom(), kept));
+                parts.add(new Item(Kind.UNKNOWN, fork, fork, kept, event.time(), Optional.empty(), "unknown",
+                    Locator.offset("", -1)));
+                rest = new Item(rest.kind(), fork, rest.offsetTo(), event.time(), rest.timestampTo(), rest.status(), rest.label(),
+                    rest.locator()).with(rest.fact());
+            }
+        }
+        parts.add(rest);
+        return parts;
     }
 
     /** New voters are drawn from the time by which they had taken effect. A long interval before it gets a bar of its own. */

@@ -256,7 +256,7 @@ record FigureBrush(Ink ink, Lane lane, Viewport viewport, double gutter) {
         if (symbol.isAlarm()) {
             return 3;
         }
-        return symbol == Symbol.ABORTED || symbol == Symbol.UNDECIDED ? 2 : 1;
+        return symbol == Symbol.ABORTED || symbol == Symbol.UNDECIDED || symbol == Symbol.STALLED ? 2 : 1;
     }
 
     /** The item at a distance from the beginning of the axis, in pixels. */

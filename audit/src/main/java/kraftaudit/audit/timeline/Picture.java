@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kraftaudit.audit.figures.BreakFigure;
@@ -33,6 +34,8 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     /** The detail beside a name is left out if there are fewer pixels than this. */
     private static final double LEAST_DETAIL = 36;
     private static final double DETAIL_SIZE = 9.5;
+    /** What a bar of voters leaves to its tooltip. The dots show how far the proof reaches. */
+    private static final Pattern PROOF_OR_BRACE = Pattern.compile("[{}]|, proven up to [0-9]+");
 
     /** The item at a pixel. */
     public record Hit(Row row, Lane lane, Item item) {
@@ -178,6 +181,9 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 pen.line(gutter, middle, gutter + viewport.width(), middle, Pen.Rule.BASE);
             }
             row.lanes().forEach(lane -> lane(pen, words, lane, line, y));
+        }
+        if (pen instanceof Ink ink && row.isOfMain() && row.has(Subject.Type.VOTER_SETS)) {
+            StallBars.draw(ink, timeline, viewport, gutter, y, line.height());
         }
         if (row.isOfMain()) {
             doubt(pen, y, line.height());
@@ -350,7 +356,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             double left = Math.max(x1, gutter) + 5;
             double room = Math.min(x2, gutter + viewport.width()) - left - 4;
             double baseline = top + bar / 2 + 4;
-            String text = item.kind() == Kind.VOTERS ? item.label().replace("{", "").replace("}", "") : item.label();
+            String text = item.kind() == Kind.VOTERS ? PROOF_OR_BRACE.matcher(item.label()).replaceAll("") : item.label();
             if (look == Look.LOST || look == Look.DAMAGE || look == Look.DEAD_BRANCH) {
                 loud(text, left, room, baseline, nextLeft);
                 return;

@@ -84,7 +84,12 @@ public final class TimelineSvg {
 
     /** A picture with its own layout and viewport. */
     public static String svg(Picture picture, Palette palette) {
-        return document(List.of(picture), palette, false, false);
+        return svg(picture, palette, false);
+    }
+
+    /** The same, with the notice of a redacted copy if it is of one. */
+    public static String svg(Picture picture, Palette palette, boolean isOfRedactedCopy) {
+        return document(List.of(picture), palette, false, isOfRedactedCopy);
     }
 
     private static String document(List<Picture> pictures, Palette palette, boolean inset, boolean isOfRedactedCopy) {

@@ -64,6 +64,11 @@ public final class WindowLanes {
         return timeline.withLanes(ordered(lanes));
     }
 
+    /** Leaves out the lane of the cluster id check. */
+    public static Timeline withoutCheck(Timeline timeline) {
+        return timeline.withLanes(timeline.lanes().stream().filter(lane -> !lane.shows(CheckFigure.class)).toList());
+    }
+
     /** On the row of a controller, the new lane is about that controller too, and not of the type given. */
     private static void addToRow(List<Lane> lanes, Subject.Type type, String row, String name, Clock clock, List<Item> items) {
         int last = lanes.stream().map(Lane::row).toList().lastIndexOf(row);

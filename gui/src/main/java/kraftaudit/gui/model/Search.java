@@ -14,6 +14,7 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.explore.Explorer;
+import kraftaudit.audit.explore.StalledVoters;
 import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
 import kraftaudit.audit.timeline.Item;
@@ -21,6 +22,7 @@ import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.audit.words.Zone;
 
@@ -79,9 +81,9 @@ public final class Search {
                     return results;
                 }
                 if (named || begins(item.label(), text) || hasOutcome(lane, item, text)) {
-                    results.add(result(lane, item));
+                    results.add(result(timeline, lane, item));
                 } else if (rest.size() < MOST && matches(lane, item, words)) {
-                    rest.add(result(lane, item));
+                    rest.add(result(timeline, lane, item));
                 }
             }
         }
@@ -94,10 +96,15 @@ public final class Search {
             && begins(mark.outcome(), text)).isPresent();
     }
 
-    private static Result result(Lane lane, Item item) {
+    private static Result result(Timeline timeline, Lane lane, Item item) {
         Optional<Figure> figure = lane.figure(item);
         if (figure.isPresent()) {
-            return Result.of(figure.get().title() + ", " + TimeWords.second(item.timestampFrom()), item);
+            return Result.of(figure.get().heading() + ", " + TimeWords.second(item.timestampFrom()), item);
+        }
+        Optional<Stall> stall = StalledVoters.of(timeline, lane, item);
+        if (stall.isPresent()) {
+            return Result.of(lane.name() + ": " + item.label() + ", high watermark " + StalledVoters.highWatermark(stall.get()),
+                item);
         }
         return Result.of(lane.name() + ": " + (item.label().isEmpty() ? item.kind().words() : item.label())
             + (item.isPlaced() ? ", " + lane.where(item) : "") + item.status().map(status -> ", " + status).orElse(""), item);
@@ -168,7 +175,7 @@ public final class Search {
                 Locator its = item.locator();
                 if (its.copy().equals(locator.copy()) && its.file().equals(locator.file())
                     && its.position() == locator.position()) {
-                    return Optional.of(result(lane, item));
+                    return Optional.of(result(timeline, lane, item));
                 }
             }
         }

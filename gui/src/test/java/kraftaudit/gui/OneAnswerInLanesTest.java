@@ -1,0 +1,79 @@
+package kraftaudit.gui;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.explore.Explorer;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Row;
+import kraftaudit.gui.model.Search;
+import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.written.Captures;
+import org.junit.jupiter.api.Test;
+
+/** The lanes and the search results after a restore, in a split and in a stall. The facts are from each truth.md. */
+class OneAnswerInLanesTest {
+    private static Explorer explorer(String archive) throws Exception {
+        Path copies = Captures.unpacked(Path.of(archive + ".tar.xz"));
+        CaptureInput capture = Pipe.load(CaptureFinder.find(List.of(copies)), Pipe.Settings.defaults(), Pipe.Progress.NONE);
+        AuditReport report = Rules.check(capture);
+        return new Explorer(capture, report, report.clusters().get(0), Answers.of(report).triage());
+    }
+
+    private static List<String> labelsAt(Explorer explorer, String row, String time) {
+        long at = Instant.parse(time).toEpochMilli();
+        return Row.of(explorer.timeline()).stream().filter(one -> one.title().equals(row)).flatMap(one -> one.lanes().stream())
+            .flatMap(lane -> lane.items().stream()).filter(bar -> bar.timestampFrom() <= at && at < bar.timestampTo())
+            .map(Item::label).toList();
+    }
+
+    /** The disks were backed up at 19:35:51, and the restored quorum elected a leader at 19:37:00. */
+    @Test
+    void theVotersOfTheTimeThatARestoreTookBackAreUnknown() throws Exception {
+        Explorer explorer = explorer("../audit/src/test/histories/restore-only-in-check");
+
+        assertEquals(List.of("unknown"), labelsAt(explorer, "committed voters", "2027-01-01T19:36:30Z"));
+        for (String time : List.of("2027-01-01T19:35:48Z", "2027-01-01T19:37:10Z")) {
+            assertTrue(labelsAt(explorer, "committed voters", time).get(0).startsWith("{1, 2, 3}"), time);
+        }
+    }
+
+    /** Controller 3 led the drill, while controller 2 led in production. */
+    @Test
+    void theLeaderOfACloneIsNotDrawnOnTheOtherSide() throws Exception {
+        Explorer explorer = explorer("../audit/src/test/histories/clone-borrows-watermark");
+
+        assertEquals(List.of("Controller 2: leader"), labelsAt(explorer, "controller 2", "2027-01-02T19:30:50Z"));
+        assertEquals(List.of("Controller 3: voter"), labelsAt(explorer, "controller 3", "2027-01-02T19:30:50Z"));
+    }
+
+    /** The high watermark stayed at 56, which its leader logged. */
+    @Test
+    void aStalledBarHasTheHighWatermarkOfItsStall() throws Exception {
+        Explorer explorer = explorer("../audit/src/test/voters/stalled-addition-called-committed");
+
+        List<String> results = Search.of(explorer.timeline(), "stalled").stream().map(Search.Result::text).toList();
+        assertTrue(results.stream().anyMatch(text -> text.endsWith("stalled, high watermark 56")), results.toString());
+        assertFalse(results.stream().anyMatch(text -> text.contains("high watermarks 57") || text.contains("undecided")),
+            results.toString());
+    }
+
+    /** On Kafka 3.9.1, controller 2 logged a complete shutdown at 21:16:28, after its removal. */
+    @Test
+    void aRemovedControllerThatLoggedItsShutdownIsStopped() throws Exception {
+        Explorer explorer = explorer("src/test/resources/removed-and-stopped");
+
+        assertEquals(List.of("Controller 2: stopped (observer)"), labelsAt(explorer, "controller 2", "2027-01-02T21:17:10Z"));
+        assertFalse(explorer.checksClusterId());
+        assertEquals(List.of(), labelsAt(explorer, "cluster id check", "2027-01-02T21:17:10Z"));
+    }
+}
