@@ -171,10 +171,14 @@ public final class Describe {
         if (current.voters().isPresent() && then.currentVoters().isEmpty()) {
             current = new Description.Current(Optional.empty(), false, "the nodes' clocks differ, and a change was written then");
         }
+        // While a change may have taken effect, the old voters are the last ones that are known to be committed.
+        long atLeast = then.highWatermark().atLeast();
+        boolean isOpen = then.committed().candidates().size() > 1 && span(atLeast).flatMap(VoterSpan::voters).isPresent();
         Description plain = description(OptionalLong.of(highWatermark), highWatermark, branch.held().epochAt(logEnd - 1),
-            committed(highWatermark), current, OptionalLong.empty());
+            committed(isOpen ? atLeast : highWatermark), current, OptionalLong.empty());
         if (then.leader().isEmpty()) {
-            return withoutHighWatermark(plain, OptionalInt.empty(), "the files show no leader at that time");
+            return withoutHighWatermark(plain, OptionalInt.empty(), "Kafka lists none without a working leader, and the "
+                + "log shows none at that time");
         }
         OptionalInt epoch = plain.leaderEpoch();
         List<EpochSpan> spans = history.copies().stream().flatMap(copy -> copy.epochs().stream())

@@ -10,6 +10,7 @@ import kraftaudit.audit.moment.QuorumAnswer.Change;
 import kraftaudit.audit.moment.QuorumAnswer.HighWatermark;
 import kraftaudit.audit.stalls.SignWords;
 import kraftaudit.audit.stalls.StallWords;
+import kraftaudit.audit.timing.Commit;
 import kraftaudit.audit.timing.TimeBasis;
 import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.audit.watermarks.Certainty;
@@ -205,6 +206,9 @@ public final class AnswerWords {
             boolean isAssumed = trailing.term().timeout() < trailing.term().longest();
             return keepsUp + " (fetch timeout " + TimeWords.lasted(trailing.term().timeout())
                 + (isAssumed ? ", Kafka's default; add server.properties to confirm it)" : ")");
+        }
+        if (bound instanceof Commit.ByMajority) {
+            return "the followers fetched again right after they had logged the voter change";
         }
         return bound.restsOn() == Bounds.Basis.FETCH_TIMEOUT ? keepsUp
             : "the followers kept up, and did not get those records and all later ones in one last fetch";

@@ -3,6 +3,7 @@ package kraftaudit.audit.moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.moment.QuorumAnswer.Asked;
@@ -33,6 +34,8 @@ import kraftaudit.replay.copy.VoterSet;
  * voters of each later change that is open are a further candidate.
  */
 final class Present {
+    private static final long COPIED_TOGETHER_MS = 10_000;
+
     private final BranchHistory history;
     private final Analysis analysis;
     private final CaptureHistory cluster;
@@ -103,8 +106,9 @@ final class Present {
         if (LaterRecords.areLikely(cluster, configured)) {
             provisos.add(Proviso.Plain.END_IS_MISSING);
         }
-        if (configured.filter(voters -> LaterRecords.needNoCopiedVoter(cluster, voters)).isPresent()) {
-            new LogClock(cluster, branch).end().ifPresent(last -> provisos.add(new Proviso.AsOf(last)));
+        OptionalLong last = new LogClock(cluster, branch).end();
+        if (last.isPresent() && configured.filter(voters -> mayHaveGoneOn(voters, last.getAsLong())).isPresent()) {
+            provisos.add(new Proviso.AsOf(last.getAsLong()));
         }
         VoterAnswer source = firstOfSame(committed);
         Committed voters = dated(history.sinceTheirChange(source), source.span()).with(provisos);
@@ -115,6 +119,17 @@ final class Present {
         }
         // After a restore, a wipe or a clone, this need not be the log that the cluster uses.
         return new LogInUse(analysis).qualify(voters);
+    }
+
+    /** A copy that ends early can be an older one, and then says nothing about what its voter has done since. */
+    private boolean mayHaveGoneOn(VoterSet voters, long lastRecord) {
+        boolean areAllCopied = voters.voters().stream().noneMatch(voter -> cluster.series().copiesOf(voter).isEmpty());
+        if (areAllCopied || cluster.options().stopped()) {
+            return LaterRecords.needNoCopiedVoter(cluster, voters);
+        }
+        long recent = history.watermarks().logEnds().orZero(lastRecord - COPIED_TOGETHER_MS);
+        return voters.voters().stream().filter(voter -> cluster.series().copiesOf(voter).stream()
+            .noneMatch(copy -> copy.held().endOffset() >= recent)).count() >= voters.majority();
     }
 
     /** As in the tables, other nodes are the voters from the end of the interval of their change. */

@@ -15,7 +15,7 @@ final class ProvisoWords {
         if (proviso instanceof Proviso.Plain plain) {
             return plain(plain);
         } else if (proviso instanceof Proviso.AsOf last) {
-            return "as of " + TimeWords.second(last.time()) + ", because no majority of the voters was copied";
+            return "as of " + TimeWords.second(last.time()) + ", because no majority of the voters has a current copy";
         } else if (proviso instanceof Proviso.NoRecords none) {
             return none.where().why();
         } else if (proviso instanceof Proviso.NotNamed unnamed) {

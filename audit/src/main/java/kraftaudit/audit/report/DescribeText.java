@@ -134,7 +134,7 @@ public final class DescribeText {
         field(page, "ClusterId", cluster.clusterIds().isEmpty() ? UNKNOWN : String.join(", ", cluster.clusterIds()));
         boolean between = answer.asked().isEmpty() && answer.logEndOffset().isEmpty();
         field(page, "LeaderId", answer.leader().map(l -> Integer.toString(l.id()))
-            .orElse(between && answer.leaderEpoch().isEmpty() ? "none" : UNKNOWN));
+            .orElse(between && answer.leaderEpoch().isEmpty() ? "none shown" : UNKNOWN));
         field(page, "LeaderEpoch", answer.leaderEpoch().isPresent() ? Integer.toString(answer.leaderEpoch().getAsInt())
             : UNKNOWN);
         highWatermark(page, answer, quorum);
@@ -154,7 +154,8 @@ public final class DescribeText {
 
     private static void highWatermark(Page page, Description answer, QuorumAnswer quorum) {
         QuorumAnswer.HighWatermark range = quorum.highWatermark();
-        if (answer.answered().isEmpty()) {
+        boolean hasRange = quorum.asked() == QuorumAnswer.Asked.TIME && quorum.outside().isEmpty() && range.atLeast() > 0;
+        if (answer.answered().isEmpty() && !hasRange) {
             field(page, "HighWatermark", UNKNOWN);
             return;
         }
@@ -198,7 +199,8 @@ public final class DescribeText {
             return Optional.of("(" + (isKnown ? "by the settings: " + QuorumWords.voters(fixed.span())
                 : AnswerWords.reason(quorum)) + ")");
         } else if (quorum.committed().candidates().size() > 1) {
-            return Optional.of("(" + AnswerWords.voters(quorum) + ")");
+            boolean isPresent = quorum.asked() == QuorumAnswer.Asked.PRESENT;
+            return Optional.of("(last known" + (isPresent ? "" : "; " + AnswerWords.voters(quorum)) + ")");
         }
         boolean isHypothetical = mayNotBeReached(answer, quorum) || quorum.certainty() == Certainty.STALLED;
         return isHypothetical ? Optional.of("(if this high watermark was reached)") : Optional.empty();

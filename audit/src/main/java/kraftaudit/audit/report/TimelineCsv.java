@@ -35,7 +35,13 @@ public final class TimelineCsv {
 
     /** The table of chosen items of one cluster, each with its lane. */
     public static String render(Timeline timeline, List<Chosen> chosen, boolean raw) {
-        Cells cells = new Cells(raw, HEADER);
+        return render(timeline, chosen, new CsvForm(raw, false));
+    }
+
+    /** The same in a given form. */
+    @SuppressWarnings("exports")
+    public static String render(Timeline timeline, List<Chosen> chosen, CsvForm form) {
+        Cells cells = new Cells(form, HEADER);
         chosen.forEach(c -> row(cells, timeline, c.lane(), c.item()));
         return cells.toString();
     }

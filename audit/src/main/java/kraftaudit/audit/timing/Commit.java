@@ -66,6 +66,12 @@ public sealed interface Commit extends Bounds.AtLeast {
         public TimeBasis basis() {
             return TimeBasis.TEXT_LOGS;
         }
+
+        /** No line shows when those fetches came. */
+        @Override
+        public Bounds.Basis restsOn() {
+            return Bounds.Basis.ACKNOWLEDGEMENTS;
+        }
     }
 
     /** The segments show that a majority had acknowledged a voters record. */

@@ -110,7 +110,7 @@ public final class Acknowledgements {
         boolean isLongAfter = lastBatch - record.timestamp() > Bounds.SLOWEST_FETCH_MS;
         boolean removesLeader = leader.stream().anyMatch(id -> !voters.ids().contains(id));
         if (removesLeader && isLongAfter) {
-            // Such a leader resigns as soon as the change is committed. If it wrote on, its followers were behind.
+            // Unless the request timed out, such a leader resigns at the commit. So its followers may have been behind.
             return false;
         }
         return keptUp || isLongAfter;

@@ -44,7 +44,12 @@ import kraftaudit.reader.batch.Sorted;
  * </ol>
  *
  * <p>A record is committed once a lower bound has passed it, and is held up while an upper bound stays at or below it. It took
- * effect between those two times.
+ * effect between those two times. If a change is known to be committed and its leader kept writing, it was most likely committed
+ * within 1.5 fetch timeouts. That dates the change, but never decides it.
+ *
+ * <p>{@link Acknowledgements} has the conditions under which a later batch counts. {@code timing.CommitTimes} collects the bounds
+ * and puts them on the leader's clock, and {@code timing.FetchTimeout} finds the timeout. If no file shows it, a range assumes
+ * Kafka's default of 2 s, and a verdict or the end of a term assumes 30 s.
  */
 public final class Bounds {
     /** The time of the present. Evidence without a date only counts then. */
@@ -120,7 +125,8 @@ public final class Bounds {
     /**
      * A time in which one leader kept writing. Since Kafka 3.7, a leader resigns unless a majority fetches within 1.5 fetch
      * timeouts (LeaderState.timeUntilCheckQuorumExpires). A follower needs one fetch to get a record and another to acknowledge
-     * it, so the high watermark trails the log by three fetch timeouts at most. A leader that is the only voter just flushes.
+     * it, so the high watermark trails the log by about three fetch timeouts at most, if the followers keep up. A leader that is
+     * the only voter just flushes.
      *
      * @param firstOffset of the record that it wrote at {@code began}
      * @param heldEnd     how far a majority can have got by the copies

@@ -97,7 +97,14 @@ final class StallSigns {
         }
         // The leader repeats the line with every record. If it is idle, only the other copies show that it still waits.
         boolean keepsWriting = branch.held().endOffset() - record.offset() > waited / Bounds.LONGEST_HEALTHY_WAIT_MS + 1;
-        return keepsWriting || blocks(copiedWithout(change).toList(), change.voters());
+        return keepsWriting && !hasMajorityCaughtUp(change) || blocks(copiedWithout(change).toList(), change.voters());
+    }
+
+    /** The awaited voters can have come back just after the leader's last line. */
+    private boolean hasMajorityCaughtUp(Change change) {
+        return change.voters().voters().stream().filter(voter -> cluster.series().copiesOf(voter).stream()
+            .anyMatch(copy -> copy.held().sharedEnd(branch.held()) == branch.held().endOffset())).count()
+            >= change.voters().majority();
     }
 
     private Stream<Integer> copiedWithout(Change change) {

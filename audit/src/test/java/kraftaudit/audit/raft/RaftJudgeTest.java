@@ -57,6 +57,14 @@ class RaftJudgeTest {
         }
     }
 
+    /** A follower comes back half a second before a power loss, and another freezes right after it has logged a change. */
+    @Slow
+    @ParameterizedTest
+    @ValueSource(longs = {2_001_306, 2_000_618})
+    void aLineOfATextLogIsNotTakenForMoreThanItShows(long seed) throws Exception {
+        assertEquals(List.of(), RaftCampaign.judge(seed, 1, Kind::of).cases(Result.WRONG));
+    }
+
     @Test
     void aSeedAlwaysGivesTheSameHistory(@TempDir Path folder) throws Exception {
         RaftHistory.Played first = RaftHistory.play(3, folder.resolve("first"));

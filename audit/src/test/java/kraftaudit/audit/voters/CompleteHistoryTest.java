@@ -165,6 +165,6 @@ class CompleteHistoryTest {
     @Test
     void describeMarksVotersThatWereChangingAtThatTime() {
         Audits.assertHas(Ran.run("describe", "--at", "2026-12-30T09:44:23.930Z", "../samples/voter-changes.tar.xz").flat(),
-            "(changing from 1, 2, 3 to 1, 2, 3, 4) CurrentObservers");
+            "CommittedVoters: [1, 2, 3] (last known; changing from 1, 2, 3 to 1, 2, 3, 4) CurrentObservers");
     }
 }

@@ -65,6 +65,43 @@ class HighWatermarkCasesTest {
         assertFalse(Instant.parse(change.get("effective_until")).isBefore(committed), change::toString);
     }
 
+    /** The high watermark was 108 then, and the removal of controller 1 at that offset was not committed. */
+    @Test
+    void describeKeepsTheOldVotersWhileAChangeIsOpen() throws Exception {
+        String copies = capture("removed-leader-goes-on/copies");
+
+        assertEquals(List.of("true", "true", "true"), Ran.run("describe", "--at=15:49:18", "--format=csv", copies).csv().stream()
+            .map(row -> row.get("committed_voter")).toList());
+        assertTrue(Ran.run("describe", "--at=15:49:18", copies).flat().contains("CommittedVoters: [1, 2, 3] (last known;"));
+    }
+
+    /** Controller 3 led then, at high watermark 85, but none of its records of that time survived. */
+    @Test
+    void describeHasTheRangeOfATimeWithoutRecords() throws Exception {
+        String text = Ran.run("describe", "--at=15:48:56", capture("removed-leader-goes-on/copies")).flat();
+
+        assertTrue(text.matches(".*LeaderId: none shown .*HighWatermark: [0-9]+ to 85 .*"), text);
+    }
+
+    /** The leader, which was not copied, was removing a voter. */
+    @Test
+    void anOldCopyDoesNotCountForThePresent() throws Exception {
+        String copies = Captures.unpacked(Path.of("src/test/verdicts/stale-copy-makes-majority.tar.xz")).toString();
+
+        assertTrue(quorum(copies).hasNonNull("asOf"));
+    }
+
+    /** Controller 4 was added at 17:34:15. It died, controller 1 was off, and the leader resigned at 17:34:27. */
+    @Test
+    void theHistoryOfCheckSaysWhenAStallLastedAndForWhom() throws Exception {
+        CSVRecord row = Ran.run("check", "--history", "--format=csv", capture("stalled-addition-called-committed/copies")).csv()
+            .stream().filter(one -> !one.get("stalled_from").isEmpty()).findFirst().orElseThrow();
+
+        assertTrue(row.get("stalled_from").startsWith("2027-01-03T17:34:15"), row::toString);
+        assertTrue(row.get("stalled_until").compareTo("2027-01-03T17:34:27") > 0, row::toString);
+        assertEquals(List.of("1;4", "true"), List.of(row.get("stall_waited_for"), row.get("stall_ongoing")));
+    }
+
     /** The observer's log ends at 10:00:16. When it was copied, the only voter was controller 2. */
     @Test
     void oneCopySaysAsOfWhenItsAnswerHolds() throws Exception {
