@@ -482,6 +482,12 @@
                                  excludesfile="${project.basedir}/.ci/checkstyle-exempt.txt" />
                       </checkstyle>
                     </parallel>
+                    <checkstyle config="${project.basedir}/.ci/complexity.xml" maxWarnings="0">
+                      <fileset dir="${project.basedir}" includes="**/*.java" excludes="**/target/**">
+                        <excludesfile name="${project.basedir}/.ci/checkstyle-exempt.txt" />
+                        <excludesfile name="${project.basedir}/.ci/complexity-exempt.txt" />
+                      </fileset>
+                    </checkstyle>
                   </target>
                 </configuration>
               </execution>
