@@ -80,7 +80,8 @@ final class DumpCommand extends PrintingCommand implements Formats.Has {
     @Option(names = "--status", description = "the commit status of each record; the whole capture is read first")
     private boolean status;
 
-    @Option(names = "--committed", description = "only records that a leader is shown to have committed; implies --status")
+    @Option(names = "--committed", description = "only records whose commit a proof or a sign shows (`explain sign`); implies "
+        + "--status")
     private boolean committed;
 
     @Option(names = "--limit", paramLabel = "N", description = "stop after this many records")

@@ -54,7 +54,8 @@ final class VotersCommand extends CaptureCommand {
     @Option(names = "--table", description = "print the table of quorum.csv, which also has a row for each new metadata.version")
     private boolean table;
 
-    @Option(names = "--changes", description = "list every change of the voters: committed, lost, aborted or undecided")
+    @Option(names = "--changes", description = "list every change of the voters: committed, lost, aborted, stalled or "
+        + "undecided")
     private boolean changes;
 
     @Option(names = "--branches",
