@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.answers.ComplianceRequest;
@@ -17,6 +19,7 @@ import kraftaudit.audit.compliance.ComplianceCheck;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.incidents.ChosenIncidents;
 import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.NothingFound;
@@ -32,9 +35,13 @@ record VerdictGuard(Capture original, Pipe.Settings settings, Function<CaptureIn
         static final NotShown NOTHING = new NotShown(List.of(), List.of());
     }
 
-    /** It refers to no file and no history, so that the memory is free for the next audit. */
-    private record Judged(List<OriginalResult> results, List<Compliance> verdicts) {
-        static final Judged NOTHING = new Judged(List.of(), List.of());
+    /**
+     * It refers to no file and no history, so that the memory is free for the next audit.
+     *
+     * @param ofIncidents the worst severity that {@code incidents} reports
+     */
+    private record Judged(List<OriginalResult> results, List<Compliance> verdicts, Severity ofIncidents) {
+        static final Judged NOTHING = new Judged(List.of(), List.of(), Severity.NOTE);
     }
 
     /** @param lacksTextLogs whether the copy also has to object for the same reason, since it may do so for another period */
@@ -56,8 +63,18 @@ record VerdictGuard(Capture original, Pipe.Settings settings, Function<CaptureIn
                 }
             }
         }
-        return new NotShown(before.results().stream().filter(one -> after.results().stream().noneMatch(one::isLike)).toList(),
-            controls);
+        return new NotShown(missing(before, after), controls);
+    }
+
+    /** The copy can have the same diagnosis from its settings, and still lack the incident that the text logs showed. */
+    private static List<OriginalResult> missing(Judged before, Judged after) {
+        List<OriginalResult> missing = new ArrayList<>(before.results().stream()
+            .filter(one -> after.results().stream().noneMatch(one::isLike)).toList());
+        Predicate<OriginalResult> isAsSevere = one -> one.severity().filter(own -> own.atLeast(before.ofIncidents())).isPresent();
+        if (!after.ofIncidents().atLeast(before.ofIncidents()) && missing.stream().noneMatch(isAsSevere)) {
+            before.results().stream().filter(isAsSevere).findFirst().ifPresent(missing::add);
+        }
+        return missing;
     }
 
     private static boolean objects(Compliance.Control control) {
@@ -75,7 +92,7 @@ record VerdictGuard(Capture original, Pipe.Settings settings, Function<CaptureIn
     private Judged judge(Capture capture) throws IOException {
         CaptureInput input = Pipe.load(capture, settings, Pipe.Progress.NONE);
         if (capture.directories().isEmpty()) {
-            return new Judged(withoutDirectories.apply(input), List.of());
+            return new Judged(withoutDirectories.apply(input), List.of(), Severity.NOTE);
         }
         AuditReport report = Rules.check(input);
         List<OriginalResult> results = new ArrayList<>(Answers.of(report).triage().diagnoses().stream().map(OriginalResult::of)
@@ -85,7 +102,10 @@ record VerdictGuard(Capture original, Pipe.Settings settings, Function<CaptureIn
             .flatMap(worst -> report.findings().stream().filter(finding -> finding.severity() == worst).findFirst())
             .ifPresent(finding -> results.add(OriginalResult.of("Rule " + finding.ruleId() + " has a finding.",
                 new OriginalResult.BrokenRule(finding.ruleId(), finding.severity()))));
+        Severity ofIncidents = report.clusters().stream()
+            .flatMap(cluster -> ChosenIncidents.of(cluster.analysis()).worst(cluster).stream())
+            .reduce(Severity.NOTE, (one, other) -> one.atLeast(other) ? one : other);
         return new Judged(results, ComplianceCheck.all(report, ComplianceRequest.DEFAULT).stream().map(ClusterVerdict::compliance)
-            .toList());
+            .toList(), ofIncidents);
     }
 }
