@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import kraftaudit.reader.threads.Relay;
 
 /** Reads the entries of one text log. No line stops it, and its memory does not grow with the log. */
 public final class EntryReader {
     /** Characters kept of a line. */
     public static final int LONGEST_LINE = Lines.LONGEST;
+    /** A line of a dump of settings, the logger that ends the dump, or a stack frame. */
+    private static final Pattern CONTINUATION = Pattern.compile("\\t[\\w.]+ =.*| \\([\\w.$]+\\)|\\tat .*");
     /** Writers whose entries can be open at the same time. */
     private static final int MOST_WRITERS = 64;
     /** Characters that are read before their entries go to the listener. */
@@ -218,6 +221,8 @@ public final class EntryReader {
         private OpenEntry open;
         /** The spaces before every line of an excerpt that was pasted as a block of code. */
         private int margin;
+        /** The lines before the first entry that end one whose beginning was cut off, as by tail or a rotation by size. */
+        private int restOfEntry;
 
         Stream(Writer writer) {
             this.writer = writer;
@@ -280,11 +285,21 @@ public final class EntryReader {
                 head = new Head(Entry.Origin.JVM, Stamp.NONE, Level.ERROR, "", "", List.of(text.strip()));
             }
             if (head == null) {
-                notUnderstood += text.isBlank() || ScriptLines.isRoutine(text) ? 0 : 1;
+                countUnread(text);
                 head = open == null ? null : Heads.errorWithin(" " + text);
             }
             if (head != null) {
                 begin(head, wrapper);
+            }
+        }
+
+        private void countUnread(String text) {
+            if (text.isBlank() || ScriptLines.isRoutine(text)) {
+                return;
+            }
+            notUnderstood++;
+            if (open == null && CONTINUATION.matcher(text).matches() && !QuorumPhrases.areIn(text)) {
+                restOfEntry++;
             }
         }
 
@@ -305,6 +320,8 @@ public final class EntryReader {
             if (writer == Writer.PLAIN && head.isOfCoordinator()) {
                 clientText = Entry.LONGEST_CLIENT_TEXT;
             }
+            notUnderstood -= restOfEntry;
+            restOfEntry = 0;
             boolean afterClosedEntry = open != null && open.isClosed();
             close();
             open = new OpenEntry(writer, number, head, stamp(head.stamp(), wrapper), afterClosedEntry);
