@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import kraftaudit.written.Captures;
+import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TrustedLogsTest {
     private static final LoggedCapture OWN = LoggedCapture.of("logs/production/elastic-kafka-module", "kafkas-own");
     private static final LoggedCapture OF_PODS = LoggedCapture.of("logs/production/confluent-operator-layout", "kafkas-own");
+    private static final LoggedCapture HEALED =
+        new LoggedCapture(Captures.unpacked(Samples.all().resolve("voter-changes.tar.xz")));
 
     @ParameterizedTest
     @CsvSource({"elastic-kafka-module, input", "elastic-kafka-module, bare-documents", "json-on-one-line, datadog",
@@ -66,5 +70,34 @@ class TrustedLogsTest {
     void aLogWithoutTheVotersThatItsNodeWroteIsUnread(@TempDir Path folder) throws IOException {
         LoggedCapture filtered = OWN.with(folder.resolve("copies"), text -> text.replaceAll(".*Latest set of voters.*\n", ""));
         assertTrue(filtered.run("check").startsWith("INCOMPLETE"), filtered.run("check"));
+    }
+
+    /** Controller 2 wrote the change at 12:44:07, and started again at 12:44:17. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        (?m)^.{12}12:44:(0[7-9]|1.|2[0-6]),.*\\n; ''; node2/logs/server.log lacks the lines from the end of
+        (?m)^(.{120}).+; $1; node1/logs/server.log lacks the ends of its long lines
+        (?m)^(.{12}12:4(3|4:0[0-2]).*|.{601,})\\n; ''; node2/logs/server.log lacks the lines about the voters
+        (?m)^(.{12}12:4(3|4:0[0-2]).*|(?!.*transition).*)\\n; ''; node2/logs/server.log lacks the lines about the voters
+        """)
+    void aLogThatHasLostTheLinesOfAChangeIsNamed(String lost, String kept, String reason, @TempDir Path folder)
+        throws IOException {
+        String verdict = OWN.with(folder.resolve("copies"), text -> text.replaceAll(lost, kept)).run("check");
+        assertTrue(verdict.startsWith("INCOMPLETE") && verdict.contains(reason), verdict);
+    }
+
+    @Test
+    void aStartWithoutItsVotersIsNoticedWhereAllChangesAreAtTheEdgesOfTheLog(@TempDir Path folder) throws IOException {
+        String verdict = HEALED
+            .with(folder.resolve("copies"), text -> text.replaceAll(".*Latest set of voters.*\n", "")).run("check");
+        assertTrue(verdict.startsWith("INCOMPLETE") && verdict.contains("server.log lacks the lines about the voters"), verdict);
+    }
+
+    @Test
+    void aLogMayBeginInsideTheDumpOfTheSettings(@TempDir Path folder) throws IOException {
+        String rest = "\toffsets.commit.timeout.ms = 5000\n\tssl.provider = \n".repeat(200) + " (kafka.server.KafkaConfig)\n";
+        String verdict = HEALED
+            .with(folder.resolve("copies"), text -> rest + text).run("check");
+        assertTrue(verdict.startsWith("PASS"), verdict);
     }
 }

@@ -3,6 +3,7 @@ package kraftaudit.replay.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import kraftaudit.replay.CaptureHistory;
 
 /**
@@ -52,11 +53,13 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
     }
 
     /**
-     * An election or a voter change in the metadata log.
+     * Something that a controller took part in, and that Kafka always logs.
      *
-     * @param time in milliseconds since 1970
+     * @param time in milliseconds since 1970; empty unless the metadata log has a record of it
      */
-    public record MissedRecord(long time, boolean isElection) {
+    public record MissedRecord(Kind kind, OptionalLong time) {
+        /** What the lines would be about. */
+        public enum Kind { ELECTION, VOTER_CHANGE, VOTERS_AT_START, END_OF_LEADERSHIP, ENDS_OF_LINES }
     }
 
     /** The logs that name the id of a cluster. */

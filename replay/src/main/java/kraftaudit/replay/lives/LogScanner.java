@@ -219,6 +219,7 @@ public final class LogScanner {
         parsed.ifPresent(said -> acceptRaft(run, said));
         if (RaftMessages.isTransition(text, from)) {
             run.lastTransition = stamp;
+            run.leadership.accept(text, from, finder.clientText.isInReach());
             RaftMessages.listedVoters(text, from).ifPresent(said -> acceptRaft(run, said));
             RaftMessages.stateLeft(text, from).ifPresent(said -> acceptRaft(run, said));
         }

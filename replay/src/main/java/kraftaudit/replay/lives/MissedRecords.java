@@ -8,10 +8,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.cluster.TextLogs.MissedRecord;
 import kraftaudit.replay.traces.RaftMessage;
 
 /**
@@ -24,10 +25,14 @@ final class MissedRecords {
     /** How far a line can be from its record, including a small difference between the clocks. */
     private static final long SLACK_MS = 5_000;
     private static final long FARTHEST_ZONE_MS = Duration.ofHours(14).toMillis();
+    /** The offset of the voters record in a quorum that has always been dynamic. */
+    private static final long FIRST_VOTERS = 2;
 
     private final List<Participation> participations;
     private final List<Span> spans = new ArrayList<>();
     private final Map<Integer, Understood> byNode = new HashMap<>();
+    /** By file: what the node's other lines show to be missing. */
+    private final Map<String, MissedRecord.Kind> holes = new HashMap<>();
 
     /** The time in UTC that one file covers for one node. The node is unknown if no line names it. */
     private record Span(String file, Run firstRun, long from, long until, long highWatermark) {
@@ -83,6 +88,37 @@ final class MissedRecords {
         runs.forEach(run -> byNode.computeIfAbsent(run.node, first -> new Understood()).add(run, clock));
         runs.stream().filter(run -> run.serverEntries > 0 && !run.ofOtherProgram && !run.ambiguous)
             .collect(Collectors.groupingBy(run -> run.line.file())).forEach((file, own) -> addFile(file, own, clock));
+        boolean namesVoters = runs.stream().flatMap(run -> run.raft.messages())
+            .anyMatch(message -> message instanceof RaftMessage.Voters || message == RaftMessage.Break.UNREADABLE);
+        for (Run run : runs) {
+            if (hasCutClusterId(run)) {
+                holes.putIfAbsent(run.line.file(), MissedRecord.Kind.ENDS_OF_LINES);
+            } else if (run.leadership.lacksEnd()) {
+                holes.putIfAbsent(run.line.file(), MissedRecord.Kind.END_OF_LEADERSHIP);
+            } else if (!namesVoters && hasReadVoters(run, clock)) {
+                holes.putIfAbsent(run.line.file(), MissedRecord.Kind.VOTERS_AT_START);
+            }
+        }
+    }
+
+    /** A log whose lines were cut can name only the beginning of the cluster's id, and would be taken for another cluster's. */
+    private boolean hasCutClusterId(Run run) {
+        return run.cluster != null && run.raft.messages().anyMatch(message -> message == RaftMessage.Break.UNREADABLE)
+            && participations.stream().flatMap(part -> part.clusterId().stream())
+                .anyMatch(id -> id.length() > run.cluster.length() && id.startsWith(run.cluster));
+    }
+
+    /** Whether a process has started as a member of an epoch, and with a voters record in its log, which it then logs. */
+    private boolean hasReadVoters(Run run, NodeClock clock) {
+        boolean resumes = run.raft.messages()
+            .anyMatch(message -> message instanceof RaftMessage.Initialized start && start.stored().isPresent());
+        if (!resumes) {
+            return false;
+        }
+        long began = clock.time(run, run.first).utc().orElse(run.first.written() - FARTHEST_ZONE_MS);
+        return run.raft.messages().anyMatch(RaftMessage.Dynamic.class::isInstance) || participations.stream()
+            .filter(part -> part.kind() == Participation.Kind.FETCHED_VOTERS && part.isOf(run))
+            .anyMatch(part -> part.time() < began || part.number() == FIRST_VOTERS);
     }
 
     private void addFile(String file, List<Run> runs, NodeClock clock) {
@@ -113,11 +149,11 @@ final class MissedRecords {
     }
 
     /** The first record that a file should show, and that none of its node's files does. */
-    Optional<TextLogs.MissedRecord> firstIn(String file) {
+    Optional<MissedRecord> firstIn(String file) {
         return spans.stream().filter(span -> span.file().equals(file))
             .flatMap(span -> participations.stream().filter(span::covers).filter(part -> isMissed(part, span)))
-            .min(Comparator.comparingLong(Participation::time)).map(part -> new TextLogs.MissedRecord(part.time(),
-                part.kind() == Participation.Kind.WON_ELECTION || part.kind() == Participation.Kind.JOINED_EPOCH));
+            .min(Comparator.comparingLong(Participation::time)).map(Participation::missed)
+            .or(() -> Optional.ofNullable(holes.get(file)).map(kind -> new MissedRecord(kind, OptionalLong.empty())));
     }
 
     /** The lines of an unknown node can be those of any controller whose own log is not there. */

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.MetaProperties;
+import kraftaudit.replay.cluster.TextLogs.MissedRecord;
 
 /**
  * A controller's part in an election or a voter change, as the metadata log shows it. Kafka logs each of them at INFO.
@@ -19,6 +21,15 @@ import kraftaudit.reader.identity.MetaProperties;
  */
 record Participation(int node, Optional<String> clusterId, long time, Kind kind, long number) {
     enum Kind { WON_ELECTION, JOINED_EPOCH, WROTE_VOTERS, FETCHED_VOTERS }
+
+    boolean isOf(Run run) {
+        return run.node == node && (run.cluster == null || clusterId.map(run.cluster::equals).orElse(true));
+    }
+
+    MissedRecord missed() {
+        boolean isElection = kind == Kind.WON_ELECTION || kind == Kind.JOINED_EPOCH;
+        return new MissedRecord(isElection ? MissedRecord.Kind.ELECTION : MissedRecord.Kind.VOTER_CHANGE, OptionalLong.of(time));
+    }
 
     /** Those that one copy shows, of its own node and of others. */
     static List<Participation> in(DirectoryScan copy) {

@@ -67,6 +67,7 @@ final class Run {
     Stamp latest = Stamp.NONE;
     /** Null if no transition of the Raft client was understood. */
     Stamp lastTransition;
+    final Leadership leadership = new Leadership();
     /** The entries at INFO that Kafka would write to server.log. The count stops at {@link MissedRecords#MANY_ENTRIES}. */
     int serverEntries;
     boolean hasContext;

@@ -39,8 +39,14 @@ public record UnreadLog(TextLogs.FileRead file) {
 
     static String missedRecord(TextLogs.FileRead file) {
         TextLogs.MissedRecord record = file.missedRecord().orElseThrow();
-        return "the lines around the " + (record.isElection() ? "election" : "voter change") + " at "
-            + TimeWords.second(record.time());
+        String lines = switch (record.kind()) {
+            case ELECTION -> "the lines around the election";
+            case VOTER_CHANGE -> "the lines around the voter change";
+            case VOTERS_AT_START -> "the lines about the voters that Kafka logs at each start";
+            case END_OF_LEADERSHIP -> "the lines from the end of its controller's time as leader";
+            case ENDS_OF_LINES -> "the ends of its long lines";
+        };
+        return record.time().isPresent() ? lines + " at " + TimeWords.second(record.time().getAsLong()) : lines;
     }
 
     /** A sentence. */
