@@ -170,8 +170,9 @@ final class IdentityChecks {
                 + "server.properties of this node and of the controllers that it is meant to join.")
                 : format(warning + "Move them to a folder outside the log directories, together with meta.properties. ");
         }
-        return rewrite(new DiskCommands(node, disk).unlessUsed().moveOut(FILE), disk, "The copy has no record and no "
-            + "partition, and the script stops if the node has any");
+        String directory = node.node().path(disk).filter(path -> path.startsWith("/")).orElse(disk.label());
+        return rewrite(new DiskCommands(node, disk).unlessUsed().moveOut(FILE), disk, "The copy of " + directory + " has no "
+            + "record and no partition, and the script stops if the directory has any");
     }
 
     private boolean hasOnlyKnownTopics(Disk disk) {

@@ -92,6 +92,20 @@ class DecidingFactTest {
 
     @Slow
     @Test
+    void eachStepThatChangesAnIdNamesItsDirectory() {
+        Audits.assertInOrder(Ran.run("audit", PackedCaptures.ofScreens("empty-node-wrong-id").toString()).flat(),
+            "copy of /var/lib/kafka/n3/meta > copy of /var/lib/kafka/n3/d1 > copy of /var/lib/kafka/n3/d2", "The copy has");
+    }
+
+    @Slow
+    @Test
+    void aNodeWithSeveralDirectoriesIsNamedOnce() {
+        Audits.assertInOrder(Ran.run("check", PackedCaptures.ofScreens("edited-id-three-directories").toString()).flat(),
+            "Trial2GoodIdAAAAAAAAAA on node1 and node2, and Trial2WrongIdAAAAAAAAA on node3.", "and 4 more");
+    }
+
+    @Slow
+    @Test
     void aPartitionWithoutTopicIdIsNotCalledUnused(@TempDir Path folder) throws IOException {
         Samples.copy(PackedCaptures.ofScreens("wrong-id-keeps-partitions"), folder);
         Files.delete(folder.resolve("n3/d1/solo-0/partition.metadata"));

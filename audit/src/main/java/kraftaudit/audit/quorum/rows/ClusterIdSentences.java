@@ -99,11 +99,19 @@ public final class ClusterIdSentences {
 
     /** Such as {@code the nodes have different cluster ids in meta.properties: A on node1, and B on node2 and node3}. */
     public static String differentIds(Stream<CopyId> directories) {
-        Map<String, List<String>> byId = directories.filter(copy -> copy.clusterId().isPresent()).collect(Collectors.groupingBy(
-            copy -> copy.clusterId().orElseThrow(), TreeMap::new, Collectors.mapping(CopyId::name, Collectors.toList())));
+        List<CopyId> all = directories.filter(copy -> copy.clusterId().isPresent()).toList();
+        Map<String, List<String>> byId = all.stream().collect(Collectors.groupingBy(copy -> copy.clusterId().orElseThrow(),
+            TreeMap::new, Collectors.mapping(copy -> holder(copy, all), Collectors.toList())));
         return DIFFERENT_IDS + ": " + byId.entrySet().stream()
             .map(same -> same.getKey() + " on " + Names.some(same.getValue().stream().distinct()))
             .collect(Collectors.joining(", and "));
+    }
+
+    /** The node, or one of its directories if they do not all have the same id. */
+    private static String holder(CopyId copy, List<CopyId> all) {
+        boolean isWholeNode = copy.nodeId().isPresent() && all.stream().filter(other -> other.nodeId().equals(copy.nodeId()))
+            .allMatch(other -> other.clusterId().equals(copy.clusterId()));
+        return isWholeNode ? "node" + copy.nodeId().getAsInt() : copy.name();
     }
 
     public static String step(ClusterIdProblem problem) {
