@@ -50,7 +50,7 @@ class OneVerdictTest {
         assertEquals(new VerdictViews.Result(List.of(), 1), VerdictViews.of(capture, stopped));
     }
 
-    /** Each of these has records that are final, but not committed. Release 0.6.0 fails on all of them. */
+    /** Each of these has records that are final, but not committed. */
     @Sampled
     @ParameterizedTest
     @MethodSource("withOnlyFinalRecords")
