@@ -49,7 +49,17 @@ final class Verdicts {
         long number = ++asked;
         isDeciding.set(true);
         background.execute(() -> {
-            PeriodVerdict verdict = explorer.verdict(request);
+            PeriodVerdict verdict;
+            try {
+                verdict = explorer.verdict(request);
+            } catch (RuntimeException fault) {
+                // The thread of the window reports it.
+                Platform.runLater(() -> {
+                    isDeciding.set(false);
+                    throw fault;
+                });
+                return;
+            }
             Platform.runLater(() -> {
                 if (number != asked) {
                     return;
