@@ -106,13 +106,14 @@ class PeriodWindowTest {
         opened.section(Drawer.Section.VOTERS).shows("voters-note", "in the period");
     }
 
+    /** The sample is from November, and fails as a whole. */
     @Test
     void thePeriodOfTheCommandLineIsShown() {
         ComplianceRequest request = ComplianceRequest.DEFAULT.withSince(Moment.parse("2026-10-01"))
-            .withUntil(Moment.parse("2026-12-31"));
+            .withUntil(Moment.parse("2026-10-31"));
         opened.run(() -> opened.window().open(List.of(Samples.folder(SAMPLE)), Optional.empty(), Optional.empty(), request));
 
-        opened.shows("period", "Period: 2026-10-01 to 2026-12-31");
+        opened.shows("period", "Period: 2026-10-01 to 2026-10-31");
         opened.shows("check", "Quorum history: INCOMPLETE");
     }
 
