@@ -60,7 +60,8 @@ class IncidentTest {
     void aChangeWithoutAProofIsNotCalledProven() {
         opened.open("dynamic-4.1");
         opened.run(() -> opened.model().go(39));
-        assertTrue(opened.state().contains("Committed voters\n1, 2, 3\ncommitted, offset 38"), opened.state());
+        assertTrue(opened.state().contains("Committed voters\n1, 2, 3\nacknowledged by a majority, offset 38"),
+            opened.state());
     }
 
     @Slow
