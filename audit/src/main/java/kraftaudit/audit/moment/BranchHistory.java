@@ -84,7 +84,9 @@ final class BranchHistory {
         Optional<Certainty> earlier = withSameNodes(voters).stream()
             .flatMap(span -> onBranchOrMain(Math.max(1, span.from())).stream()).map(VoterAnswer::certainty)
             .filter(Certainty::isCommitted).findFirst();
-        return committed(voters, earlier.orElse(own));
+        // The answer names their latest record, so it is no more certain than that record's commit.
+        boolean needsSign = voters.verdict().sign().isPresent() && earlier.equals(Optional.of(Certainty.PROVEN));
+        return committed(voters, needsSign ? Certainty.COMMITTED : earlier.orElse(own));
     }
 
     private Committed committed(VoterAnswer voters, Certainty certainty) {

@@ -317,7 +317,11 @@ class DumpFiltersTest {
         List<JsonNode> proven = all.all("record").stream().filter(r -> r.path("status").asText().equals(Status.PROVEN.name()))
             .toList();
         assertFalse(proven.isEmpty());
-        assertEquals(proven, Dumped.json("--committed", path).all("record"));
+        // OneVerdictTest checks that it does not go beyond the high watermark.
+        List<JsonNode> committed = Dumped.json("--committed", path).all("record");
+        long end = committed.stream().mapToLong(r -> r.get("offset").asLong() + 1).max().orElseThrow();
+        assertTrue(end >= clusters.get(0).main().orElseThrow().exposedEnd());
+        assertEquals(proven.stream().filter(r -> r.get("offset").asLong() < end).toList(), committed);
     }
 
     @Test

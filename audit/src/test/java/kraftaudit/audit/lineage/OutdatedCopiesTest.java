@@ -53,8 +53,10 @@ class OutdatedCopiesTest {
         List<String> steps = UnfinishedBreaksTest.steps(audit);
         assertTrue(steps.stream().noneMatch(step -> step.matches("(STOP|START|REMOVE|FORMAT|RECOVER).*")), steps::toString);
         // The last addition of the repaired quorum is acknowledged, but no proof covers it.
-        String certainty = capture.equals("standalone-repaired") ? "committed" : "proven";
-        assertTrue(run("voters", capture, folders).out().startsWith("Committed voters: " + voters + " (" + certainty));
+        String certainty = capture.equals("standalone-repaired") ? "acknowledged by a majority" : "proven";
+        String answer = run("voters", capture, folders).flat();
+        String asOf = folders.equals("collected/e1") ? "as of [^;]+; " : "";
+        assertTrue(answer.matches("Committed voters: " + voters + " \\(" + asOf + certainty + ".*"), answer);
         UnfinishedBreaksTest.assertSays("LeaderId: " + leader, run("describe", capture, folders));
     }
 
