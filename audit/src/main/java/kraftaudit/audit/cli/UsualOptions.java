@@ -13,6 +13,7 @@ final class UsualOptions {
         Map.entry("audit", "--stopped --details --since --output --format"),
         Map.entry("check", "--since --until --expect-voters --history --format"),
         Map.entry("collect", "--into --follow --logs --keep-free --status"),
+        Map.entry("gui", "--since --until --expect-voters --at --session"),
         Map.entry("voters", "--at --changes --stopped --details --format"),
         Map.entry("logs", "--since --node --details --log-zone --format"),
         Map.entry("plan", "--stopped --output --voters --format"),
