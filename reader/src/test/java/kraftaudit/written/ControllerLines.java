@@ -2,6 +2,7 @@ package kraftaudit.written;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Messages that a controller of Kafka 4.4 logs, for a {@link RotatingLog}. The longest ones are shortened. */
 public final class ControllerLines {
@@ -35,6 +36,24 @@ public final class ControllerLines {
                 + ", votedKey=Optional.empty, voters=[1, 2, 3], highWatermark=Optional.empty, fetchingSnapshot=Optional.empty)";
         return List.of("[RaftManager id=" + node + "] Completed transition to " + state + " from UnattachedState(epoch=" + epoch
             + ", voters=[1, 2, 3], highWatermark=Optional.empty) (org.apache.kafka.raft.QuorumState)");
+    }
+
+    /** A leader hears of a later epoch. */
+    public static List<String> deposed(int node, int epoch, int laterEpoch) {
+        return List.of("[RaftManager id=" + node + "] Completed transition to UnattachedState(epoch=" + laterEpoch
+            + ", voters=[1, 2, 3], highWatermark=Optional.empty) from Leader(localVoterNode=VoterNode(voterKey=ReplicaKey(id="
+            + node + ", directoryId=" + WrittenVoter.directory(node, 1) + ")), epoch=" + epoch
+            + ", highWatermark=Optional.empty) (org.apache.kafka.raft.QuorumState)");
+    }
+
+    /** A node has read a voters record. */
+    public static List<String> voters(int node, List<Integer> ids, long offset) {
+        String voters = ids.stream().map(id -> id + "=VoterNode(voterKey=ReplicaKey(id=" + id + ", directoryId="
+            + WrittenVoter.directory(id, 1) + "), listeners=Endpoints(endpoints={ListenerName(CONTROLLER)=c" + id
+            + ".example/<unresolved>:9093}), supportedKRaftVersion=SupportedVersionRange[min_version:0, max_version:1])")
+            .collect(Collectors.joining(", "));
+        return List.of("[RaftManager id=" + node + "] Latest set of voters is VoterSet(voters={" + voters + "}) at offset "
+            + offset + " (org.apache.kafka.raft.internals.KRaftControlRecordStateMachine)");
     }
 
     public static List<String> checkpoint(int node, long endOffset, int epoch) {

@@ -80,6 +80,7 @@ final class CalendarQuorum implements AutoCloseable {
 
     void elect() throws IOException {
         now = now.plusSeconds(3);
+        say(leader, ControllerLines.deposed(leader, log.lastEpoch(), log.lastEpoch() + 1));
         leader = leader % NODES.size() + 1;
         append("lead " + leader + "; noop 2");
         sayRoles();
@@ -98,6 +99,15 @@ final class CalendarQuorum implements AutoCloseable {
     void change(String statements) {
         now = now.plusSeconds(1);
         append(statements + "; noop 2");
+    }
+
+    void addAndRemoveVoter() throws IOException {
+        long added = log.endOffset();
+        change("voters 1 2 3 4; noop; voters 1 2 3");
+        for (int node : NODES) {
+            say(node, ControllerLines.voters(node, List.of(1, 2, 3, 4), added));
+            say(node, ControllerLines.voters(node, NODES, added + 2));
+        }
     }
 
     /** Only the leader and its collector get these records, before another leader takes over. */

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class CollectedAnswersTest {
     /** These name copies and files, or count them. */
-    private static final Set<String> ABOUT_FILES = Set.of("evidence", "details", "file", "line");
+    private static final Set<String> ABOUT_FILES = Set.of("evidence", "effective_evidence", "details", "file", "line");
 
     @TempDir
     private Path folder;
@@ -60,7 +60,7 @@ class CollectedAnswersTest {
             run(quorum, end, random);
             Path own = quorum.writeOwnFiles();
             List<Map<String, String>> expected = answers(own);
-            assertEquals("PASS", rows(own, "check").get(0).get("verdict"));
+            assertEquals("PASS", rows(own, "check").get(0).get("verdict"), () -> Ran.run("check", "" + own).out());
             assertIterableEquals(expected, answers(quorum.evidence()));
             assertIterableEquals(expected, answers(downloaded(quorum.evidence(), "", random)));
             assertIterableEquals(expected, answers(zipped(quorum.evidence())));
@@ -83,7 +83,7 @@ class CollectedAnswersTest {
                 case 0 -> quorum.elect();
                 case 1 -> quorum.restartFollower(random.nextBoolean());
                 case 2 -> quorum.lose("noop");
-                case 3 -> quorum.change("voters 1 2 3 4; noop; voters 1 2 3");
+                case 3 -> quorum.addAndRemoveVoter();
                 case 4 -> quorum.killCollectors();
                 default -> { }
             }
