@@ -4,18 +4,21 @@ import java.util.regex.Pattern;
 
 /**
  * Finds settings that are printed as {@code key: value}, as JSON, with quotes around the key, or with an arrow. Sentences have
- * colons too, so a key has to have dots, the name of a secret, or a place in a JSON object of settings.
+ * colons too, so a key has to have dots, the name of a secret, or a place in a JSON object of settings. What follows such a key
+ * only stays if it is known to be harmless, because a password can consist of ordinary words.
  */
 final class Labels {
     private static final int LONGEST_GAP = 8;
     private static final int LOOKED_BACK = 60;
-    private static final Pattern NO_VALUE = Pattern.compile("(?:null|\\[hidden]|\\(redacted\\))(?:[,;)}\\]\\s]|$)");
-    /** What follows the name of a listener. */
-    private static final Pattern OF_LISTENER = Pattern.compile("//|\\\\/|(?:SASL_)?(?:SSL|PLAINTEXT)\\b");
-    private static final Pattern BEFORE_NAME = Pattern.compile("(?i)(?:\\b(?:topic|partition|listener|group) ['\"]?|//|@)$");
+    /** No value, the address or the protocol of a listener, an exception, or an error of the operating system. */
+    private static final Pattern HARMLESS = Pattern.compile("(?:null|\\[hidden]|\\(redacted\\))(?:[,;)}\\]\\s]|$)"
+        + "|//|\\\\/|(?:SASL_)?(?:SSL|PLAINTEXT)\\b|(?:[a-z]++\\.){2,9}+[\\w$]+(?:Exception|Error)\\b"
+        + "|Name or service not known|Temporary failure in name|Connection (?:refused|reset|timed out)|No route to host"
+        + "|No such file or|No space left on|Permission denied");
+    private static final Pattern BEFORE_NAME = Pattern.compile("(?i)(?:\\b(?:topic|partition|listener|group) ['\"]?|UnknownHostException: )$");
+    private static final Pattern BEFORE_HOST = Pattern.compile("(?://|@)$");
     private static final Pattern BEFORE_SUBJECT = Pattern.compile("(?:for configuration |User:|/)$");
-    private static final Pattern BEFORE_ITEM = Pattern.compile("(?:^\\s*|[{(\\[]|[,\\]] )$");
-    private static final Pattern SENTENCE = Pattern.compile("[A-Za-z][a-z]*+ [a-z]++(?:[ .]|$)|[\\w.$]+(?:Exception|Error)\\b");
+    private static final Pattern SENTENCE = Pattern.compile("[A-Za-z][a-z]*+ [a-z]++(?:[ .]|$)");
     private static final Pattern CLASS = Pattern.compile("\\.[A-Z][A-Za-z0-9]*+$");
     private static final Pattern JSON_OF_SETTINGS =
         Pattern.compile("(?i)(?:config\\w{0,9}+|prop(?:ertie)?s|settings|overrides)[\\\\\"' :=]{1,5}+\\{");
@@ -91,7 +94,7 @@ final class Labels {
     private boolean isSetting(Key key, int sign, int value) {
         boolean isSecret = Masker.namesSecret(key.name(), text, value);
         boolean mayBeOne = isSecret || key.isQuoted() || key.name().indexOf('.') >= 0;
-        if (!mayBeOne || SettingValues.isHarmless(key.name()) || isName(key, value)) {
+        if (!mayBeOne || SettingValues.isHarmless(key.name()) || isAt(HARMLESS, value) || isName(key, sign)) {
             return false;
         }
         if (isSecret) {
@@ -100,25 +103,25 @@ final class Labels {
         return key.isQuoted() ? isQuotedSetting(key, value) : isDottedSetting(key, sign, value);
     }
 
-    /** Whether the key is the name of a topic, a listener or a host, or has no value. */
-    private boolean isName(Key key, int value) {
-        return isAt(NO_VALUE, value) || isAt(OF_LISTENER, value) || follows(key, BEFORE_NAME);
+    /** Whether the key is the name of a topic, a listener or a host. In "listener password", the second word is none. */
+    private boolean isName(Key key, int sign) {
+        if (Masker.namesSecret(key.name())) {
+            return follows(key, BEFORE_HOST) && !text.startsWith(" ", sign + 1);
+        }
+        return follows(key, BEFORE_HOST) || follows(key, BEFORE_NAME);
     }
 
     private boolean isQuotedSetting(Key key, int value) {
         if (quoteAt(value).isEmpty()) {
-            return PrintedSettings.isDotted(key.name()) && !isAt(SENTENCE, value);
+            return PrintedSettings.isDotted(key.name());
         }
         return PrintedSettings.isDotted(key.name()) || JSON_OF_SETTINGS.matcher(text).region(0, key.start()).find();
     }
 
-    /** Hosts, files and exceptions have dots too. A port or a sentence follows their colon. */
+    /** Hosts, files and exceptions have dots too. */
     private boolean isDottedSetting(Key key, int sign, int value) {
         boolean hasForm = text.startsWith(": ", sign) && value < text.length() && PrintedSettings.isDotted(key.name());
-        if (!hasForm || CLASS.matcher(key.name()).find() || text.startsWith("/", key.start() - 1)) {
-            return false;
-        }
-        return follows(key, BEFORE_ITEM) || !isAt(SENTENCE, value) && !follows(key, BEFORE_SUBJECT);
+        return hasForm && !CLASS.matcher(key.name()).find() && !follows(key, BEFORE_SUBJECT);
     }
 
     private String quoteAt(int at) {

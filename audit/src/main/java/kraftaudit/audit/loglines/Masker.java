@@ -30,9 +30,11 @@ public final class Masker {
         "accesskey", "accountkey", "secretkey", "privatekey", "storedkey", "serverkey", "keystorekey", "cookie"};
     /** In Kafka's logs, an api key is the number or the name of a kind of request. */
     private static final Pattern REQUEST = Pattern.compile("(?:[0-9]{1,3}|[A-Z][A-Z_]{3,40})(?:[,;)}\\s]|$)");
-    /** A quoted or random word. After the name of a topic, Kafka prints a number, an object, or an id of 22 characters. */
-    private static final Pattern JAAS_VALUE = Pattern.compile("\\\\?[\"']|(?![\\w-]{22}(?![\\w-]))"
-        + "(?=[^\\s,(\\[]{0,99}[0-9])(?=[^\\s,(\\[]{0,99}[A-Za-z])[^\\s,(\\[{]{4}");
+    /** What Kafka's maps have for a topic: nothing, a number, an id, an error or a collection. */
+    private static final Pattern IN_MAP_OF_TOPICS =
+        Pattern.compile("(?:null|-?[0-9]++|[\\w-]{22}|NONE|[A-Z]++(?:_[A-Z]++)++)[,)}\\]]|[(\\[{]");
+    private static final Pattern COUNT = Pattern.compile("[0-9]++ (?:partition|replica|record)");
+    private static final Pattern PARTITION = Pattern.compile(".*-[0-9]+");
     /** A key in a file of any syntax, and its value. In a manifest, the key can be the value of another field. */
     private static final Pattern SETTING = Pattern.compile("(?<![^\\s\"'{,;])([^\\s=:,;\"'\\\\]{1,200}+)\\\\?[\"']?+"
         + "(?:[ \\t]{0,8}+(?:=|:(?=[\\s\"']))|,?\\s{1,40}+value[\"']?[ \\t]?[=:])[ \\t]{0,8}+"
@@ -73,12 +75,20 @@ public final class Masker {
         if (key.endsWith("piKey")) {
             return !REQUEST.matcher(text).region(value, text.length()).lookingAt();
         }
-        return namesSecret(key) || key.startsWith("user_") && isJaasValue(key, text, value);
+        return namesSecret(key) || key.startsWith("user_") && !isAboutTopic(key, text, value);
     }
 
-    private static boolean isJaasValue(String key, String text, int value) {
-        return text.startsWith("\"", value) || text.contains("LoginModule")
-            || !key.matches(".*-[0-9]+") && JAAS_VALUE.matcher(text).region(value, text.length()).lookingAt();
+    /** The name of a topic can begin like such a key, but only Kafka's ways of printing a topic count as one. */
+    private static boolean isAboutTopic(String key, String text, int value) {
+        if (text.startsWith("\"", value) || text.contains("LoginModule")) {
+            return false;
+        }
+        boolean isInMap = text.lastIndexOf('{', value) >= 0 || text.lastIndexOf('(', value) >= 0;
+        if (PARTITION.matcher(key).matches()) {
+            return isInMap || !text.startsWith("=", value - 1);
+        }
+        return COUNT.matcher(text).region(value, text.length()).lookingAt()
+            || isInMap && IN_MAP_OF_TOPICS.matcher(text).region(value, text.length()).lookingAt();
     }
 
     private static boolean endsWith(String name, String ending) {

@@ -27,8 +27,10 @@ public final class PrintedSettings {
     /** Unlike {@code Some(VALUE)}, it has named fields or only numbers. */
     private static final Pattern OBJECT_WITH_FIELDS = Pattern.compile("[A-Z][A-Za-z]++\\((?:\\w++ ?=|[0-9, ]*+\\))");
     private static final Pattern URL_BEFORE = Pattern.compile("://[^\\s\"]*+");
-    /** The value of a parameter that ends with its URL. That of a JDBC driver can have braces or spaces. */
-    private static final Pattern PARAMETER = Pattern.compile("(?![{'])[^\\s\"]++(?:\\s[^;]*+$|$|\"(?!\\w))");
+    /** The value of a parameter in a URL, which ends at a space. */
+    private static final Pattern PARAMETER = Pattern.compile("(?![{'])[^\\s\"]++(?:\\s|$|\"(?!\\w))");
+    /** A connection string can have spaces in a value, so only the next parameter or the end of the text ends it. */
+    private static final Pattern OF_CONNECTION = Pattern.compile(";[^=]++=[^\\s;]*+(?:;|$)|[?&][^=]++=[^\\s&]*+(?:&|$)");
     /** The anchor keeps a search from trying every position. */
     private static final String NEVER = "\\A(?!)";
     private static final String FOR_KEY = " for configuration ";
@@ -256,8 +258,12 @@ public final class PrintedSettings {
     /** Such a value is hidden with the other parameters of its URL. */
     private static boolean isInUrl(String text, int key, int value) {
         int url = key > 0 && "?&;".indexOf(text.charAt(key - 1)) >= 0 ? text.lastIndexOf("://", key) : -1;
-        return url >= 0 && URL_BEFORE.matcher(text).region(url, value).matches()
-            && PARAMETER.matcher(text).region(value, text.length()).lookingAt();
+        if (url < 0 || !URL_BEFORE.matcher(text).region(url, value).matches()) {
+            return false;
+        }
+        boolean isConnection = text.charAt(key - 1) == ';' || text.lastIndexOf("jdbc:", url) >= 0;
+        return PARAMETER.matcher(text).region(value, text.length()).lookingAt()
+            && (!isConnection || OF_CONNECTION.matcher(text).region(key - 1, text.length()).lookingAt());
     }
 
     private static boolean mayBeSecret(String key, String text, int value) {

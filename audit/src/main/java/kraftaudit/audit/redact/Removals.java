@@ -190,7 +190,7 @@ final class Removals {
         if (SettingKeys.isPassword(key) || Masker.namesSecret(key)) {
             return Kind.PASSWORD;
         }
-        return isLikeName(value) ? Kind.SETTING : Kind.POSSIBLE;
+        return isLikeName(value) && !key.startsWith("user_") ? Kind.SETTING : Kind.POSSIBLE;
     }
 
     private boolean isLikeName(String value) {

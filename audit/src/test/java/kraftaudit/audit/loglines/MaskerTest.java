@@ -53,6 +53,22 @@ class MaskerTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"listener password: %s", "Error for topic token: %s", "group 'secret': %s", "user_bob=%s",
+        "Loaded user_bob: %s", "{user_bob=%s}", "user_svc-1=%s", "Connect to jdbc:sqlserver://db:1433;user=a;password=%s",
+        "jdbc:mysql://db/x?password=%s&ssl=true", "sb://bus/;password=%s", "Loaded acme.x: %s", "Loaded 'acme.x': %s"})
+    void aSecretOfOrdinaryWordsIsMasked(String form) {
+        for (String secret : List.of("horse", "correct horse", "Correct horse battery", "1 horse")) {
+            String masked = masker.masked(form.formatted(secret));
+            assertFalse(masked.contains("horse"), masked);
+        }
+    }
+
+    @Test
+    void aNumberIsOnlyHarmlessInAMapOfTopics() {
+        assertEquals("user_bob=(hidden)", masker.masked("user_bob=1234, user_eve=5678"));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"\tssl.key.password = null", "\tsasl.jaas.config = [hidden]",
         "\tdelegation.token.expiry.time.ms = 864",
         "\tpassword.encoder.iterations = 4096", "Basic authentication failed", "listeners = PLAINTEXT://127.0.0.1:9092",
@@ -62,8 +78,10 @@ class MaskerTest {
         "Truncating partition user_orders-0 with TruncationState(offset=5)", "Principal = User:password is Denied",
         "\tlisteners = TOKEN://a:1,PASSWORD://b:2", "listener.security.protocol.map=TOKEN:SSL", "voters 1@A://a:1,2@A://b:2",
         "configProps {ssl.keystore.location=/a/b.p12, ssl.keystore.type=PKCS12}", "for partitions {my.token-0=5}",
-        "Error for topic token: it does not exist", "Deleting topic acme.orders: 3 partitions", "topic password is deleted",
-        "Listener PASSWORD: started", "{user_orders=5, user_events=VG5lEsC52nx4_pX68Ms5pQ}", "user_orders: 3 partitions",
+        "Error for topic user_orders: it does not exist", "Deleting topic acme.orders: 3 partitions", "topic password is deleted",
+        "Error for topic token: java.io.IOException: closed", "Listener TOKEN: SASL_SSL", "Fetch of user_orders-0: failed",
+        "voters 1@token:9093", "Cannot reach kafka-1.example.com: Connection refused", "{user_orders-0=NONE, user_a=[0, 1]}",
+        "{user_orders=5, user_events=VG5lEsC52nx4_pX68Ms5pQ}", "user_orders: 3 partitions",
         "Map(token -> Set(0, 1))", "java.net.UnknownHostException: kafka-1.example.com: Name or service not known",
         "supportedFeatures={kraft.version: 0-1, metadata.version: 7-25}", "Could not read /x/meta.properties: 5",
         "voters 1@a.example:9093,2@b.example:9093", "{\"log.dirs\": \"/x\", \"password\": null}", "password is not set",

@@ -65,6 +65,7 @@ class KeptByStructureTest {
     @ValueSource(strings = {"Settings {\"password\":\"%s\"}", "Authorization: Bearer %s", "sent Bearer %s", "password is %s now",
         "Config(user: bob, password: %s)", "{'password': '%s'}", "acme.unseal: %s", "Cookie: a=b; sid=%s", "<token>%s</token>",
         "jdbc:oracle:thin:scott/%s@db", "https:\\/\\/u:%s@h", "password=[%s]", "--password %s --verbose",
+        "listener password: %s", "user_bob=%s", "Connect to jdbc:sqlserver://db;password=%s failed",
         "x\njava.lang.RuntimeException: password: %s\n\tat a.B.c(B.java:1)"})
     void whatIsHiddenInOneLineIsRemovedFromTheOthersAndListed(String form) throws IOException {
         String summary = copyOf(Map.of("server.log", START + PlantedNode.line(form.formatted(SECRET))
@@ -89,10 +90,10 @@ class KeptByStructureTest {
     }
 
     @Test
-    void theWordsAfterAJdbcUrlStay() throws IOException {
+    void theWordsAfterAJdbcUrlStayIfItsPasswordHasEnded() throws IOException {
         String line = PlantedNode.line("Connect to jdbc:sqlserver://db:1433;%s failed");
 
-        assertEquals(line.formatted("redacted-1"), logOf(line.formatted("user=a;password=" + SECRET)));
+        assertEquals(line.formatted("redacted-1"), logOf(line.formatted("password=" + SECRET + ";user=a")));
     }
 
     @Test
