@@ -55,7 +55,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     private PrintWriter err;
     private Loader loader = Loader.FROM_FILES;
     private boolean isOfRedactedCopy;
-    private List<OriginalResult> ofOriginal = List.of();
+    private OriginalResult.Stored ofOriginal = OriginalResult.Stored.NOTHING;
 
     InputOptions input() {
         return input;
@@ -131,7 +131,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     private void tellOfRedaction() {
         List<String> sentences = new ArrayList<>(List.of(RedactedCopy.NOTICE));
         if (!tellsUnread()) {
-            ofOriginal.forEach(result -> sentences.add(result.sentence()));
+            ofOriginal.results().forEach(result -> sentences.add(result.sentence()));
         }
         if (option("--format").map(format -> format.toString().equalsIgnoreCase("text")).orElse(true)) {
             Page page = new Page(output.style());
@@ -146,10 +146,10 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         return Optional.ofNullable(spec).map(given -> given.findOption(name)).map(OptionSpec::getValue);
     }
 
-    /** A redacted copy cannot tell which command would have shown a result of its original, so it counts for all. */
+    /** A redacted copy that lacks evidence cannot tell to which period or topic it belongs, so its whole original counts. */
     private boolean failsOnOriginal() {
         return option("--fail-on").orElse(null) instanceof AuditCommand.FailOn failOn
-            && ofOriginal.stream().flatMap(result -> result.severity().stream()).anyMatch(failOn::failsOn);
+            && ofOriginal.severitiesOf(spec.name()).stream().anyMatch(failOn::failsOn);
     }
 
     /** Warns on stderr, even with {@code --quiet}. */
@@ -193,7 +193,11 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         err = stderr;
         check();
         int code = run(readsTextLogs() ? input.settings() : input.settings().withoutTextLogs());
-        return code == ExitCode.NOTHING && failsOnOriginal() ? ExitCode.FINDINGS : code;
+        if (code == ExitCode.NOTHING && failsOnOriginal()) {
+            tellOfMissing(List.of("The exit code is that of the whole original, because this copy lacks some of its evidence."));
+            return ExitCode.FINDINGS;
+        }
+        return code;
     }
 
     /** Finds the files of the capture. */
@@ -254,7 +258,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         long begun = System.nanoTime();
         if (RedactedCopy.is(capture) && !isGiven("--each")) {
             isOfRedactedCopy = true;
-            ofOriginal = OriginalResult.in(capture);
+            ofOriginal = OriginalResult.storedIn(capture);
             tellOfRedaction();
         }
         long files = capture.directories().stream().mapToLong(d -> d.files().size()).sum();

@@ -114,7 +114,7 @@ final class DiskCommand extends CaptureCommand {
         return at.isPresent() ? at.get().time(cluster) : OptionalLong.empty();
     }
 
-    private static boolean isAboutDisks(Finding finding) {
+    static boolean isAboutDisks(Finding finding) {
         return finding.rule().family() == Family.D;
     }
 

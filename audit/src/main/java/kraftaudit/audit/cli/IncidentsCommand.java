@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
@@ -19,7 +18,6 @@ import kraftaudit.audit.incidents.IncidentsCsv;
 import kraftaudit.audit.incidents.IncidentsDocument;
 import kraftaudit.audit.incidents.IncidentsDocument.ClusterIncidents;
 import kraftaudit.audit.incidents.IncidentsText;
-import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.report.Page;
@@ -99,9 +97,8 @@ final class IncidentsCommand extends CaptureCommand {
         return failOn.exitCodeFor(() -> severities(Rules.check(narrowed), clusters));
     }
 
-    private static Stream<Severity> severities(AuditReport audit, List<ChosenIncidents> shown) {
-        Stream<Severity> ofOriginal = audit.findings().stream().filter(OriginalResult::isRecorded).map(Finding::severity);
-        return Stream.concat(ofOriginal, IntStream.range(0, shown.size())
-            .mapToObj(i -> shown.get(i).worst(audit.clusters().get(i))).flatMap(Optional::stream));
+    static Stream<Severity> severities(AuditReport audit, List<ChosenIncidents> shown) {
+        return IntStream.range(0, shown.size()).mapToObj(i -> shown.get(i).worst(audit.clusters().get(i)))
+            .flatMap(Optional::stream);
     }
 }

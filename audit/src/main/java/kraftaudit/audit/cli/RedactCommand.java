@@ -3,18 +3,12 @@ package kraftaudit.audit.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.files.OutputFolder;
-import kraftaudit.audit.logs.ChosenLogs;
-import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.audit.process.ProgressLine;
 import kraftaudit.audit.redact.PackedCopy;
 import kraftaudit.audit.redact.Redaction;
@@ -68,7 +62,7 @@ final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
                 ProgressLine line = new ProgressLine(spec.commandLine().getErr(), System::nanoTime)) {
             Capture capture = CaptureFinder.findWithTextLogsOrSettings(archives.given(input.paths()));
             summary = Redaction.write(capture, settings, !withoutTextLogs, writing,
-                output.progress() ? line : Pipe.Progress.NONE, RedactCommand::withoutDirectories);
+                output.progress() ? line : Pipe.Progress.NONE, CommandResults::of);
             if (isPacked) {
                 Files.createDirectories(folder.toAbsolutePath().getParent());
                 PackedCopy.write(writing.unfinished(), folder);
@@ -101,17 +95,5 @@ final class RedactCommand implements Callable<Integer>, OutputOptions.Has {
             throw new WrongUsage("--output: expected a folder or a new archive that ends in .tar.gz or .tar, got " + folder);
         }
         return isPacked;
-    }
-
-    /** What decides the exit codes of {@code audit} for settings alone, and of {@code logs}. */
-    private static List<OriginalResult> withoutDirectories(CaptureInput capture) {
-        SettingsAlone settings = SettingsAlone.of(capture, Optional.empty());
-        Optional<Severity> ofLogs = ChosenLogs.of(capture.textLogs(), ChosenLogs.Filter.between(Long.MIN_VALUE, Long.MAX_VALUE))
-            .trouble().stream().map(trouble -> trouble.severity()).min(Comparator.naturalOrder());
-        return Stream.concat(
-            settings.worst().filter(any -> !settings.nodes().isEmpty()).stream()
-                .map(worst -> OriginalResult.of(settings.answer().headline, new OriginalResult.BrokenRule("settings", worst))),
-            ofLogs.stream().map(worst -> OriginalResult.of("The text logs show a problem.",
-                new OriginalResult.BrokenRule("logs", worst)))).toList();
     }
 }

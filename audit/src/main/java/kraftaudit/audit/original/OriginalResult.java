@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Finding;
@@ -47,8 +50,23 @@ public record OriginalResult(String clusterId, Urgency urgency, String summary, 
     public record BrokenRule(String id, Severity severity) {
     }
 
-    /** The content of {@link RedactionMarks#ORIGINAL}. */
-    public record Stored(int schemaVersion, List<OriginalResult> results) {
+    /**
+     * The content of {@link RedactionMarks#ORIGINAL}.
+     *
+     * @param severities by the name of a command, those that its {@code --fail-on} sees in the whole original
+     */
+    public record Stored(int schemaVersion, List<OriginalResult> results, Map<String, List<Severity>> severities) {
+        public static final Stored NOTHING = new Stored(1, List.of(), Map.of());
+
+        public Stored {
+            results = List.copyOf(results);
+            severities = Collections.unmodifiableMap(new TreeMap<>(severities));
+        }
+
+        /** For a command that was not recorded, every result counts. */
+        public List<Severity> severitiesOf(String command) {
+            return severities.getOrDefault(command, results.stream().flatMap(result -> result.severity().stream()).toList());
+        }
     }
 
     public static OriginalResult of(Diagnosis diagnosis) {
@@ -63,18 +81,23 @@ public record OriginalResult(String clusterId, Urgency urgency, String summary, 
             List.of(rule), List.of(), List.of(), CauseKind.NOT_SHOWN.name(), List.of());
     }
 
-    /** Empty unless the files are a redacted copy. A damaged file is a result of its own. */
+    /** Empty unless the files are a redacted copy. */
     public static List<OriginalResult> in(Capture capture) {
+        return storedIn(capture).results();
+    }
+
+    /** A damaged file is a result of its own. */
+    public static Stored storedIn(Capture capture) {
         Optional<Path> file = RedactedCopy.summary(capture).map(summary -> summary.resolveSibling(RedactionMarks.ORIGINAL))
             .filter(Files::exists);
         try {
-            return file.isEmpty() ? List.of() : List.copyOf(new ObjectMapper()
+            return file.isEmpty() ? Stored.NOTHING : new ObjectMapper()
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                .readValue(file.get().toFile(), Stored.class).results());
+                .readValue(file.get().toFile(), Stored.class);
         } catch (IOException damaged) {
-            return List.of(of("The original has a problem, but " + RedactionMarks.ORIGINAL + ", which names it, is damaged.",
-                new BrokenRule("F01", Severity.IRREGULAR)));
+            return new Stored(1, List.of(of("The original has a problem, but " + RedactionMarks.ORIGINAL + ", which names it, is "
+                + "damaged.", new BrokenRule("F01", Severity.IRREGULAR))), Map.of());
         }
     }
 

@@ -10,15 +10,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
-import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.audit.report.Json;
 import kraftaudit.reader.Hashes;
 import kraftaudit.reader.Reader;
@@ -74,19 +71,13 @@ public final class Redaction {
         summary = new Summary(removals, months, withTextLogs);
     }
 
-    /**
-     * Writes the copy. The caller commits the folder.
-     *
-     * @param withoutDirectories gives the results for settings or text logs alone
-     */
+    /** Writes the copy. The caller commits the folder. */
     public static Summary write(Capture capture, Pipe.Settings settings, boolean withTextLogs, OutputFolder folder,
-            Pipe.Progress progress, Function<CaptureInput, List<OriginalResult>> withoutDirectories)
-            throws IOException, OutputRefused, RedactionRefused {
+            Pipe.Progress progress, Judgement.Judge judge) throws IOException, OutputRefused, RedactionRefused {
         if (RedactedCopy.is(capture)) {
             throw new RedactionRefused("these files are a redacted copy already; give the original");
         }
-        return new Redaction(capture, settings, withTextLogs, folder, progress)
-            .run(new VerdictGuard(capture, settings, withoutDirectories));
+        return new Redaction(capture, settings, withTextLogs, folder, progress).run(new VerdictGuard(capture, settings, judge));
     }
 
     private static Capture readable(Capture capture) {
@@ -132,9 +123,8 @@ public final class Redaction {
         if (summary.mayHaveLostEvidence() || !withValues.isEmpty() || !all(FileKind.SERVER_SETTINGS::equals).isEmpty()) {
             summary.notShown = guard.notShown(folder.unfinished(), summary.lacksTextLogs());
         }
-        if (!summary.notShown.results().isEmpty()) {
-            copy.addAtTop(RedactionMarks.ORIGINAL,
-                search.withoutValues(Json.write(new OriginalResult.Stored(1, summary.notShown.results()))));
+        if (summary.notShown.lacksResults()) {
+            copy.addAtTop(RedactionMarks.ORIGINAL, search.withoutValues(Json.write(summary.notShown.stored())));
         }
         copy.addAtTop(RedactionMarks.SUMMARY, summary.note(firstLine, search));
         search.requireAbsentFromOwn(Stream.concat(copy.names().stream().skip(searched.size()), marks.stream()).toList());

@@ -124,9 +124,12 @@ public final class Summary {
         if (!months.isEmpty()) {
             page.heading("Collected months").line(2, 2, seals());
         }
-        if (!notShown.results().isEmpty()) {
+        if (notShown.lacksResults()) {
             page.heading("The copy cannot show these results of the original, so its reports repeat them");
-            notShown.results().forEach(result -> page.line(2, 6, result.urgency().label() + ": " + result.summary()));
+            notShown.stored().results().forEach(result -> page.line(2, 6, result.urgency().label() + ": " + result.summary()));
+            if (!notShown.commands().isEmpty()) {
+                page.line(2, 6, "the exit code with --fail-on of " + String.join(", ", notShown.commands()));
+            }
         }
         page.heading("Still in the copy, so keep it private").line(2, 2, "The names of hosts, topics, users, clients and files, "
             + "addresses, paths, ACLs, quotas, harmless settings, offsets and times.");

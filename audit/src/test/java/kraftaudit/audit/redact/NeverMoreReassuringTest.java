@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 class NeverMoreReassuringTest {
     private static final List<String> COMMANDS = List.of("check", "incidents --fail-on irregular", "voters --fail-on irregular",
-        "partitions --fail-on irregular", "logs --fail-on irregular");
+        "partitions --fail-on irregular", "logs --fail-on irregular", "disk --fail-on note");
     private static final String ONLY_IN_TEXT_LOGS = "src/test/screens/broker-password-wrong.tar.xz";
 
     @TempDir
@@ -71,6 +71,20 @@ class NeverMoreReassuringTest {
             document.path("diagnoses").forEach(diagnosis -> urgencies.add(diagnosis.get("urgency").asText()));
         }
         return urgencies;
+    }
+
+    @Test
+    void aCommandOnlyFailsWhereItFailsForTheOriginal() throws IOException {
+        Path original = Captures.unpacked(Path.of(ONLY_IN_TEXT_LOGS));
+        Path copy = folder.resolve("copy");
+        Run.redact(original, copy, "--without-text-logs");
+
+        assertTrue(Files.exists(copy.resolve(RedactionMarks.ORIGINAL)));
+        for (String name : List.of("incidents", "voters", "partitions", "disk")) {
+            for (String command : List.of(name + " --fail-on irregular", name + " --fail-on note")) {
+                assertEquals(code(command, original), code(command, copy), command);
+            }
+        }
     }
 
     @Test

@@ -1,0 +1,84 @@
+package kraftaudit.audit.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.ComplianceRequest;
+import kraftaudit.audit.compliance.ClusterVerdict;
+import kraftaudit.audit.compliance.ComplianceCheck;
+import kraftaudit.audit.compliance.WholeHistory;
+import kraftaudit.audit.incidents.ChosenIncidents;
+import kraftaudit.audit.logs.ChosenLogs;
+import kraftaudit.audit.original.OriginalResult;
+import kraftaudit.audit.original.OriginalResult.BrokenRule;
+import kraftaudit.audit.quorum.AskedFor;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.redact.Judgement;
+import kraftaudit.audit.rules.QuorumFindings;
+import kraftaudit.audit.rules.Rules;
+
+/** What the commands report about a whole capture, so that {@code redact} can compare a copy with its original. */
+final class CommandResults {
+    private CommandResults() {
+    }
+
+    static Judgement of(CaptureInput capture) throws IOException {
+        List<Severity> ofLogs = distinct(ChosenLogs.of(capture.textLogs(), capture.analyses(),
+            ChosenLogs.Filter.between(Long.MIN_VALUE, Long.MAX_VALUE)).trouble().stream().map(trouble -> trouble.severity()));
+        if (capture.capture().directories().isEmpty()) {
+            return new Judgement(withoutDirectories(capture, ofLogs), Map.of("logs", ofLogs), List.of());
+        }
+        AuditReport report = Rules.check(capture);
+        List<ChosenIncidents> incidents = report.clusters().stream().map(one -> ChosenIncidents.of(one.analysis())).toList();
+        Map<String, List<Severity>> severities = Map.of("logs", ofLogs,
+            "incidents", distinct(IncidentsCommand.severities(report, incidents)),
+            "voters", distinct(ofVoters(capture).stream().map(Finding::severity)),
+            "partitions", distinct(report.findings().stream().map(Finding::severity)),
+            "disk", distinct(report.findings().stream().filter(DiskCommand::isAboutDisks).map(Finding::severity)));
+        return new Judgement(ofAudit(report), severities,
+            ComplianceCheck.all(report, ComplianceRequest.DEFAULT).stream().map(ClusterVerdict::compliance).toList());
+    }
+
+    /** The worst comes first. */
+    private static List<Severity> distinct(Stream<Severity> severities) {
+        return severities.distinct().sorted().toList();
+    }
+
+    private static List<OriginalResult> ofAudit(AuditReport report) {
+        List<OriginalResult> results = new ArrayList<>(Answers.of(report).triage().diagnoses().stream().map(OriginalResult::of)
+            .toList());
+        // Findings that are part of no diagnosis can still decide an exit code.
+        report.worst().filter(worst -> results.stream().noneMatch(one -> one.severity().equals(Optional.of(worst))))
+            .flatMap(worst -> report.findings().stream().filter(finding -> finding.severity() == worst).findFirst())
+            .ifPresent(finding -> results.add(OriginalResult.of("Rule " + finding.ruleId() + " has a finding.",
+                new BrokenRule(finding.ruleId(), finding.severity()))));
+        return results;
+    }
+
+    private static List<Finding> ofVoters(CaptureInput capture) throws IOException {
+        AuditReport report = QuorumFindings.of(capture);
+        List<Finding> findings = new ArrayList<>(report.sharedFindings());
+        for (ClusterReport cluster : report.clusters()) {
+            WholeHistory.of(report, QuorumTable.of(cluster)).findings(AskedFor.ALL).forEach(findings::add);
+        }
+        return findings;
+    }
+
+    private static List<OriginalResult> withoutDirectories(CaptureInput capture, List<Severity> ofLogs) {
+        SettingsAlone settings = SettingsAlone.of(capture, Optional.empty());
+        return Stream.concat(
+            settings.worst().filter(any -> !settings.nodes().isEmpty()).stream()
+                .map(worst -> OriginalResult.of(settings.answer().headline, new BrokenRule("settings", worst))),
+            ofLogs.stream().limit(1)
+                .map(worst -> OriginalResult.of("The text logs show a problem.", new BrokenRule("logs", worst)))).toList();
+    }
+}
