@@ -218,9 +218,9 @@ public final class Commands {
             group.put("kraft-audit " + command + ", usual week with 1 GiB of text logs, -Xmx1g",
                 List.of("env", "JDK_JAVA_OPTIONS=-Xmx1g", launcher, command, week.toString(), logs));
         }
-        group.put("kraft-audit redact, the same files, -Xmx1g", List.of("sh", "-c",
-            "rm -rf \"$3\" && JDK_JAVA_OPTIONS=-Xmx1g \"$0\" redact \"$1\" \"$2\" -o \"$3\"", launcher, week.toString(), logs,
-            captures.folder().resolve("redacted").toString()));
+        group.put("kraft-audit redact, the same files and the nodes' settings, -Xmx1g", List.of("sh", "-c",
+            "rm -rf \"$4\" && JDK_JAVA_OPTIONS=-Xmx1g \"$0\" redact \"$1\" \"$2\" \"$3\" -o \"$4\"", launcher, week.toString(),
+            logs, WeekLogs.settingsOf(week).toString(), captures.folder().resolve("redacted").toString()));
         group.put("sha256sum", List.of("find", week.toString(), logs, "-type", "f", "-exec", "sha256sum", "{}", "+"));
         print(group, "sha256sum");
     }

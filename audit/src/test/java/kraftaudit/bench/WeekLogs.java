@@ -75,6 +75,19 @@ final class WeekLogs {
         return Files.move(unfinished, folder);
     }
 
+    /** A folder with each node's settings. Their passwords have all the lengths for which {@code redact} searches separately. */
+    static Path settingsOf(Path week) throws IOException {
+        Path folder = Path.of(week + "-settings");
+        for (String node : week.toFile().list()) {
+            String[] roleAndId = node.split("-");
+            Files.write(Files.createDirectories(folder.resolve(node)).resolve("server.properties"), List.of(
+                "node.id=" + roleAndId[1], "process.roles=" + roleAndId[0], "ssl.keystore.password=Zq7xMadeUp-" + node,
+                "ssl.truststore.password=changeit", "listener.name.internal.plain.sasl.jaas.config="
+                    + "org.apache.kafka.common.security.plain.PlainLoginModule required user_admin=\"s3cr\";"));
+        }
+        return folder;
+    }
+
     private void write(Path folder, long fileLength) throws IOException {
         Files.createDirectories(folder);
         int next = 0;

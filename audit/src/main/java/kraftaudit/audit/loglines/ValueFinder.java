@@ -1,5 +1,8 @@
 package kraftaudit.audit.loglines;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,6 +22,8 @@ public final class ValueFinder {
     public static final int DISTINCT = 8;
     static final int SHORTEST = 3;
     private static final int LONGEST_STEP = 16;
+    private static final int SMALLEST_FILTER = 2048;
+    private static final VarHandle FOUR_BYTES = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long SPREAD = 0x9e3779b97f4a7c15L;
     private static final Comparator<Match> IN_ORDER =
         Comparator.comparingInt(Match::position).thenComparingInt(match -> -match.value().length());
@@ -31,57 +36,56 @@ public final class ValueFinder {
 
     /**
      * Values of similar length. A text is only sampled after each step, because a value that is long enough covers one of those
-     * samples. A Bloom filter rules out most of them.
+     * samples. A table of hashes rules out most of them.
      */
     private static final class Group {
-        /** The position of the last character in a sample, which has three or four. */
-        private final int last;
+        /** Selects the three or four bytes of a sample. */
+        private final int mask;
         private final int step;
         private final long[] filter;
         private final Map<Integer, List<Match>> bySample = new HashMap<>();
 
         Group(List<String> values) {
             int shortest = values.stream().mapToInt(String::length).min().orElseThrow();
-            last = shortest < DISTINCT ? SHORTEST - 1 : SHORTEST;
-            step = Math.min(LONGEST_STEP, shortest - last);
-            filter = new long[Math.max(Long.SIZE, Integer.highestOneBit(values.size() * step) / 2)];
+            int width = shortest <= Integer.BYTES ? SHORTEST : Integer.BYTES;
+            mask = -1 >>> Byte.SIZE * (Integer.BYTES - width);
+            step = Math.min(LONGEST_STEP, shortest - width + 1);
+            filter = new long[Math.max(SMALLEST_FILTER, Integer.highestOneBit(values.size() * step))];
             for (String value : values) {
+                byte[] bytes = lowBytes(value);
                 for (int at = 0; at < step; at++) {
-                    int sample = sample(value, at);
-                    filter[word(sample)] |= bits(sample);
+                    int sample = (int) FOUR_BYTES.get(bytes, at) & mask;
+                    long hash = sample * SPREAD;
+                    filter[(int) (hash >>> Integer.SIZE) & filter.length - 1] |= bits(hash);
                     bySample.computeIfAbsent(sample, any -> new ArrayList<>(1)).add(new Match(at, value));
                 }
             }
         }
 
-        private int sample(String text, int at) {
-            return text.charAt(at) << 24 ^ text.charAt(at + 1) << 16 ^ text.charAt(at + 2) << 8 ^ text.charAt(at + last);
+        private static long bits(long hash) {
+            return 1L << (hash >>> 58) | 1L << (hash >>> 52);
         }
 
-        private int word(int sample) {
-            return (int) (sample * SPREAD >>> 24) & filter.length - 1;
-        }
-
-        private static long bits(int sample) {
-            long hash = sample * SPREAD;
-            return 1L << (hash >>> 58) | 1L << (hash >>> 52) | 1L << (hash >>> 46);
-        }
-
-        void addMatches(String text, List<Match> matches) {
-            for (int at = 0; at < text.length() - last; at += step) {
-                int sample = sample(text, at);
-                if ((bits(sample) & ~filter[word(sample)]) == 0) {
-                    addMatchesAt(text, at, matches);
+        void addMatches(String text, byte[] bytes, List<Match> matches) {
+            for (int at = next(bytes, 0); at >= 0; at = next(bytes, at + step)) {
+                for (Match part : bySample.getOrDefault((int) FOUR_BYTES.get(bytes, at) & mask, List.of())) {
+                    if (isAt(text, at - part.position(), part.value())) {
+                        matches.add(new Match(at - part.position(), part.value()));
+                    }
                 }
             }
         }
 
-        private void addMatchesAt(String text, int at, List<Match> matches) {
-            for (Match part : bySample.getOrDefault(sample(text, at), List.of())) {
-                if (isAt(text, at - part.position(), part.value())) {
-                    matches.add(new Match(at - part.position(), part.value()));
+        /** The next sample that a value may have; -1 if there is none. This loop is fast because it calls nothing. */
+        private int next(byte[] bytes, int from) {
+            for (int at = from; at <= bytes.length - Integer.BYTES; at += step) {
+                long hash = ((int) FOUR_BYTES.get(bytes, at) & mask) * SPREAD;
+                long word = filter[(int) (hash >>> Integer.SIZE) & filter.length - 1];
+                if (word != 0 && (bits(hash) & ~word) == 0) {
+                    return at;
                 }
             }
+            return -1;
         }
     }
 
@@ -109,9 +113,18 @@ public final class ValueFinder {
 
     private List<Match> matches(String text) {
         List<Match> matches = new ArrayList<>();
-        groups.forEach(group -> group.addMatches(text, matches));
+        byte[] bytes = lowBytes(text);
+        groups.forEach(group -> group.addMatches(text, bytes, matches));
         matches.sort(IN_ORDER);
         return matches;
+    }
+
+    /** One byte for each character, which no charset promises, and a spare one, so that four can be read for the last three. */
+    @SuppressWarnings("deprecation")
+    private static byte[] lowBytes(String text) {
+        byte[] bytes = new byte[text.length() + 1];
+        text.getBytes(0, text.length(), bytes, 0);
+        return bytes;
     }
 
     private static boolean isAt(String text, int at, String value) {

@@ -18,7 +18,7 @@ import kraftaudit.audit.loglines.ValueFinder;
 
 /** Reads files of the copy back, and searches their names and bytes for removed values. */
 final class LeakSearch {
-    private static final int BLOCK = 1 << 17;
+    private static final int BLOCK = 1 << 16;
     /** Three bytes occur by chance in any large file. */
     private static final int SHORTEST = 4;
 
@@ -49,24 +49,26 @@ final class LeakSearch {
     private Set<String> in(Path file, String name) {
         Set<String> found = new LinkedHashSet<>();
         finder.forEachIn(Removals.asBytes(name), found::add);
-        byte[] block = new byte[BLOCK];
-        String text = "";
+        byte[] block = new byte[overlap + BLOCK + 1];
+        int end = 0;
         try (InputStream in = Decompressed.of(file)) {
-            for (int count = in.read(block); count >= 0; count = in.read(block)) {
-                text = tail(text) + new String(block, 0, count, StandardCharsets.ISO_8859_1);
-                finder.forEachIn(text + "0", found::add);
+            for (int count = in.read(block, 0, BLOCK); count >= 0; count = in.read(block, end, BLOCK)) {
+                end += count;
+                // A digit stands at each cut, so that a part of a word is not taken for a short value.
+                block[end] = '0';
+                finder.forEachIn(new String(block, 0, end + 1, StandardCharsets.ISO_8859_1), found::add);
+                if (end > overlap) {
+                    System.arraycopy(block, end - overlap, block, 0, overlap);
+                    block[0] = '0';
+                    end = overlap;
+                }
             }
         } catch (EOFException cut) {
             // The copy of a compressed log that was cut is cut too.
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        finder.forEachIn(tail(text), found::add);
+        finder.forEachIn(new String(block, 0, end, StandardCharsets.ISO_8859_1), found::add);
         return found;
-    }
-
-    /** A digit stands at each cut, so that a part of a word is not taken for a short value. */
-    private String tail(String text) {
-        return text.length() <= overlap ? text : "0" + text.substring(text.length() - overlap);
     }
 }

@@ -77,7 +77,9 @@ public final class Redaction {
         if (RedactedCopy.is(capture)) {
             throw new RedactionRefused("these files are a redacted copy already; give the original");
         }
-        return new Redaction(capture, settings, withTextLogs, folder, progress).run(new VerdictGuard(capture, settings, judge));
+        try (VerdictGuard guard = new VerdictGuard(capture, settings, judge)) {
+            return new Redaction(capture, settings, withTextLogs, folder, progress).run(guard);
+        }
     }
 
     private static Capture readable(Capture capture) {
@@ -96,6 +98,10 @@ public final class Redaction {
             .mapToLong(CapturedFile::length).sum());
         // If the run is killed, what it leaves behind must not pass for the original.
         mark(RedactionMarks.FIRST_WORDS + "unfinished");
+        summary.textLogs = capture.textLogs().size();
+        summary.lacksTextLogs = !withTextLogs && summary.textLogs > 0;
+        summary.hasSettings = !all(FileKind.SERVER_SETTINGS::equals).isEmpty();
+        beginIfNeeded(guard);
         copyMetadataLogs();
         new SettingsCopies(copy, removals).copyAll(capture, files, clusterIds);
         listPartitionFolders();
@@ -107,7 +113,7 @@ public final class Redaction {
                 .sorted(Comparator.comparing(one -> one.kind() == FileKind.COPY_NOTES)).toList()) {
             SmallFiles.copy(file, copy);
         }
-        Map<String, CapturedFile> logs = copyTextLogs();
+        Map<String, CapturedFile> logs = copyTextLogs(guard);
         FinalSearch search = new FinalSearch(folder.unfinished(), removals, summary.alsoNames, progress::read);
         List<String> searched = copy.names();
         List<String> withValues = search.logsWithValues(searched.stream().filter(name -> !marks.contains(name)).toList(),
@@ -120,8 +126,8 @@ public final class Redaction {
         String firstLine = firstLine();
         mark(firstLine);
         months.writeTo(copy);
-        if (summary.mayHaveLostEvidence() || !withValues.isEmpty() || !all(FileKind.SERVER_SETTINGS::equals).isEmpty()) {
-            summary.notShown = guard.notShown(folder.unfinished(), summary.lacksTextLogs());
+        if (summary.mayHaveLostEvidence() || !withValues.isEmpty()) {
+            summary.notShown = guard.notShown(folder.unfinished(), summary.lacksTextLogs);
         }
         if (summary.notShown.lacksResults()) {
             copy.addAtTop(RedactionMarks.ORIGINAL, search.withoutValues(Json.write(summary.notShown.stored())));
@@ -129,6 +135,12 @@ public final class Redaction {
         copy.addAtTop(RedactionMarks.SUMMARY, summary.note(firstLine, search));
         search.requireAbsentFromOwn(Stream.concat(copy.names().stream().skip(searched.size()), marks.stream()).toList());
         return summary;
+    }
+
+    private void beginIfNeeded(VerdictGuard guard) {
+        if (summary.mayHaveLostEvidence()) {
+            guard.begin();
+        }
     }
 
     private List<CapturedFile> all(Predicate<FileKind> kinds) {
@@ -210,12 +222,13 @@ public final class Redaction {
     }
 
     /** Returns the originals by the names of their copies. */
-    private Map<String, CapturedFile> copyTextLogs() throws IOException, OutputRefused {
+    private Map<String, CapturedFile> copyTextLogs(VerdictGuard guard) throws IOException, OutputRefused {
         TextLogCopy copier = new TextLogCopy(copy, removals, summary.lines, Map.of());
         Map<String, CapturedFile> logs = new HashMap<>();
-        summary.textLogs = capture.textLogs().size();
         for (CapturedFile log : withTextLogs ? capture.textLogs() : List.<CapturedFile>of()) {
+            beginIfNeeded(guard);
             if (TextLogCopy.onlyQuotesLog(log)) {
+                summary.lacksTextLogs = true;
                 summary.leftOut.add(log.name());
             } else {
                 copier.copy(log).ifPresent(name -> logs.put(name, log));

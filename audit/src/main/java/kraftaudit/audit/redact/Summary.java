@@ -32,6 +32,8 @@ public final class Summary {
     long damagedRegions;
     long partitionFolders;
     long textLogs;
+    boolean lacksTextLogs;
+    boolean hasSettings;
 
     private final Removals removals;
     private final RedactedMonths months;
@@ -45,13 +47,9 @@ public final class Summary {
 
     /** False if the copy lacks only secrets of the metadata log, lengths and files that are never read. No answer needs them. */
     boolean mayHaveLostEvidence() {
-        boolean logsDiffer = lacksTextLogs() || lines.hasMasked || !lines.leftOut().isEmpty();
-        return logsDiffer || damagedRegions + partitionFolders > 0 || !months.isEmpty() || !unread.isEmpty()
+        boolean logsDiffer = lacksTextLogs || lines.hasMasked || !lines.leftOut().isEmpty();
+        return logsDiffer || hasSettings || damagedRegions + partitionFolders > 0 || !months.isEmpty() || !unread.isEmpty()
             || removals.tallies().stream().anyMatch(entry -> entry.getKey().kind() == Removals.Kind.UNKNOWN);
-    }
-
-    boolean lacksTextLogs() {
-        return copiedLogs.size() < textLogs;
     }
 
     /** @param folder as the user wrote it */

@@ -1,9 +1,11 @@
 package kraftaudit.audit.redact;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Compliance;
 import kraftaudit.audit.files.ArchiveLimits;
@@ -13,12 +15,18 @@ import kraftaudit.audit.original.OriginalResult;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.reader.threads.SecondThread;
 
 /**
  * Judges the original and, unless it is healthy, the copy. What only the original shows, for example in a text log that was left
  * out, is recorded in the copy.
  */
-record VerdictGuard(Capture original, Pipe.Settings settings, Judgement.Judge judge) {
+final class VerdictGuard implements AutoCloseable {
+    private final Pipe.Settings settings;
+    private final Judgement.Judge judge;
+    private final FutureTask<Judgement> ofOriginal;
+    private final Thread ahead;
+
     /** @param commands those whose {@code --fail-on} sees less in the copy */
     record NotShown(OriginalResult.Stored stored, List<String> commands, List<Compliance.Control> controls) {
         static final NotShown NOTHING = new NotShown(OriginalResult.Stored.NOTHING, List.of(), List.of());
@@ -28,9 +36,30 @@ record VerdictGuard(Capture original, Pipe.Settings settings, Judgement.Judge ju
         }
     }
 
+    VerdictGuard(Capture original, Pipe.Settings settings, Judgement.Judge judge) {
+        this.settings = settings;
+        this.judge = judge;
+        ofOriginal = new FutureTask<>(() -> judge(original));
+        ahead = SecondThread.daemons("original").newThread(ofOriginal);
+    }
+
+    /** Begins to judge the original while it is still being copied, which uses only one processor. */
+    void begin() {
+        if (settings.threads() > 1 && ahead.getState() == Thread.State.NEW) {
+            ahead.start();
+        }
+    }
+
+    @Override
+    public void close() {
+        ofOriginal.cancel(true);
+    }
+
     /** @param lacksTextLogs whether the copy also has to object for the same reason, since it may do so for another period */
     NotShown notShown(Path copy, boolean lacksTextLogs) throws IOException {
-        Judgement before = judge(original);
+        // This does nothing if it has begun.
+        ofOriginal.run();
+        Judgement before = SecondThread.await(ofOriginal);
         if (before.isAllClear()) {
             return NotShown.NOTHING;
         }
@@ -66,7 +95,11 @@ record VerdictGuard(Capture original, Pipe.Settings settings, Judgement.Judge ju
         }
     }
 
-    private Judgement judge(Capture capture) throws IOException {
-        return judge.of(Pipe.load(capture, settings, Pipe.Progress.NONE));
+    private Judgement judge(Capture capture) {
+        try {
+            return judge.of(Pipe.load(capture, settings, Pipe.Progress.NONE));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 }
