@@ -68,7 +68,10 @@ public final class Redaction {
             .collect(Collectors.toSet());
         removals = new Removals(clusterIds);
         months = new RedactedMonths(capture);
-        summary = new Summary(removals, months, withTextLogs);
+        summary = new Summary(removals, months);
+        summary.unwantedLogs = withTextLogs ? 0 : capture.textLogs().size();
+        summary.lacksTextLogs = summary.unwantedLogs > 0;
+        summary.hasSettings = !all(FileKind.SERVER_SETTINGS::equals).isEmpty();
     }
 
     /** Writes the copy. The caller commits the folder. */
@@ -98,9 +101,6 @@ public final class Redaction {
             .mapToLong(CapturedFile::length).sum());
         // If the run is killed, what it leaves behind must not pass for the original.
         mark(RedactionMarks.FIRST_WORDS + "unfinished");
-        summary.textLogs = capture.textLogs().size();
-        summary.lacksTextLogs = !withTextLogs && summary.textLogs > 0;
-        summary.hasSettings = !all(FileKind.SERVER_SETTINGS::equals).isEmpty();
         beginIfNeeded(guard);
         copyMetadataLogs();
         new SettingsCopies(copy, removals).copyAll(capture, files, clusterIds);

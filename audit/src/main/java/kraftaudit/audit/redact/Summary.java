@@ -31,18 +31,16 @@ public final class Summary {
     VerdictGuard.NotShown notShown = VerdictGuard.NotShown.NOTHING;
     long damagedRegions;
     long partitionFolders;
-    long textLogs;
+    long unwantedLogs;
     boolean lacksTextLogs;
     boolean hasSettings;
 
     private final Removals removals;
     private final RedactedMonths months;
-    private final boolean hasTextLogs;
 
-    Summary(Removals removals, RedactedMonths months, boolean hasTextLogs) {
+    Summary(Removals removals, RedactedMonths months) {
         this.removals = removals;
         this.months = months;
-        this.hasTextLogs = hasTextLogs;
     }
 
     /** False if the copy lacks only secrets of the metadata log, lengths and files that are never read. No answer needs them. */
@@ -141,8 +139,8 @@ public final class Summary {
         if (damagedRegions > 0) {
             omissions.add("the bytes of " + Names.count(damagedRegions, "damaged region") + "; the damage is still visible");
         }
-        if (!hasTextLogs && textLogs > 0) {
-            omissions.add(Names.count(textLogs, "text log"));
+        if (unwantedLogs > 0) {
+            omissions.add(Names.count(unwantedLogs, "text log"));
         }
         addList(omissions, "values that are not known to be harmless, but do not look like secrets", named(Removals.Kind.SETTING),
             most);
