@@ -18,7 +18,7 @@ import kraftaudit.audit.loglines.ValueFinder;
 
 /** Reads files of the copy back, and searches their names and bytes for removed values. */
 final class LeakSearch {
-    private static final int BLOCK = 1 << 16;
+    static final int BLOCK = 1 << 16;
     /** Three bytes occur by chance in any large file. */
     private static final int SHORTEST = 4;
 
