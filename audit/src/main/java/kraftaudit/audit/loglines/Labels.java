@@ -13,9 +13,10 @@ final class Labels {
     /** No value, the address or the protocol of a listener, an exception, or an error of the operating system. */
     private static final Pattern HARMLESS = Pattern.compile("(?:null|\\[hidden]|\\(redacted\\))(?:[,;)}\\]\\s]|$)"
         + "|//|\\\\/|(?:SASL_)?(?:SSL|PLAINTEXT)\\b|(?:[a-z]++\\.){2,9}+[\\w$]+(?:Exception|Error)\\b"
-        + "|Name or service not known|Temporary failure in name|Connection (?:refused|reset|timed out)|No route to host"
-        + "|No such file or|No space left on|Permission denied");
-    private static final Pattern BEFORE_NAME = Pattern.compile("(?i)(?:\\b(?:topic|partition|listener|group) ['\"]?|UnknownHostException: )$");
+        + "|Name or service not known|nodename nor servname|Temporary failure in name|No route to host"
+        + "|Connection (?:refused|reset|timed out)|No such file or|No space left on|Permission denied");
+    private static final Pattern BEFORE_NAME =
+        Pattern.compile("(?i)(?:\\b(?:topic|partition|listener|group) ['\"]?|UnknownHostException: )$");
     private static final Pattern BEFORE_HOST = Pattern.compile("(?://|@)$");
     private static final Pattern BEFORE_SUBJECT = Pattern.compile("(?:for configuration |User:|/)$");
     private static final Pattern SENTENCE = Pattern.compile("[A-Za-z][a-z]*+ [a-z]++(?:[ .]|$)");

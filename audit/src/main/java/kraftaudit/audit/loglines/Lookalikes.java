@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 public final class Lookalikes {
     private static final String NAME = "(?:pass(?:words?|wd|phrase)|pwd|secret|token|credentials?|authorization|salt|hmac"
         + "|(?:api|access|secret|private|stored|server|keystore)[._-]?key|user[._]info|jaas[._]config)";
-    private static final String PASSWORD = "(?<!User:|(?i:topic|listener|group) )(?i:password) ";
+    /** Not the name of a user or a topic, nor that of a listener, which Kafka prints in capitals. */
+    private static final String PASSWORD = "(?<!User:|(?i:topic) )(?!(?<=(?i:listener) )PASSWORD)(?i:password) ";
     private static final String KEY_BEGINS = "-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----";
     private static final Pattern BEGINS_KEY = Pattern.compile(KEY_BEGINS);
     /** In each pattern, the secret follows the first group. */

@@ -33,6 +33,7 @@ public final class Masker {
     /** What Kafka's maps have for a topic: nothing, a number, an id, an error or a collection. */
     private static final Pattern IN_MAP_OF_TOPICS =
         Pattern.compile("(?:null|-?[0-9]++|[\\w-]{22}|NONE|[A-Z]++(?:_[A-Z]++)++)[,)}\\]]|[(\\[{]");
+    private static final Pattern BEFORE_ENTRY_OF_MAP = Pattern.compile("(?:[{(]|, ?)$");
     private static final Pattern COUNT = Pattern.compile("[0-9]++ (?:partition|replica|record)");
     private static final Pattern PARTITION = Pattern.compile(".*-[0-9]+");
     /** A key in a file of any syntax, and its value. In a manifest, the key can be the value of another field. */
@@ -83,7 +84,9 @@ public final class Masker {
         if (text.startsWith("\"", value) || text.contains("LoginModule")) {
             return false;
         }
-        boolean isInMap = text.lastIndexOf('{', value) >= 0 || text.lastIndexOf('(', value) >= 0;
+        int start = text.lastIndexOf(key, value - key.length());
+        boolean isInMap = BEFORE_ENTRY_OF_MAP.matcher(text).region(Math.max(0, start - 2), start).find()
+            && (text.lastIndexOf('{', start) >= 0 || text.lastIndexOf('(', start) >= 0);
         if (PARTITION.matcher(key).matches()) {
             return isInMap || !text.startsWith("=", value - 1);
         }

@@ -30,7 +30,8 @@ public final class PrintedSettings {
     /** The value of a parameter in a URL, which ends at a space. */
     private static final Pattern PARAMETER = Pattern.compile("(?![{'])[^\\s\"]++(?:\\s|$|\"(?!\\w))");
     /** A connection string can have spaces in a value, so only the next parameter or the end of the text ends it. */
-    private static final Pattern OF_CONNECTION = Pattern.compile(";[^=]++=[^\\s;]*+(?:;|$)|[?&][^=]++=[^\\s&]*+(?:&|$)");
+    private static final Pattern OF_CONNECTION =
+        Pattern.compile("(?:;[^=]++=[^\\s;]*+;?|[?&][^=]++=[^\\s&]*+&?)(?:[\\w.]++=|$)");
     /** The anchor keeps a search from trying every position. */
     private static final String NEVER = "\\A(?!)";
     private static final String FOR_KEY = " for configuration ";

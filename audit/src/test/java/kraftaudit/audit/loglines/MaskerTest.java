@@ -55,7 +55,8 @@ class MaskerTest {
     @ParameterizedTest
     @ValueSource(strings = {"listener password: %s", "Error for topic token: %s", "group 'secret': %s", "user_bob=%s",
         "Loaded user_bob: %s", "{user_bob=%s}", "user_svc-1=%s", "Connect to jdbc:sqlserver://db:1433;user=a;password=%s",
-        "jdbc:mysql://db/x?password=%s&ssl=true", "sb://bus/;password=%s", "Loaded acme.x: %s", "Loaded 'acme.x': %s"})
+        "jdbc:mysql://db/x?password=%s&ssl=true", "sb://bus/;password=%s", "Loaded acme.x: %s", "Loaded 'acme.x': %s",
+        "listener password is %s", "group password '%s'", "jdbc:sqlserver://db;pwd=a;b %s", "Loaded (plain) user_bob=(%s)"})
     void aSecretOfOrdinaryWordsIsMasked(String form) {
         for (String secret : List.of("horse", "correct horse", "Correct horse battery", "1 horse")) {
             String masked = masker.masked(form.formatted(secret));
@@ -80,6 +81,7 @@ class MaskerTest {
         "configProps {ssl.keystore.location=/a/b.p12, ssl.keystore.type=PKCS12}", "for partitions {my.token-0=5}",
         "Error for topic user_orders: it does not exist", "Deleting topic acme.orders: 3 partitions", "topic password is deleted",
         "Error for topic token: java.io.IOException: closed", "Listener TOKEN: SASL_SSL", "Fetch of user_orders-0: failed",
+        "Listener PASSWORD is unused",
         "voters 1@token:9093", "Cannot reach kafka-1.example.com: Connection refused", "{user_orders-0=NONE, user_a=[0, 1]}",
         "{user_orders=5, user_events=VG5lEsC52nx4_pX68Ms5pQ}", "user_orders: 3 partitions",
         "Map(token -> Set(0, 1))", "java.net.UnknownHostException: kafka-1.example.com: Name or service not known",
