@@ -1,6 +1,5 @@
 package kraftaudit.audit.compliance;
 
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +73,7 @@ final class Majorities {
     }
 
     private Majority of(VoterSet voters) {
-        return new Majority(voters, voters.voters().stream().map(this::reach).sorted(Comparator.reverseOrder())
-            .skip(voters.majority() - 1).findFirst().orElse(-1L));
+        return new Majority(voters, voters.reachedByMajority(this::reach).orElse(-1));
     }
 
     /** For a stretch whose voters are known. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.upgrades.Release;
@@ -64,19 +63,28 @@ final class Terms {
         for (long end = range.endOffset(); end > first;) {
             long from = Math.max(first, branch.state().voters().at(end - 1).offset());
             Optional<VoterSet> voters = votersAt(end);
-            OptionalLong began = records.at(from);
-            // The leader of a single voter never resigns, even if it has removed itself.
             boolean isAlone = voters.filter(set -> set.voters().size() == 1).isPresent();
-            boolean applies = isAlone ? leader.stream().allMatch(voters.get()::hasId) : voters.isPresent() && resigns;
-            // What the only voter writes together with a second one waits for that one.
-            OptionalLong lastWrite = records.at(isAlone ? Math.min(end, lastWatched) : lastWatched);
-            if (applies && began.isPresent() && lastWrite.isPresent()) {
-                terms.add(new Term(from, heldByMajority(voters.get()), began.getAsLong(), lastWrite.getAsLong(),
-                    isAlone ? 0 : timeout.likely(), isAlone ? 0 : timeout.millis()));
+            if (isAlone && leader.stream().allMatch(voters.get()::hasId)) {
+                // What the only voter writes together with a second one waits for that one.
+                term(voters.get(), from, Math.min(end, lastWatched), 0, 0).ifPresent(terms::add);
+            } else if (!isAlone && voters.isPresent() && resigns) {
+                term(voters.get(), from, lastWatched, timeout.likely(), timeout.millis()).ifPresent(terms::add);
+            } else {
+                // The leader of a single voter never resigns, even if it has removed itself.
+                lastWatched = from;
             }
-            lastWatched = applies ? lastWatched : from;
             end = from;
         }
+    }
+
+    /** Empty if no copy has the times of these two records. */
+    private Optional<Term> term(VoterSet voters, long first, long last, long timeout, long longest) {
+        OptionalLong began = records.at(first);
+        OptionalLong lastWrite = records.at(last);
+        if (began.isEmpty() || lastWrite.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Term(first, heldByMajority(voters), began.getAsLong(), lastWrite.getAsLong(), timeout, longest));
     }
 
     private Optional<VoterSet> votersAt(long highWatermark) {
@@ -99,7 +107,7 @@ final class Terms {
 
     /** A voter that was not copied can have everything. */
     private long heldByMajority(VoterSet voters) {
-        return ofMajority(voters, voter -> copiesOf(voter).mapToLong(this::heldEnd).max().orElse(Long.MAX_VALUE));
+        return voters.reachedByMajority(voter -> copiesOf(voter).mapToLong(this::heldEnd).max().orElse(Long.MAX_VALUE)).orElse(0);
     }
 
     /** Retention can have left a copy with nothing but later records. */
@@ -120,8 +128,8 @@ final class Terms {
         }
         OptionalInt leader = evidence.leaderOf(epoch);
         boolean isOnlyVoter = voters.get().voters().size() == 1 && leader.isEmpty();
-        long acknowledged = ofMajority(voters.get(), voter -> isOnlyVoter || leader.equals(OptionalInt.of(voter.id())) ? end
-            : copiesOf(voter).mapToLong(copy -> beforeLastFetch(copy, epoch.getAsInt())).max().orElse(0));
+        long acknowledged = voters.get().reachedByMajority(voter -> isOnlyVoter || leader.equals(OptionalInt.of(voter.id())) ? end
+            : copiesOf(voter).mapToLong(copy -> beforeLastFetch(copy, epoch.getAsInt())).max().orElse(0)).orElse(0);
         // An earlier acknowledgement was counted among other voters, or for another leader.
         long first = Math.max(branch.held().atOrAbove(end - 1).baseOffset(), branch.state().voters().at(end - 1).offset());
         boolean followsOpenChange = watermarks.verdicts().firstUncommitted() < acknowledged;
@@ -138,11 +146,5 @@ final class Terms {
 
     private Stream<CopyHistory> copiesOf(Voter voter) {
         return analysis.cluster().series().copiesOf(voter).stream();
-    }
-
-    /** The highest value that a majority has reached, as in Kafka's LeaderState.maybeUpdateHighWatermark. */
-    private static long ofMajority(VoterSet voters, ToLongFunction<Voter> reached) {
-        long[] ascending = voters.voters().stream().mapToLong(reached).sorted().toArray();
-        return ascending[ascending.length - voters.majority()];
     }
 }

@@ -3,8 +3,10 @@ package kraftaudit.replay.copy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import kraftaudit.reader.event.Voter;
 
 /**
@@ -33,6 +35,16 @@ public record VoterSet(List<Voter> voters) {
     /** The smallest majority: half of the distinct ids, rounded down, plus one. 1 for an empty set. */
     public int majority() {
         return ids().size() / 2 + 1;
+    }
+
+    /**
+     * The highest value that a majority has reached, as in Kafka's LeaderState.maybeUpdateHighWatermark.
+     *
+     * @return empty if the set has no voters
+     */
+    public OptionalLong reachedByMajority(ToLongFunction<Voter> reached) {
+        return voters.stream().map(reached::applyAsLong).sorted(Comparator.reverseOrder()).skip(majority() - 1L)
+            .mapToLong(Long::longValue).findFirst();
     }
 
     /** The difference from this set to another. */

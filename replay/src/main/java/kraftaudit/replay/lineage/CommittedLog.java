@@ -121,9 +121,8 @@ record CommittedLog(CopyHistory copy, CaptureHistory history, HeldOffsets branch
 
     /** Exclusive end of the records of an epoch that a majority of some voters has; 0 if too few have any. */
     private static long majorityEnd(VoterSet voters, List<CopyHistory> holders, int epoch) {
-        return voters.voters().stream().flatMap(voter -> holders.stream().filter(copy -> VoterDisks.isOf(voter, copy.id()))
-                .map(copy -> copy.held().endOfEpoch(epoch, Long.MAX_VALUE - 1)).max(Long::compare).stream())
-            .sorted(Comparator.reverseOrder()).skip(voters.majority() - 1).findFirst().orElse(0L);
+        return voters.reachedByMajority(voter -> holders.stream().filter(copy -> VoterDisks.isOf(voter, copy.id()))
+            .mapToLong(copy -> copy.held().endOfEpoch(epoch, Long.MAX_VALUE - 1)).max().orElse(0)).orElse(0);
     }
 
     private static boolean continuesCheckpoint(CopyHistory copy, EpochSpan span) {
