@@ -81,7 +81,9 @@ public final class CommitTimes {
     private Bounds readBounds() {
         List<AtLeast> lower = new ArrayList<>(verdicts.present().lower());
         lower.addAll(DatedProofs.bounds(analysis.cluster(), branch));
-        witnesses.stream().flatMap(Witness::commits).forEach(lower::add);
+        for (Witness witness : witnesses) {
+            witness.commits(epoch -> leaderOf(OptionalInt.of(epoch)).equals(OptionalInt.of(witness.node()))).forEach(lower::add);
+        }
         List<AtMost> upper = new ArrayList<>(verdicts.present().hold().stream().toList());
         witnesses.stream().flatMap(Witness::resignations).flatMap(line -> afterResignation(line).stream()).forEach(upper::add);
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.reconfiguration.NodeReplay;
@@ -90,9 +91,13 @@ final class Witness {
         return node;
     }
 
-    /** The high watermarks that it logged, as far as its clock can date them. */
-    Stream<Commit> commits() {
-        return highWatermarks.stream().flatMap(logged -> commit(logged).stream());
+    /**
+     * The high watermarks that it logged, as far as its clock can date them.
+     *
+     * @param led whether this node led an epoch, and so has the clock that counts
+     */
+    Stream<Commit> commits(IntPredicate led) {
+        return highWatermarks.stream().flatMap(logged -> commit(logged, led.test(logged.epoch())).stream());
     }
 
     /** The lines with which it stopped leading. */
@@ -106,11 +111,14 @@ final class Witness {
         return highWatermarks.stream().anyMatch(logged -> logged.highWatermark() > offset && logged.epoch() == epoch);
     }
 
-    private Optional<Commit> commit(HighWatermarkLine logged) {
+    private Optional<Commit> commit(HighWatermarkLine logged, boolean isLeader) {
         long time = latest(logged.line());
-        long lag = Math.min(time - records.at(logged.highWatermark() - 1).orElse(time), lag(logged.epoch(), time).orElse(0));
+        OptionalLong written = records.at(logged.highWatermark() - 1);
+        long lag = Math.min(time - written.orElse(time), lag(logged.epoch(), time).orElse(0));
+        // Without the record, nothing would show that a follower's clock is behind.
+        long behind = Math.max(behindByAtMost(lag), isLeader || written.isPresent() ? 0 : Bounds.HIDDEN_SKEW_MS);
         return lag < -TOLERANCE_MS ? Optional.empty()
-            : Optional.of(new Commit.Logged(logged.highWatermark(), time + behindByAtMost(lag), logged.line().line()));
+            : Optional.of(new Commit.Logged(logged.highWatermark(), time + behind, logged.line().line()));
     }
 
     private static long latest(RaftLine line) {
