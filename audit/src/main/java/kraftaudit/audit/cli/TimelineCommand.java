@@ -6,10 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.lineage.Generations;
+import kraftaudit.audit.moment.AnswerWords;
 import kraftaudit.audit.quorum.GenerationPeriod;
+import kraftaudit.audit.quorum.QuorumAnswers;
+import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.TimelineCsv;
 import kraftaudit.audit.report.TimelineDocuments;
 import kraftaudit.audit.report.TimelineText;
@@ -100,8 +104,8 @@ final class TimelineCommand extends CaptureCommand {
     int answer(CaptureInput present) throws IOException {
         List<Analysis> shown = period.shares(present).stream().map(GenerationPeriod::generation).distinct().toList();
         CaptureInput capture = Generations.only(present, shown);
-        List<Timeline> whole = Rules.check(capture).clusters().stream().map(cluster -> ClusterLanes.of(capture, cluster))
-            .toList();
+        List<ClusterReport> reports = Rules.check(capture).clusters();
+        List<Timeline> whole = reports.stream().map(cluster -> ClusterLanes.of(capture, cluster)).toList();
         List<Period> parts = period.isGiven() ? period.of(capture.clusters()) : List.of();
         List<Timeline> timelines = new ArrayList<>(whole);
         for (int i = 0; i < parts.size(); i++) {
@@ -109,12 +113,22 @@ final class TimelineCommand extends CaptureCommand {
         }
         Axis axis = over == Over.TIME || over == null && format == Format.SVG ? Axis.TIME : Axis.OFFSET;
         print(switch (format) {
-            case TEXT -> TimelineText.render(whole, parts, axis, output().style());
+            case TEXT -> reach(reports) + TimelineText.render(whole, parts, axis, output().style());
             case CSV -> TimelineCsv.render(timelines, csvForm());
             case JSON -> json(TimelineDocuments.of(timelines));
             case SVG -> TimelineSvg.svg(timelines, axis, width, theme == Theme.DARK ? Palette.DARK : Palette.LIGHT,
                 isOfRedactedCopy());
         });
         return ExitCode.NOTHING;
+    }
+
+    /** The first lines, for the clusters whose copies cannot show the present. A period has its own end. */
+    private String reach(List<ClusterReport> reports) {
+        Page page = new Page(output().style());
+        if (!period.isGiven()) {
+            reports.forEach(report -> AnswerWords.reach(QuorumAnswers.of(report).present())
+                .ifPresent(sentence -> page.line(0, 2, sentence)));
+        }
+        return page.toString();
     }
 }

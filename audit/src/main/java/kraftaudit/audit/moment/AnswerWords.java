@@ -47,6 +47,12 @@ public final class AnswerWords {
         return standAlone ? Optional.of(English.sentences(clauses) + ".") : Optional.empty();
     }
 
+    /** A sentence on how far the copies reach, if they cannot show the present. */
+    public static Optional<String> reach(QuorumAnswer present) {
+        return present.committed().proviso(Proviso.AsOf.class)
+            .map(last -> "This shows the quorum " + ProvisoWords.clause(last, present.committed()) + ".");
+    }
+
     /** The committed voters, or the candidates for them. */
     public static String voters(QuorumAnswer answer) {
         List<String> sets = answer.committed().candidates().stream()

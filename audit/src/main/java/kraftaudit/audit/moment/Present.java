@@ -34,8 +34,6 @@ import kraftaudit.replay.copy.VoterSet;
  * voters of each later change that is open are a further candidate.
  */
 final class Present {
-    private static final long COPIED_TOGETHER_MS = 10_000;
-
     private final BranchHistory history;
     private final Analysis analysis;
     private final CaptureHistory cluster;
@@ -107,7 +105,8 @@ final class Present {
             provisos.add(Proviso.Plain.END_IS_MISSING);
         }
         OptionalLong last = new LogClock(cluster, branch).end();
-        if (last.isPresent() && configured.filter(voters -> mayHaveGoneOn(voters, last.getAsLong())).isPresent()) {
+        if (last.isPresent() && configured.isPresent()
+            && LaterRecords.lacksCurrentMajority(cluster, configured.get(), last.getAsLong(), history.watermarks().logEnds())) {
             provisos.add(new Proviso.AsOf(last.getAsLong()));
         }
         VoterAnswer source = firstOfSame(committed);
@@ -119,17 +118,6 @@ final class Present {
         }
         // After a restore, a wipe or a clone, this need not be the log that the cluster uses.
         return new LogInUse(analysis).qualify(voters);
-    }
-
-    /** A copy that ends early can be an older one, and then says nothing about what its voter has done since. */
-    private boolean mayHaveGoneOn(VoterSet voters, long lastRecord) {
-        boolean areAllCopied = voters.voters().stream().noneMatch(voter -> cluster.series().copiesOf(voter).isEmpty());
-        if (areAllCopied || cluster.options().stopped()) {
-            return LaterRecords.needNoCopiedVoter(cluster, voters);
-        }
-        long recent = history.watermarks().logEnds().orZero(lastRecord - COPIED_TOGETHER_MS);
-        return voters.voters().stream().filter(voter -> cluster.series().copiesOf(voter).stream()
-            .noneMatch(copy -> copy.held().endOffset() >= recent)).count() >= voters.majority();
     }
 
     /** As in the tables, other nodes are the voters from the end of the interval of their change. */

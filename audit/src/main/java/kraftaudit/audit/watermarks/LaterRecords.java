@@ -19,6 +19,9 @@ import kraftaudit.replay.copy.VoterSet;
 
 /** Signs that the log went on after the end of every copy. Then no answer about its end is the last word. */
 public final class LaterRecords {
+    /** A follower's copy that ends earlier than this before the last record can be an older one. */
+    private static final long COPIED_TOGETHER_MS = 10_000;
+
     private LaterRecords() {
     }
 
@@ -32,6 +35,18 @@ public final class LaterRecords {
     /** Whether the voters that were not copied are a majority, which can have gone on without a trace in the copies. */
     public static boolean needNoCopiedVoter(CaptureHistory history, VoterSet voters) {
         return voters.voters().stream().filter(voter -> history.series().copiesOf(voter).isEmpty()).count() >= voters.majority();
+    }
+
+    /**
+     * Whether no majority of the voters has a copy that reaches the last record. Half of them are not enough, because a leader
+     * among the others can remove one of them and go on. An old copy says nothing about what its voter has done since, unless all
+     * voters were copied or the operator states that they are stopped.
+     */
+    public static boolean lacksCurrentMajority(CaptureHistory history, VoterSet voters, long lastRecord, LogEnds ends) {
+        boolean areAllCopied = voters.voters().stream().noneMatch(voter -> history.series().copiesOf(voter).isEmpty());
+        long recent = areAllCopied || history.options().stopped() ? 0 : ends.orZero(lastRecord - COPIED_TOGETHER_MS);
+        return voters.reachedByMajority(voter -> history.series().copiesOf(voter).stream()
+            .mapToLong(copy -> copy.held().endOffset()).max().orElse(-1)).stream().anyMatch(reached -> reached < recent);
     }
 
     /** The names of the copies that entered an epoch of which no copy has a record, by the first such epoch of each. */

@@ -155,7 +155,8 @@ final class RaftJudge {
         QuorumAnswer.HighWatermark range = answer.highWatermark();
         long lowest = truth.highWatermarkAt(meant.first());
         long highest = truth.highWatermarkAt(meant.last());
-        boolean mayLackRecords = answer.asked() == QuorumAnswer.Asked.PRESENT ? history.scenario().lacksCopies()
+        boolean mayLackRecords = answer.asked() == QuorumAnswer.Asked.PRESENT
+            ? history.scenario().lacksCopies() || answer.committed().proviso(Proviso.AsOf.class).isPresent()
             : answer.committed().provisos().contains(Proviso.Plain.MAY_MISS_A_CHANGE) || answer.isInSilentEnd();
         Result result = Result.RIGHT;
         if (range.proven() > highest || range.atLeast() > highest && !range.isAssumed()) {

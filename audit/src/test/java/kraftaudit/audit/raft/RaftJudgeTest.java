@@ -65,6 +65,21 @@ class RaftJudgeTest {
         assertEquals(List.of(), RaftCampaign.judge(seed, 1, Kind::of).cases(Result.WRONG));
     }
 
+    /** Retention took the record of a change, and a follower whose clock is behind logs its commit. */
+    @Slow
+    @ParameterizedTest
+    @ValueSource(longs = {2_000_280, 2_001_106})
+    void anIntervalAllowsForTheClockOfAFollower(long seed) throws Exception {
+        assertEquals(Set.of(), RaftCampaign.judge(seed, 1, Kind::of).seedsWithWrong(Logs.WHOLE, Question.INTERVAL_OF_A_CHANGE));
+    }
+
+    /** One of two voters is copied. The other one leads, and has removed it. */
+    @Slow
+    @Test
+    void halfOfTheVotersDoNotShowThePresent() throws Exception {
+        assertEquals(1, RaftCampaign.judge(2_001_304, 1, Kind::of).count(Question.STALE_PRESENT, Logs.WHOLE, Result.RIGHT));
+    }
+
     @Test
     void aSeedAlwaysGivesTheSameHistory(@TempDir Path folder) throws Exception {
         RaftHistory.Played first = RaftHistory.play(3, folder.resolve("first"));

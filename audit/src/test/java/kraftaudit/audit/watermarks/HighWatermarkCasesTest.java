@@ -108,7 +108,7 @@ class HighWatermarkCasesTest {
         String copy = capture("stale-copy-alone/copies");
 
         assertTrue(quorum(copy).get("asOf").asText().startsWith("2026-12-01T10:00:16"));
-        for (String command : List.of("voters", "describe")) {
+        for (String command : List.of("voters", "describe", "timeline")) {
             assertTrue(Ran.run(command, copy).lines().get(0).contains("as of 2026-12-01 10:00:16Z, because no majority"));
         }
         assertTrue(quorum(Samples.folder("unclean-stop").toString()).get("asOf").isNull());
