@@ -68,7 +68,11 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
     /** The text logs of a cluster's nodes. */
     public TextLogs textLogsOf(CaptureHistory cluster) {
         Analysis own = analysis(cluster);
-        return own.generations().size() > 1 ? own.textLogs() : ClusterLogs.of(textLogs, clusters, cluster, capture.others());
+        if (own.generations().size() > 1) {
+            return own.textLogs();
+        }
+        return ClusterLogs.of(textLogs, clusters, cluster,
+            SecondMachines.of(clusters, capture.others(), one -> analysis(one).lineage()));
     }
 
     /** @deprecated use a constructor with schemas */

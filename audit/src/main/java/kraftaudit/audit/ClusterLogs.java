@@ -9,13 +9,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
-import kraftaudit.audit.replicas.BorrowedId;
 import kraftaudit.reader.DirectoryScan;
-import kraftaudit.reader.capture.CapturedFile;
-import kraftaudit.reader.identity.FileReading;
-import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.identity.ServerSettings;
-import kraftaudit.reader.node.NodeCopies;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -34,12 +29,8 @@ final class ClusterLogs {
      * The logs that name the cluster's id. Kafka only prints it at a start, so a log without one belongs to the cluster
      * of the folder that it is in, or else to the only cluster.
      */
-    static TextLogs of(TextLogs logs, List<CaptureHistory> all, CaptureHistory cluster, List<CapturedFile> others) {
-        List<DirectoryScan> scans = all.stream().flatMap(one -> Stream.concat(
-            one.copies().stream().map(CopyHistory::scan), one.others().stream().map(CaptureHistory.OtherDirectory::scan)))
-            .toList();
-        List<BorrowedId> borrowed = logs.nodes().isEmpty() ? List.of() : borrowedIds(scans, others);
-        NodeFolders folders = NodeFolders.of(scans);
+    static TextLogs of(TextLogs logs, List<CaptureHistory> all, CaptureHistory cluster, SecondMachines second) {
+        NodeFolders folders = NodeFolders.of(scansOf(all));
         List<NodeLog> nodes = new ArrayList<>();
         // A file that no cluster uses is kept with each, so that it is named as not examined.
         Set<String> ofOthers = new HashSet<>();
@@ -47,8 +38,9 @@ final class ClusterLogs {
             Optional<CaptureHistory> owner = owner(log, all, folders);
             if (owner.isPresent()) {
                 ofOthers.addAll(log.files());
-                owner.filter(one -> one == cluster).ifPresent(any ->
-                    nodes.add(borrowed.stream().anyMatch(broker -> broker.wrote(log)) ? ofUnknownNode(log) : log));
+                if (owner.get() == cluster && !second.isOfClone(log)) {
+                    nodes.add(second.isOfBroker(log) ? ofUnknownNode(log) : log);
+                }
             } else if (log.clusterId().isEmpty() && endsWithFailure(log) && cluster == all.get(0)) {
                 nodes.add(ofUnknownNode(log));
             }
@@ -57,12 +49,10 @@ final class ClusterLogs {
         return new TextLogs(nodes, logs.files().stream().filter(file -> !ofOthers.contains(file.name())).toList());
     }
 
-    /** Such a broker's log must not be taken for the owner's. The settings are only read if two disks have one node id. */
-    static List<BorrowedId> borrowedIds(List<DirectoryScan> scans, List<CapturedFile> others) {
-        List<MetaProperties> ids = scans.stream().flatMap(scan -> scan.metaProperties().flatMap(FileReading::value).stream())
+    static List<DirectoryScan> scansOf(List<CaptureHistory> all) {
+        return all.stream().flatMap(one -> Stream.concat(
+            one.copies().stream().map(CopyHistory::scan), one.others().stream().map(CaptureHistory.OtherDirectory::scan)))
             .toList();
-        boolean isPossible = ids.stream().map(MetaProperties::nodeId).distinct().count() < ids.size();
-        return isPossible ? BorrowedId.among(NodeCopies.of(scans, others).nodes()) : List.of();
     }
 
     /**

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.replicas.BorrowedId;
 import kraftaudit.audit.replicas.CapturedNodes;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.Hashes;
@@ -141,16 +140,17 @@ public final class Pipe {
             throw failed;
         }
         RecordedTimes records = new RecordedTimes(textFiles.isEmpty() ? List.of() : scans);
-        List<BorrowedId> borrowed = textFiles.isEmpty() ? List.of() : ClusterLogs.borrowedIds(scans, capture.others());
-        NodeFolders folders = NodeFolders.of(scans, file -> borrowed.stream().anyMatch(broker -> broker.holds(file)));
+        SortedCopies sorted = new SortedCopies(scans, reading, settings.options());
+        List<CaptureHistory> replayed = CapturedNodes.withWholeNodes(sorted.present(), capture.others());
+        SecondMachines second = textFiles.isEmpty() ? SecondMachines.NONE
+            : SecondMachines.of(replayed, capture.others(), cluster -> sorted.lineageOf(cluster, TextLogs.NONE));
+        NodeFolders folders = NodeFolders.of(scans, second::hold);
         TextLogs textLogs = textFiles.isEmpty() ? TextLogs.NONE
             : TextLogReading.read(textFiles, records, folders, settings, progress::read);
         Witnessed files = look.again(taking, progress::read);
         progress.read(0);
-        SortedCopies sorted = new SortedCopies(scans, reading, settings.options());
-        List<CaptureHistory> replayed = CapturedNodes.withWholeNodes(sorted.present(), capture.others());
         List<Lineage> lineages = replayed.stream()
-            .map(cluster -> sorted.lineageOf(cluster, ClusterLogs.of(textLogs, replayed, cluster, capture.others())))
+            .map(cluster -> sorted.lineageOf(cluster, ClusterLogs.of(textLogs, replayed, cluster, second)))
             .toList();
         List<Analysis> analyses = Analysis.ofLineages(lineages, capture.others(), settings.schemas(),
             cluster -> FoundProfile.of(settings.profile(), reading.apiKey(), cluster),
