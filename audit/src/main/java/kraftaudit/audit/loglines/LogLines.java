@@ -15,6 +15,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
@@ -155,11 +156,25 @@ public final class LogLines {
     private static void offer(Block.Found found, TreeMap<LinePosition, Block.Found> nearest, int count,
         Predicate<Block.Found> passes) {
         if (passes.test(found)) {
+            Optional<Block.Found> twin = twinOf(found, nearest);
+            if (twin.isPresent() && !found.source().isPreferredTo(twin.get().source())) {
+                return;
+            }
+            twin.ifPresent(repeated -> nearest.remove(repeated.position()));
             nearest.put(found.position(), found);
             if (nearest.size() > count) {
                 nearest.pollLastEntry();
             }
         }
+    }
+
+    /** The same entry of the same node in another file. The console output repeats server.log, and so can a second copy. */
+    private static Optional<Block.Found> twinOf(Block.Found found, TreeMap<LinePosition, Block.Found> nearest) {
+        Predicate<Block.Found> isThen = other -> other.position().time() == found.position().time();
+        return Stream.of(nearest.headMap(found.position(), false).descendingMap(), nearest.tailMap(found.position(), false))
+            .flatMap(side -> side.values().stream().takeWhile(isThen))
+            .filter(other -> other.source() != found.source() && other.source().name().equals(found.source().name())
+                && other.entry().message().equals(found.entry().message())).findFirst();
     }
 
     /** A search does not find what is masked, so that it cannot be used to guess a secret. */

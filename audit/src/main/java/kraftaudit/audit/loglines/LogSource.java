@@ -1,6 +1,7 @@
 package kraftaudit.audit.loglines;
 
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,12 @@ final class LogSource {
     /** The name of its node, or else its own. */
     String name() {
         return node.orElse(file.name());
+    }
+
+    /** Of two files with the same line, the one that findings cite. */
+    boolean isPreferredTo(LogSource other) {
+        return Comparator.comparing((LogSource source) -> !source.file.name().contains("server.log"))
+            .thenComparing(source -> source.file.name()).compare(this, other) < 0;
     }
 
     String writerOf(Entry entry) {

@@ -98,6 +98,16 @@ class LogLinesTest {
 
     /** A start prints the time in UTC too, which gives the zone. */
     @Test
+    void theConsoleOutputDoesNotRepeatTheLinesOfServerLog() throws Exception {
+        write("node1/logs/kafkaServer.out", log(1, 0, 6));
+        write("node1/logs/server.log", log(1, 0, 4));
+        List<String> places = lines().around(second(0), LineFilter.ALL, 10, Progress.NONE).later().stream()
+            .map(line -> line.line().toString().replace("node1/logs/", "")).toList();
+        assertEquals(List.of("server.log:1", "server.log:2", "server.log:3", "server.log:4", "kafkaServer.out:5",
+            "kafkaServer.out:6"), places);
+    }
+
+    @Test
     void nodesInDifferentZonesAreOnOneClock() throws Exception {
         for (int node = 1; node <= 2; node++) {
             int ahead = node == 1 ? 5 : -3;
