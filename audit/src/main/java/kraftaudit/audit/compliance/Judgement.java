@@ -26,11 +26,12 @@ public record Judgement(Result result, String details, List<Source> sources, Opt
 
     /** For a screen or a page. */
     public List<String> firstEvidence() {
+        List<String> brief = sources.stream().map(Source::briefly).toList();
         if (sources.size() <= MOST_SHOWN + 1) {
-            return evidence();
+            return brief;
         }
         String rest = "and " + Names.number(sources.size() - MOST_SHOWN) + " more, which the CSV of the controls lists";
-        return Stream.concat(evidence().stream().limit(MOST_SHOWN), Stream.of(rest)).toList();
+        return Stream.concat(brief.stream().limit(MOST_SHOWN), Stream.of(rest)).toList();
     }
 
     static Judgement pass(String details, String evidence) {

@@ -14,6 +14,8 @@ import kraftaudit.audit.English;
  * @param copies the copies that have it, if {@code what} is a part of a copy such as "the log"
  */
 public record Source(String what, List<String> copies) {
+    private static final int MOST_NAMED = 12;
+
     public Source {
         copies = List.copyOf(copies);
     }
@@ -27,6 +29,12 @@ public record Source(String what, List<String> copies) {
         Map<String, Set<String>> byWhat = new LinkedHashMap<>();
         sources.forEach(source -> byWhat.computeIfAbsent(source.what, what -> new LinkedHashSet<>()).addAll(source.copies));
         return byWhat.entrySet().stream().map(same -> new Source(same.getKey(), List.copyOf(same.getValue()))).toList();
+    }
+
+    /** For a page. A year of collected folders has too many copies to name. */
+    String briefly() {
+        return copies.size() <= MOST_NAMED ? text()
+            : what + " of " + copies.size() + " copies, which the CSV of the controls lists";
     }
 
     String text() {
