@@ -29,7 +29,10 @@ final class BreakLines {
         return lines;
     }
 
-    /** The restored log has one row across the restore. This ends that row there, and returns the rest of it. */
+    /**
+     * The restored log has one row across the restore. This ends that row with the last record that was kept, and returns
+     * the rest of it. The voters of the time between are unknown.
+     */
     private static Optional<QuorumLine> cut(List<QuorumLine> lines, Break restore) {
         long offset = restore.fork().orElseThrow().offset();
         for (int i = 0; i < lines.size(); i++) {
@@ -38,7 +41,8 @@ final class BreakLines {
                 && row.from() < restore.time() && restore.time() <= row.until());
             if (across.isPresent()) {
                 QuorumRow row = across.get();
-                QuorumRow before = row.endingAt(restore.time()).covering(row.first().orElseThrow(), offset);
+                long kept = restore.fork().orElseThrow().keptTime();
+                QuorumRow before = row.endingAt(kept < 0 ? restore.time() : kept).covering(row.first().orElseThrow(), offset);
                 QuorumRow after = row.beginningAt(restore.time()).covering(offset + 1, row.last().orElseThrow());
                 lines.set(i, with(line, line.from(), before, line.cause(), line.change()));
                 return Optional.of(with(line, after.from(), after, Optional.empty(), ""));

@@ -52,6 +52,14 @@ class OneStoryTest {
             compared::toString);
     }
 
+    /** The backup was taken at 19:35:51, and the restored quorum elected a leader at 19:37:00. */
+    @Test
+    void inARestoreThatOnlyTheTextLogsShow() throws Exception {
+        compare(Captures.unpacked(Path.of("src/test/histories/restore-only-in-check.tar.xz")), false);
+        assertEquals(List.of(), contradictions);
+        assertTrue(compared.containsKey("table"));
+    }
+
     @Sampled
     @Test
     void inTheHistoriesOfKafkasOwnClient() throws Exception {

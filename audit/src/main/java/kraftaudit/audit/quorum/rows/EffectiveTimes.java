@@ -9,6 +9,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.timing.CommitTimes;
 import kraftaudit.audit.timing.TookEffect;
 import kraftaudit.audit.timing.WrittenChange;
+import kraftaudit.audit.watermarks.Bounds;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.replay.Branch;
 
@@ -30,6 +31,8 @@ record EffectiveTimes(Analysis analysis, Branch branch) {
             } else if (effect.isPresent()) {
                 long earliest = effect.get().from().orElse(from);
                 from = changesNodes ? earliest : Math.max(from, earliest);
+            } else if (changesNodes && isUnnamedStart(written.get(i - 1)) && from >= 0) {
+                from = Math.min(Math.max(from, heldUpUntil(row.first().orElseThrow() - 1)), Math.max(from, row.until()));
             }
             if (from != row.from() && i > 0) {
                 rows.set(i - 1, rows.get(i - 1).endingAt(from));
@@ -42,6 +45,16 @@ record EffectiveTimes(Analysis analysis, Branch branch) {
 
     private static Optional<List<Integer>> nodes(QuorumRow row) {
         return row.facts().flatMap(facts -> facts.voters().ids());
+    }
+
+    private static boolean isUnnamedStart(QuorumRow row) {
+        return row.facts().filter(facts -> facts.voters().bootstrap() && facts.voters().ids().isEmpty()).isPresent();
+    }
+
+    /** The first voters are no change, but their record also waits for a majority. It is -1 if nothing shows a wait. */
+    private long heldUpUntil(long offset) {
+        return CommitTimes.of(analysis, branch).bounds().lastBelow(offset).map(Bounds.AtMost::until)
+            .filter(until -> until != Bounds.END).orElse(-1L);
     }
 
     /** The record below the row is the voters record, or the election of a leader with another static list. */
