@@ -21,6 +21,10 @@ public record Controllers(List<Side> sides) {
      * @param states by node id, each in the order of time. A controller belongs to one side only
      */
     public record Side(Branch branch, List<Leadership> leaders, SortedMap<Integer, List<ControllerState>> states) {
+        /** The same, with two periods for a term that spans a time. */
+        public Side dividedAt(long time) {
+            return new Side(branch, leaders.stream().flatMap(period -> period.dividedAt(time).stream()).toList(), states);
+        }
     }
 
     /**

@@ -7,11 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import kraftaudit.audit.answers.Leader;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.watermarks.Elected;
+import kraftaudit.audit.watermarks.Leaders;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.EpochSpan;
+import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.nodes.Interval;
 import kraftaudit.replay.nodes.Term;
 
 /**
@@ -23,10 +28,11 @@ import kraftaudit.replay.nodes.Term;
  */
 public record Leadership(long from, long until, OptionalInt leader, int epoch, boolean stalled) {
     /** A leader counts from its election to its last record, because nothing shows that it led any longer. */
-    static List<Leadership> of(CaptureHistory cluster, Branch branch) throws IOException {
+    static List<Leadership> of(Analysis analysis, Branch branch) throws IOException {
+        CaptureHistory cluster = analysis.cluster();
         Map<Integer, Term> terms = new HashMap<>();
         Term.of(cluster, branch).forEach(term -> terms.put(term.epoch(), term));
-        Map<Integer, Leader> leaders = Leader.all(cluster, branch);
+        Map<Integer, Elected> leaders = Leaders.all(analysis, branch);
         LogClock clock = new LogClock(cluster, branch);
         List<Leadership> all = new ArrayList<>();
         for (EpochRange range : branch.held().ranges()) {
@@ -36,19 +42,40 @@ public record Leadership(long from, long until, OptionalInt leader, int epoch, b
                 continue;
             }
             if (!all.isEmpty()) {
-                Leadership previous = all.get(all.size() - 1);
+                Leadership previous = all.remove(all.size() - 1);
                 Optional<Term> ended = Optional.ofNullable(terms.get(previous.epoch)).filter(one -> one.last() == previous.until);
-                previous.pauseUntil(from, ended).ifPresent(all::add);
+                Leadership whole = ended.filter(Term::brokeOff).isPresent() ? previous : previous.withLostTail(cluster, from);
+                all.add(whole);
+                whole.pauseUntil(from, ended).ifPresent(pause -> all.addAll(pause.unlessUndone(analysis)));
             }
-            Leader leader = leaders.get(range.epoch());
+            Elected leader = leaders.get(range.epoch());
             OptionalInt id = leader == null ? OptionalInt.empty() : OptionalInt.of(leader.id());
             all.add(new Leadership(from, until, id, range.epoch(), false));
         }
         return all;
     }
 
+    List<Leadership> dividedAt(long time) {
+        return leader.isPresent() && from < time && time < until ? List.of(between(from, time), between(time, until))
+            : List.of(this);
+    }
+
     Leadership between(long first, long last) {
         return new Leadership(first, last, leader, epoch, stalled);
+    }
+
+    /** A restored log has no records of the time that was undone, but the quorum may have had a leader then. */
+    private List<Leadership> unlessUndone(Analysis analysis) {
+        boolean isUndone = analysis.lineage().breaks().stream().anyMatch(event -> event.kind() == Break.Kind.INTERLUDE
+            ? event.during().overlaps(new Interval(from, until)) : event.kind().isSuccession() && event.time() == until);
+        return isUndone ? LoggedTerms.within(this, analysis.textLogs()) : List.of(this);
+    }
+
+    /** Its last records can have been truncated by the next leader, and still be in an earlier copy. */
+    private Leadership withLostTail(CaptureHistory cluster, long next) {
+        return between(from, cluster.copies().stream().filter(copy -> !cluster.conflict()).flatMap(copy -> copy.epochs().stream())
+            .filter(span -> span.epoch() == epoch && span.lastTimestamp() < next).mapToLong(EpochSpan::lastTimestamp)
+            .reduce(until, Math::max));
     }
 
     private Optional<Leadership> pauseUntil(long next, Optional<Term> term) {

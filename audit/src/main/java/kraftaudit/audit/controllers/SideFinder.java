@@ -3,6 +3,7 @@ package kraftaudit.audit.controllers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -48,7 +49,7 @@ final class SideFinder {
         this.analysis = analysis;
         cluster = analysis.cluster();
         for (Branch branch : cluster.branches()) {
-            leaders.put(branch, Leadership.of(cluster, branch));
+            leaders.put(branch, Leadership.of(analysis, branch));
             leaders.get(branch).forEach(term -> led(term, term.until()));
             branch.state().events().only(Event.LeaderChange.class).forEach(election -> election.grantingVoters()
                 .forEach(voter -> alive(voter.id()).add(election.at().timestamp())));
@@ -122,11 +123,12 @@ final class SideFinder {
         long end = end();
         otherSides.stream().flatMap(other -> leaders.get(other).stream())
             .filter(term -> term.leader().stream().anyMatch(nodes::contains))
-            .filter(term -> leaders.get(branch).stream().noneMatch(own -> own.from() == term.from()))
-            .forEach(term -> terms(term.leader().getAsInt()).remove(term.from()));
+            .forEach(term -> terms(term.leader().getAsInt()).compute(term.from(), (from, until) -> leaders.get(branch).stream()
+                .filter(own -> own.from() == from).map(Leadership::until).findFirst().orElse(null)));
         SortedMap<Integer, List<ControllerState>> states = new TreeMap<>();
         nodes.forEach(node -> states.put(node, recorded.getCount() == 0 ? List.of() : states(node, roles.of(node), end)));
-        List<Leadership> all = new ArrayList<>(leaders.get(branch));
+        List<Leadership> all = new ArrayList<>(beforeFirstRecord(branch));
+        all.addAll(leaders.get(branch));
         if (!all.isEmpty() && !cluster.conflict() && endsWithoutLeader()) {
             Leadership last = all.get(all.size() - 1);
             // A leader that writes nothing when idle can have led for long after its last record.
@@ -136,6 +138,14 @@ final class SideFinder {
             all.add(new Leadership(paced ? last.until() : end, end, OptionalInt.empty(), last.epoch(), certain));
         }
         return new Controllers.Side(branch, List.copyOf(all), Collections.unmodifiableSortedMap(states));
+    }
+
+    /** A copy that diverged long ago can still have the terms that retention has deleted from the present log. */
+    private List<Leadership> beforeFirstRecord(Branch branch) {
+        long first = leaders.get(branch).stream().mapToLong(Leadership::from).min().orElse(Long.MIN_VALUE);
+        return cluster.branches().stream().filter(other -> branch.isMain() && !cluster.conflict())
+            .map(other -> leaders.get(other).stream().filter(term -> term.until() < first).toList())
+            .max(Comparator.comparingInt(List::size)).orElse(List.of());
     }
 
     private boolean endsWithoutLeader() {

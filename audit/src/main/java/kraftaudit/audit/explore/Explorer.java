@@ -254,10 +254,6 @@ public final class Explorer {
         return verdict;
     }
 
-    public Decision compliance() {
-        return verdict.decision();
-    }
-
     /** A date without a year is the last such date up to this one. A period can reach a quarter beyond the evidence. */
     public static LocalDate latestDate(Timeline timeline) {
         Instant end = timeline.hasTimes() ? Instant.ofEpochMilli(timeline.timeTo()) : Instant.now();

@@ -11,19 +11,19 @@ import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.words.Names;
 
 /** A bar of voters can span offsets that the high watermark never reached, because a change was still stalled at the end. */
-public final class StalledVoters {
-    private StalledVoters() {
+public record StalledVoters(Optional<Stall> ongoing) {
+    public static StalledVoters of(Timeline timeline) {
+        return new StalledVoters(timeline.lanes().stream()
+            .filter(lane -> lane.hasFigures() && lane.subject().is(Subject.Type.VOTER))
+            .flatMap(lane -> lane.items().stream().flatMap(mark -> lane.figure(mark).stream()))
+            .flatMap(figure -> figure instanceof ChangeFigure mark ? mark.stall().stream() : Stream.empty())
+            .filter(Stall::isOngoing).findFirst());
     }
 
     /** The stall that holds back the records of a bar; empty for any other item. */
-    public static Optional<Stall> of(Timeline timeline, Lane lane, Item bar) {
-        if (!lane.subject().isMain(Subject.Type.VOTER_SETS)) {
-            return Optional.empty();
-        }
-        return timeline.lanes().stream().filter(other -> other.hasFigures() && other.subject().is(Subject.Type.VOTER))
-            .flatMap(other -> other.items().stream().flatMap(mark -> other.figure(mark).stream()))
-            .flatMap(figure -> figure instanceof ChangeFigure mark ? mark.stall().stream() : Stream.empty())
-            .filter(stall -> stall.isOngoing() && stall.record().offset() <= bar.offsetFrom()).findFirst();
+    public Optional<Stall> holdingBack(Lane lane, Item bar) {
+        return ongoing.filter(stall -> lane.subject().isMain(Subject.Type.VOTER_SETS)
+            && stall.record().offset() <= bar.offsetFrom());
     }
 
     /** Such as {@code at most 37}. */

@@ -9,8 +9,9 @@ import kraftaudit.audit.words.TimeWords;
  * A bar on the lane of the leader.
  *
  * @param isSplit whether it wrote records after the quorum had split
+ * @param isCalm  whether nothing was wrong with the cluster then, so that a time without a leader was only an election
  */
-public record LeaderFigure(Leadership period, boolean isLast, boolean isSplit) implements Figure {
+public record LeaderFigure(Leadership period, boolean isLast, boolean isSplit, boolean isCalm) implements Figure {
     @Override
     public RowKind kind() {
         return RowKind.LEADER;
@@ -19,7 +20,7 @@ public record LeaderFigure(Leadership period, boolean isLast, boolean isSplit) i
     @Override
     public Symbol symbol() {
         if (period.stalled()) {
-            return Symbol.DOWN;
+            return isCalm ? Symbol.ROUTINE : Symbol.DOWN;
         }
         if (isSplit) {
             return Symbol.SPLIT;

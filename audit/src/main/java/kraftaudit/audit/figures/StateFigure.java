@@ -10,8 +10,12 @@ import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.nodes.CauseKind;
 
-/** A bar on a controller's lane. */
-public record StateFigure(ControllerState state, boolean isLast) implements Figure {
+/**
+ * A bar on a controller's lane.
+ *
+ * @param isCalm whether nothing was wrong with the cluster then
+ */
+public record StateFigure(ControllerState state, boolean isLast, boolean isCalm) implements Figure {
     @Override
     public RowKind kind() {
         return RowKind.CONTROLLER_STATE;
@@ -19,7 +23,7 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
 
     @Override
     public Symbol symbol() {
-        if (isRetired()) {
+        if (isRoutineStop()) {
             return Symbol.ROUTINE;
         }
         if (state.outage().isPresent()) {
@@ -49,10 +53,10 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
         return names();
     }
 
-    /** A controller that was shut down when it was no voter, and stayed off, is no fault. */
-    private boolean isRetired() {
-        return isLast && state.role() == ControllerState.Role.OBSERVER && state.is(Outage.Type.DOWN)
-            && state.outage().orElseThrow().cause() == CauseKind.STOPPED;
+    /** A shutdown is no fault if the controller came back without any trouble, or if it was no voter and stayed off. */
+    private boolean isRoutineStop() {
+        boolean isHarmless = isLast ? state.role() == ControllerState.Role.OBSERVER : isCalm;
+        return isHarmless && state.is(Outage.Type.DOWN) && state.outage().orElseThrow().cause() == CauseKind.STOPPED;
     }
 
     private List<String> names() {
@@ -63,7 +67,7 @@ public record StateFigure(ControllerState state, boolean isLast) implements Figu
         Outage outage = state.outage().get();
         boolean namesCause = outage.cause() == CauseKind.FROZEN || outage.cause() == CauseKind.CUT_OFF;
         String condition = switch (outage.type()) {
-            case DOWN -> isRetired() ? "stopped" : "down";
+            case DOWN -> isRoutineStop() ? "stopped" : "down";
             case UNREACHABLE -> namesCause ? words(outage.cause()) : "unreachable";
             case WENT_DOWN -> "went down";
             case NOT_FOLLOWING -> "not following";

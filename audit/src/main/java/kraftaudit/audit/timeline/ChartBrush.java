@@ -195,15 +195,19 @@ final class ChartBrush {
         double from = x(side.log().from());
         double to = x(side.log().until());
         double highest = line.known().min().orElse(y(side.log().until().offset()));
+        String colour = side.isRoutine() ? Symbol.ROUTINE.textColour(ink) : Symbol.LOST.colour(ink);
         ink.titled(() -> side.captions().stream().findFirst().orElse("the earlier log"), () -> {
-            if (to - from < LEAST) {
-                ink.fill(left + from - 1, highest - LEAST, 3, 2 * LEAST, Symbol.LOST.colour(ink));
-            } else {
-                line.lines(left).forEach(points -> ink.dashes(Symbol.LOST.colour(ink), points));
+            if (to - from >= LEAST) {
+                line.lines(left).forEach(points -> ink.dashes(colour, points));
+            } else if (!side.isRoutine()) {
+                ink.fill(left + from - 1, highest - LEAST, 3, 2 * LEAST, colour);
             }
         });
         drawn.add(line);
-        captions.add(new Caption(side.captions(), new Box(from, to, highest, highest), Symbol.LOST));
+        if (!side.isRoutine() || to - from >= LEAST) {
+            captions.add(new Caption(side.captions(), new Box(from, to, highest, highest),
+                side.isRoutine() ? Symbol.ROUTINE : Symbol.LOST));
+        }
     }
 
     private void drop(Ink ink, LogChart.Drop drop) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
@@ -18,6 +19,7 @@ import kraftaudit.audit.watermarks.Stall;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.lineage.Break;
+import kraftaudit.replay.nodes.Interval;
 
 /** The lane of the committed voters, with the high watermarks, times and outcomes of the rows that {@code voters} prints. */
 final class CommittedLane {
@@ -59,29 +61,38 @@ final class CommittedLane {
             Item last = bars.remove(bars.size() - 1);
             bars.add(during(last, last.offsetTo(), last.timestampFrom(), silent));
         }
+        Analysis analysis = table.cluster().analysis();
+        List<Break> breaks = Generations.breaksOf(analysis).stream().filter(event -> hidesVoters(event, analysis)).toList();
         return new Lane(sets.subject(), sets.row(), sets.name(), sets.detail(), sets.copy(), sets.clock(),
-            bars.stream().flatMap(bar -> withoutUndoneTime(bar, Generations.breaksOf(table.cluster().analysis())).stream())
-                .toList());
+            bars.stream().flatMap(bar -> withoutUndoneTime(bar, breaks, sets.clock()).stream()).toList());
     }
 
-    /** The present log does not show the voters of the time that a restore took back. */
-    private static List<Item> withoutUndoneTime(Item bar, List<Break> breaks) {
+    /** The present log does not show the voters of a time that a restore took back, or in which another log was in use. */
+    private static boolean hidesVoters(Break event, Analysis analysis) {
+        long last = event.during().last() - 1;
+        return event.kind() == Break.Kind.INTERLUDE || event.kind().isSuccession() && Clock.isUsable(event.undoneTime().first())
+            && (Generations.isUndone(analysis, last) || Generations.isOfEarlierLog(analysis, last));
+    }
+
+    private static List<Item> withoutUndoneTime(Item bar, List<Break> breaks, Clock clock) {
         List<Item> parts = new ArrayList<>();
         Item rest = bar;
         for (Break event : breaks) {
-            long kept = event.fork().map(Break.Fork::keptTime).orElse(-1L);
-            long fork = event.fork().map(Break.Fork::offset).orElse(-1L);
-            boolean isWithin = rest.timestampFrom() < kept && kept < event.time() && event.time() <= rest.timestampTo()
-                && rest.offsetFrom() < fork && fork < rest.offsetTo();
-            if (event.kind().isSuccession() && Clock.isUsable(kept) && isWithin) {
-                parts.add(during(rest, fork, rest.timestampFrom(), kept));
-                parts.add(new Item(Kind.UNKNOWN, fork, fork, kept, event.time(), Optional.empty(), "unknown",
-                    Locator.offset("", -1)));
-                rest = new Item(rest.kind(), fork, rest.offsetTo(), event.time(), rest.timestampTo(), rest.status(), rest.label(),
+            boolean isRestore = event.kind().isSuccession();
+            Interval undone = isRestore ? event.undoneTime() : event.during();
+            long from = Math.max(rest.timestampFrom(), undone.first());
+            long until = Math.min(rest.timestampTo(), undone.last());
+            if (from < until && Clock.isUsable(rest.timestampFrom())) {
+                long kept = isRestore ? event.undoneFrom() : (long) clock.offsetAt(from) + 1;
+                long cut = Math.max(rest.offsetFrom(), Math.min(rest.offsetTo(), kept));
+                parts.add(during(rest, cut, rest.timestampFrom(), from));
+                parts.add(new Item(Kind.UNKNOWN, cut, cut, from, until, Optional.empty(), "unknown", Locator.offset("", -1)));
+                rest = new Item(rest.kind(), cut, rest.offsetTo(), until, rest.timestampTo(), rest.status(), rest.label(),
                     rest.locator()).with(rest.fact());
             }
         }
         parts.add(rest);
+        parts.removeIf(part -> part != bar && part.offsetFrom() == part.offsetTo() && part.timestampFrom() == part.timestampTo());
         return parts;
     }
 

@@ -48,6 +48,9 @@ final class FigureLanes {
     private final CaptureHistory cluster;
     private final QuorumTable table;
     private final List<Reconfiguration> changes;
+    private final Troubles troubles;
+    /** When the first split began; -1 if there was none. */
+    private final long splitAt;
     private final List<Lane> lanes = new ArrayList<>();
 
     private FigureLanes(Analysis analysis, QuorumTable table, Clocks clocks) {
@@ -56,11 +59,14 @@ final class FigureLanes {
         this.analysis = analysis;
         cluster = analysis.cluster();
         changes = Reconfigurations.of(analysis).all();
+        troubles = Troubles.of(analysis);
+        splitAt = analysis.lineage().breaks().stream().filter(event -> !event.kind().isSuccession()).mapToLong(Break::time).min()
+            .orElse(-1);
     }
 
     static List<Lane> of(Analysis analysis, QuorumTable table, Clocks clocks) throws IOException {
         FigureLanes figures = new FigureLanes(analysis, table, clocks);
-        figures.quorum(table.controllers().sides());
+        figures.quorum(table.controllers().sides().stream().map(side -> side.dividedAt(figures.splitAt)).toList());
         figures.incidents();
         figures.breaks();
         return figures.lanes;
@@ -91,13 +97,15 @@ final class FigureLanes {
         Optional<Break> succession = Split.succession(analysis);
         boolean ledAtOnce = succession.isEmpty();
         Map<Item, Figure> bars = new LinkedHashMap<>();
-        for (int i = 0; i < side.leaders().size(); i++) {
-            Leadership period = unlessUndone(side.leaders().get(i));
+        List<Leadership> periods = side.leaders();
+        for (int i = 0; i < periods.size(); i++) {
+            Leadership period = periods.get(i);
             boolean isSplit = period.leader().isPresent() && offsets.after(period.until()) > fork;
             // Before the split, all sides had the same leaders.
             if (side.branch().isMain() || isSplit || !bars.isEmpty()) {
-                boolean isLast = i == side.leaders().size() - 1 && (ledAtOnce || period.until() >= succession.get().time());
-                Figure figure = new LeaderFigure(period, isLast, isSplit && ledAtOnce);
+                boolean isLast = i == periods.size() - 1 && (ledAtOnce || period.until() >= succession.get().time());
+                Figure figure = new LeaderFigure(period, isLast, isSplit && ledAtOnce && period.until() > splitAt,
+                    !isLast && troubles.spare(period.from(), period.until()));
                 bars.put(bar(figure, period.from(), period.until(), side.branch(), offsets), figure);
             }
         }
@@ -105,18 +113,12 @@ final class FigureLanes {
         add(Subject.of(Subject.Type.SILENCES, side.branch()), name, name, detail, clocks.of(side.branch()), bars);
     }
 
-    /** A restored log has no records of the time that was undone, but the quorum may have had a leader then. */
-    private Leadership unlessUndone(Leadership period) {
-        boolean endsWithRestore = period.stalled() && analysis.lineage().breaks().stream()
-            .anyMatch(event -> event.kind().isSuccession() && event.time() == period.until());
-        return endsWithRestore ? new Leadership(period.from(), period.until(), period.leader(), period.epoch(), false) : period;
-    }
-
-    private static Map<Item, Figure> states(List<ControllerState> states, Branch branch, Offsets offsets) {
+    private Map<Item, Figure> states(List<ControllerState> states, Branch branch, Offsets offsets) {
         Map<Item, Figure> bars = new LinkedHashMap<>();
         for (int i = 0; i < states.size(); i++) {
-            Figure figure = new StateFigure(states.get(i), i == states.size() - 1);
-            bars.put(bar(figure, states.get(i).from(), states.get(i).until(), branch, offsets), figure);
+            ControllerState state = states.get(i);
+            Figure figure = new StateFigure(state, i == states.size() - 1, troubles.spare(state.from(), state.until()));
+            bars.put(bar(figure, state.from(), state.until(), branch, offsets), figure);
         }
         return bars;
     }

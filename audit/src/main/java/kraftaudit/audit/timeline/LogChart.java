@@ -29,6 +29,7 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.lineage.Generation;
+import kraftaudit.replay.nodes.Interval;
 
 /**
  * What the chart of the metadata log shows: how far the log went, and what is known of its high watermark. Kafka does not store
@@ -70,8 +71,14 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
         }
     }
 
-    /** @param captions the first one that fits is drawn */
-    record Side(Stretch log, List<String> captions) {
+    /**
+     * @param captions  the first one that fits is drawn
+     * @param isRoutine whether it is a tail that an ordinary election has truncated
+     */
+    record Side(Stretch log, List<String> captions, boolean isRoutine) {
+        Side(Stretch log, List<String> captions) {
+            this(log, captions, false);
+        }
     }
 
     /**
@@ -94,15 +101,16 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
         ChangeVerdicts verdicts = new ChangeVerdicts(history, main);
         Bounds proven = new Bounds(DatedProofs.bounds(history, main), List.of());
         return new LogChart(log, proven, 0, verdicts.present().atLeast(),
-            verdicts.ongoingStall().stream().map(stall -> stalled(stall, log)).toList(), sides(history, clocks, List.of()),
-            List.of());
+            verdicts.ongoingStall().stream().map(stall -> stalled(stall, log)).toList(),
+            sides(history, clocks, List.of(), new Troubles(List.of(Interval.ALWAYS))), List.of());
     }
 
     /** The same, with what only text logs or earlier generations show. */
     static LogChart of(QuorumTable table, Clocks clocks) {
         Analysis analysis = table.cluster().analysis();
         LogChart copied = of(analysis.cluster(), clocks);
-        List<Side> sides = new ArrayList<>(sides(analysis.cluster(), clocks, LostRecords.of(analysis).shortfalls()));
+        List<Side> sides = new ArrayList<>(
+            sides(analysis.cluster(), clocks, LostRecords.of(analysis).shortfalls(), Troubles.of(analysis)));
         sides.addAll(truncated(analysis));
         List<Drop> drops = new ArrayList<>();
         for (Break event : Generations.breaksOf(analysis)) {
@@ -153,13 +161,14 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
     // ---- other logs ----
 
     /** @param shortfalls they name the nodes that have truncated a tail since */
-    private static List<Side> sides(CaptureHistory history, Clocks clocks, List<Shortfall> shortfalls) {
+    private static List<Side> sides(CaptureHistory history, Clocks clocks, List<Shortfall> shortfalls, Troubles troubles) {
         return history.branches().stream().filter(branch -> !branch.isMain() && !branch.held().isEmpty())
-            .map(branch -> side(history, branch, clocks, shortfalls)).toList();
+            .map(branch -> side(history, branch, clocks, shortfalls, troubles)).toList();
     }
 
     /** A lost tail lasts until the next leader writes another record at its first offset. */
-    private static Side side(CaptureHistory history, Branch branch, Clocks clocks, List<Shortfall> shortfalls) {
+    private static Side side(CaptureHistory history, Branch branch, Clocks clocks, List<Shortfall> shortfalls,
+        Troubles troubles) {
         HeldOffsets held = branch.held();
         long fork = Math.max(branch.forkOffset().orElse(0), held.startOffset());
         Clock clock = clocks.of(branch);
@@ -173,8 +182,10 @@ record LogChart(Stretch log, Bounds bounds, long behind, long committedEnd, List
             return new Side(stretch(branch, clock, fork, clock.last()), List.of("another log" + nodes, "another log"));
         }
         String lost = Names.count(held.endOffset() - fork, "record") + " lost";
-        return new Side(stretch(branch, clock, fork, Math.max(clock.last(), clocks.main().timeAt(fork))),
-            List.of(lost + nodes, lost, "lost"));
+        Stretch tail = stretch(branch, clock, fork, Math.max(clock.last(), clocks.main().timeAt(fork)));
+        boolean keepsVoters = branch.state().voters().at(held.endOffset() - 1).offset() < fork;
+        return new Side(tail, List.of(lost + nodes, lost, "lost"),
+            keepsVoters && troubles.spare((long) tail.from().time(), (long) tail.until().time()));
     }
 
     /** The tails that every copy has truncated. The text logs show that they reached at least a lost voter change. */

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import kraftaudit.audit.figures.BreakFigure;
 import kraftaudit.audit.figures.IncidentFigure;
 import kraftaudit.audit.figures.Ink;
+import kraftaudit.audit.figures.Symbol;
 import kraftaudit.audit.words.Zone;
 
 /**
@@ -182,11 +183,19 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             }
             row.lanes().forEach(lane -> lane(pen, words, lane, line, y));
         }
-        if (pen instanceof Ink ink && row.isOfMain() && row.has(Subject.Type.VOTER_SETS)) {
-            StallBars.draw(ink, timeline, viewport, gutter, y, line.height());
+        if (pen instanceof Ink ink && row.has(Subject.Type.BROKER) && viewport.axis() == Axis.TIME) {
+            // Only the metadata log shows the state of a broker, and it has no records of a time without a leader.
+            double from = Math.max(0, viewport.x(timeline.clock().last()));
+            double to = Math.min(viewport.width(), viewport.x(timeline.timeTo()));
+            if (to - from > MARK) {
+                Symbol.UNKNOWN.draw(ink, gutter + from, y + GRAIN, to - from, line.height() - 2 * GRAIN);
+            }
         }
         if (row.isOfMain()) {
             doubt(pen, y, line.height());
+        }
+        if (pen instanceof Ink ink && row.isOfMain() && row.has(Subject.Type.VOTER_SETS)) {
+            StallBars.draw(ink, timeline, viewport, gutter, y, line.height());
         }
         words.forEach(its -> pen.text(its.x(), its.y(), its.text(), its.type(), its.align()));
         chart.ifPresent(its -> its.numbers(pen));

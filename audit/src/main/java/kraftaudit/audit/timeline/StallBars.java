@@ -12,16 +12,26 @@ final class StallBars {
     private StallBars() {
     }
 
+    static List<LogChart.Stalled> of(Timeline timeline) {
+        return timeline.lanes().stream().flatMap(lane -> lane.chart().stream()).findFirst().map(LogChart::stalls)
+            .orElse(List.of());
+    }
+
     static void draw(Ink ink, Timeline timeline, Viewport viewport, double gutter, double y, double height) {
-        List<LogChart.Stalled> stalls = timeline.lanes().stream().flatMap(lane -> lane.chart().stream()).findFirst()
-            .map(LogChart::stalls).orElse(List.of());
-        for (LogChart.Stalled stall : stalls) {
+        double end = timeline.lanes().stream().filter(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS))
+            .flatMapToDouble(lane -> lane.items().stream().mapToDouble(bar -> lane.to(bar, viewport.axis()))).max().orElse(0);
+        for (LogChart.Stalled stall : of(timeline)) {
             double left = Math.max(0, viewport.x(stall.from().on(viewport.axis())));
             // The lane of a stall that has not ended goes on after the last record.
-            double right = stall.isOngoing() ? viewport.width()
-                : Math.min(viewport.width(), viewport.x(stall.until().on(viewport.axis())));
+            double right = Math.min(viewport.width(), viewport.x(stall.isOngoing() ? end : stall.until().on(viewport.axis())));
             if (right >= left) {
                 Symbol.STALL.draw(ink, gutter + left, y + MARGIN, Math.max(LEAST_WIDTH, right - left), height - 2 * MARGIN);
+            }
+            // The bar of a stall that has not ended has its own label. The voters' label is at the left of theirs.
+            double words = Widths.of(Symbol.STALL.words(), Picture.LABEL_SIZE);
+            if (!stall.isOngoing() && right - left > 3 * words) {
+                Symbol.STALL.caption(ink, gutter + right - words - 2 * LEAST_WIDTH, y + height / 2 + 4, Symbol.STALL.words(),
+                    words);
             }
         }
     }

@@ -19,6 +19,7 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.lineage.Break;
 import kraftaudit.replay.traces.RaftMessage;
 
 /** Finds out who led each epoch of a branch. */
@@ -38,22 +39,28 @@ public final class Leaders {
         return leaders;
     }
 
-    /** The same, with the nodes that logged that they led. After a break, such a line can be about another use of the epoch. */
+    /** The same, with the nodes that logged that they led. */
     public static Map<Integer, Elected> all(Analysis analysis, Branch branch) {
         Map<Integer, Elected> leaders = all(analysis.cluster(), branch);
         List<NodeLog> logs = analysis.textLogs().nodes().stream().filter(log -> log.nodeId().isPresent()).toList();
-        if (logs.isEmpty() || analysis.cluster().conflict() || !analysis.lineage().breaks().isEmpty()) {
+        if (logs.isEmpty() || analysis.cluster().conflict()) {
             return leaders;
         }
         for (NodeLog log : logs) {
             for (NodeLog.RaftLine line : log.raftLines()) {
-                if (line.message() instanceof RaftMessage.Entered led && led.leads() && !line.mayBeForged()) {
+                if (line.message() instanceof RaftMessage.Entered led && led.leads() && !line.mayBeForged()
+                    && analysis.lineage().breaks().stream().allMatch(event -> leavesAlone(event, line))) {
                     leaders.putIfAbsent(led.epoch(), new Elected(log.nodeId().getAsInt(), led.epoch(), OptionalLong.empty(), -1,
                         "", new Place(line.line().file(), 0, 0)));
                 }
             }
         }
         return leaders;
+    }
+
+    /** An epoch is used twice only after a fork. A line from before it is about the common past. */
+    private static boolean leavesAlone(Break event, NodeLog.RaftLine line) {
+        return line.time().utc().orElse(Long.MAX_VALUE) <= event.undoneTime().first();
     }
 
     /** The record with which the next leader followed the last record of an epoch. */
