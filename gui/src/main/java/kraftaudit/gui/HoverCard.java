@@ -6,13 +6,10 @@ import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.explore.StalledVoters;
 import kraftaudit.audit.figures.Figure;
-import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Picture;
-import kraftaudit.audit.watermarks.Stall;
 
 /** The card at the pointer that describes the item under it. */
 final class HoverCard extends VBox {
@@ -76,17 +73,7 @@ final class HoverCard extends VBox {
         List<Figure.Field> fields = new ArrayList<>();
         time.ifPresent(its -> fields.addAll(Figure.Field.period((long) its.from(),
             (long) (item.kind().isMark() ? its.from() : its.to()), atEnd)));
-        Optional<Stall> stall = changes.stallOf(hit.lane(), item);
-        if (stall.isPresent()) {
-            fields.add(new Figure.Field("High watermark", StalledVoters.highWatermark(stall.get())));
-            fields.add(new Figure.Field("Waits for", StallWords.awaited(stall.get())));
-            return fields;
-        }
-        changes.effectOf(item).ifPresent(fields::add);
-        if (item.isPlaced() && !item.locator().isEmpty()) {
-            fields.add(new Figure.Field("In the log", hit.lane().where(item)));
-        }
-        item.status().ifPresent(status -> fields.add(new Figure.Field("Status", EntryWords.word(status))));
+        fields.addAll(changes.fieldsOf(hit.lane(), item));
         return fields;
     }
 }

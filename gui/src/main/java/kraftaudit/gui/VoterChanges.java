@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -7,6 +8,7 @@ import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.explore.StalledVoters;
 import kraftaudit.audit.figures.ChangeFigure;
 import kraftaudit.audit.figures.Figure;
+import kraftaudit.audit.stalls.StallWords;
 import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Lane;
@@ -16,18 +18,30 @@ import kraftaudit.replay.Status;
 
 /** Tells the panes when the voter changes of a timeline took effect, which can be long after their records were written. */
 final class VoterChanges {
-    private final Timeline timeline;
+    private final StalledVoters stalled;
     private final List<ChangeFigure> figures;
 
     VoterChanges(Timeline timeline) {
-        this.timeline = timeline;
+        stalled = StalledVoters.of(timeline);
         figures = timeline.lanes().stream().filter(Lane::hasFigures)
             .flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
             .filter(ChangeFigure.class::isInstance).map(ChangeFigure.class::cast).toList();
     }
 
-    Optional<Stall> stallOf(Lane lane, Item bar) {
-        return StalledVoters.of(timeline, lane, bar);
+    /** What the card of an item says besides its times. */
+    List<Figure.Field> fieldsOf(Lane lane, Item item) {
+        Optional<Stall> stall = stalled.holdingBack(lane, item);
+        if (stall.isPresent()) {
+            return List.of(new Figure.Field("High watermark", StalledVoters.highWatermark(stall.get())),
+                new Figure.Field("Waits for", StallWords.awaited(stall.get())));
+        }
+        List<Figure.Field> fields = new ArrayList<>();
+        effectOf(item).ifPresent(fields::add);
+        if (item.isPlaced() && !item.locator().isEmpty()) {
+            fields.add(new Figure.Field("In the log", lane.where(item)));
+        }
+        item.status().ifPresent(status -> fields.add(new Figure.Field("Status", EntryWords.word(status))));
+        return fields;
     }
 
     /** For a bar of voters, the interval in which they took effect. */

@@ -47,6 +47,15 @@ class OneAnswerInLanesTest {
         }
     }
 
+    /** Controller 2 logged that it led from 19:35:44 to 19:36:59. The restore took back its records after 19:35:51. */
+    @Test
+    void aLeaderThatOnlyTheTextLogsShowIsDrawn() throws Exception {
+        Explorer explorer = explorer("../audit/src/test/histories/restore-only-in-check");
+        for (String time : List.of("2027-01-01T19:35:48Z", "2027-01-01T19:36:10Z")) {
+            assertEquals(List.of("Leader: controller 2"), labelsAt(explorer, "leader", time), time);
+        }
+    }
+
     /** Controller 3 led the drill, while controller 2 led in production. */
     @Test
     void theLeaderOfACloneIsNotDrawnOnTheOtherSide() throws Exception {
@@ -54,6 +63,14 @@ class OneAnswerInLanesTest {
 
         assertEquals(List.of("Controller 2: leader"), labelsAt(explorer, "controller 2", "2027-01-02T19:30:50Z"));
         assertEquals(List.of("Controller 3: voter"), labelsAt(explorer, "controller 3", "2027-01-02T19:30:50Z"));
+    }
+
+    /** The drill started its controllers at 19:30:35, while those of production went on running. */
+    @Test
+    void theStartsOfACloneAreNoRestartsOfProduction() throws Exception {
+        Explorer explorer = explorer("../audit/src/test/histories/clone-borrows-watermark");
+        assertEquals(List.of(), Search.of(explorer.timeline(), "went down").stream().map(Search.Result::text).toList());
+        assertEquals(List.of("Leader: controller 2"), labelsAt(explorer, "leader", "2027-01-02T19:30:30Z"));
     }
 
     /** The high watermark stayed at 56, which its leader logged. */

@@ -130,7 +130,7 @@ class ReconfigurationWindowTest {
     void theHeaderHasTheVerdictAndAClickShowsItsControls() {
         opened.open("split-quorum").shows("check", "Quorum history: FAIL");
         opened.run(((Button) opened.node("check"))::fire);
-        opened.view().exploration().explorer().compliance().controls().keySet()
+        opened.view().exploration().explorer().verdict().decision().controls().keySet()
             .forEach(one -> opened.shows("controls", one.title()));
     }
 

@@ -94,7 +94,7 @@ class SameAsCommandsTest {
                     .anyMatch(mark -> String.join(",", row).contains(mark.label().substring(1))), String.join(",", row));
             }
             assertEquals(rows("check", "--format", "csv", path).map(row -> row[1] + " " + row[3]).toList(), clusters.stream()
-                .flatMap(cluster -> cluster.compliance().compliance().controls().stream())
+                .flatMap(cluster -> cluster.verdict().decision().compliance().controls().stream())
                 .map(control -> control.id() + " " + control.result()).toList());
             if (clusters.size() == 1 && !clusters.get(0).report().cluster().conflict()) {
                 cursorAgrees(clusters.get(0), path);

@@ -72,6 +72,7 @@ public final class Search {
         results.addAll(numbered(timeline, text));
         time(timeline, text).ifPresent(results::add);
         Locator.parse(text).ifPresent(locator -> locator(timeline, locator).ifPresent(results::add));
+        StalledVoters stalled = StalledVoters.of(timeline);
         String[] words = text.split("\\s+");
         List<Result> rest = new ArrayList<>();
         for (Lane lane : timeline.lanes()) {
@@ -81,9 +82,9 @@ public final class Search {
                     return results;
                 }
                 if (named || begins(item.label(), text) || hasOutcome(lane, item, text)) {
-                    results.add(result(timeline, lane, item));
+                    results.add(result(stalled, lane, item));
                 } else if (rest.size() < MOST && matches(lane, item, words)) {
-                    rest.add(result(timeline, lane, item));
+                    rest.add(result(stalled, lane, item));
                 }
             }
         }
@@ -96,12 +97,12 @@ public final class Search {
             && begins(mark.outcome(), text)).isPresent();
     }
 
-    private static Result result(Timeline timeline, Lane lane, Item item) {
+    private static Result result(StalledVoters stalled, Lane lane, Item item) {
         Optional<Figure> figure = lane.figure(item);
         if (figure.isPresent()) {
             return Result.of(figure.get().heading() + ", " + TimeWords.second(item.timestampFrom()), item);
         }
-        Optional<Stall> stall = StalledVoters.of(timeline, lane, item);
+        Optional<Stall> stall = stalled.holdingBack(lane, item);
         if (stall.isPresent()) {
             return Result.of(lane.name() + ": " + item.label() + ", high watermark " + StalledVoters.highWatermark(stall.get()),
                 item);
@@ -175,7 +176,7 @@ public final class Search {
                 Locator its = item.locator();
                 if (its.copy().equals(locator.copy()) && its.file().equals(locator.file())
                     && its.position() == locator.position()) {
-                    return Optional.of(result(timeline, lane, item));
+                    return Optional.of(result(StalledVoters.of(timeline), lane, item));
                 }
             }
         }
