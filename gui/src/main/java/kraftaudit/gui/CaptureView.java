@@ -62,7 +62,7 @@ final class CaptureView extends BorderPane implements Links {
     private static final double TIMELINE = 0.68;
     private static final double SMALL_TIMELINE = 0.2;
     /** The part of the width for the diagnoses. On a small display, it leaves more than half of the window to the lanes. */
-    private static final double DIAGNOSES = 0.23;
+    private static final double DIAGNOSES = 0.27;
 
     private final AuditReport report;
     private final Triage triage;
@@ -165,7 +165,7 @@ final class CaptureView extends BorderPane implements Links {
             summary);
         setTop(new VerdictBanner(answers, ofCluster, explorer.table(), cluster.cluster().branches().size() > 1
             || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0),
-            new VerdictButtons(exploration.verdicts(), run), model.whole()));
+            new VerdictButtons(exploration.verdicts(), run), model.whole(), explorer.analysis()));
         setCenter(new ProportionalSplit(Orientation.HORIZONTAL, DIAGNOSES, left, right));
         exploration.readChanges();
     }

@@ -30,7 +30,7 @@ record EntryWords(String what, String when) {
     static EntryWords of(Entry entry) {
         if (entry instanceof Entry.Diagnosed diagnosed) {
             Diagnosis diagnosis = diagnosed.diagnosis();
-            return new EntryWords(diagnosis.summary(), line(diagnosis.time().orElse(-1), String.join(" ", diagnosis.rules())));
+            return new EntryWords(diagnosis.summary(), line(diagnosis.time().orElse(-1), "").strip());
         }
         if (entry instanceof Entry.Found found) {
             Finding finding = found.finding();

@@ -18,7 +18,7 @@ final class FactGrid {
         grid.setHgap(12);
         grid.setVgap(4);
         ColumnConstraints name = new ColumnConstraints();
-        name.setMinWidth(110);
+        name.setMinWidth(90);
         ColumnConstraints value = new ColumnConstraints();
         value.setMinWidth(90);
         ColumnConstraints more = new ColumnConstraints();

@@ -188,7 +188,7 @@ final class FindingsPane extends VBox {
             setAccessibleText((words.when() + " " + words.what()).strip());
             VBox lines = new VBox(2);
             if (entry instanceof Entry.Diagnosed diagnosed) {
-                HBox head = Controls.row(8, Paragraphs.badge(diagnosed.diagnosis().urgency()),
+                HBox head = Controls.row(8, Paragraphs.badge(diagnosed.diagnosis(), exploration.explorer().analysis()),
                     FactGrid.text(words.when(), "small"));
                 lines.getChildren().addAll(head, sentence(words.what(), "plain", ALL_LINES));
             } else if (words.when().isEmpty()) {

@@ -3,6 +3,7 @@ package kraftaudit.gui;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +20,10 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
+import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
 import kraftaudit.audit.words.Names;
 import org.kordamp.ikonli.feather.Feather;
 
@@ -38,9 +42,17 @@ final class Paragraphs extends VBox {
     }
 
     /** The name of an urgency, in its colour. */
-    static Label badge(Urgency urgency) {
-        String tone = isGrave(urgency) ? "grave" : urgency.isPressing() ? "risky" : "calm";
-        Label badge = Controls.label(urgency.label(), "badge", tone);
+    static Label badge(Diagnosis diagnosis, Analysis analysis) {
+        Urgency urgency = diagnosis.urgency();
+        if (urgency == Urgency.UNCERTAIN && ChangeVerdicts.ongoingStall(analysis)
+            .filter(stall -> diagnosis.time().equals(OptionalLong.of(stall.record().timestamp()))).isPresent()) {
+            return badge("STALLED", "stalled");
+        }
+        return badge(urgency.label(), isGrave(urgency) ? "grave" : urgency.isPressing() ? "risky" : "calm");
+    }
+
+    private static Label badge(String words, String tone) {
+        Label badge = Controls.label(words, "badge", tone);
         badge.setMinWidth(USE_PREF_SIZE);
         return badge;
     }

@@ -67,7 +67,7 @@ record StorySummary(Exploration exploration, Triage triage, List<NodeFact> facts
 
     private void diagnosis(Paragraphs out, Diagnosis diagnosis, boolean inBanner) {
         if (!inBanner) {
-            HBox head = Controls.row(8, Paragraphs.badge(diagnosis.urgency()),
+            HBox head = Controls.row(8, Paragraphs.badge(diagnosis, exploration.explorer().analysis()),
                 FactGrid.text(EntryWords.of(new Entry.Diagnosed(diagnosis)).when(), "small"));
             out.add(head);
             out.text(diagnosis.summary(), "strong");

@@ -19,6 +19,8 @@ import kraftaudit.audit.explore.Story;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Viewport;
+import kraftaudit.audit.watermarks.ChangeVerdicts;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.Status;
@@ -51,7 +53,7 @@ final class Tables {
         partitions.onRow(row -> exploration.inspect(new Focus.OfPartition(row)),
             row -> row.since().ifPresent(since -> links.record(Locator.offset("", since.offset()))),
             row -> false);
-        changes = new RowTable<>("changes", "change", changeColumns(), services.queries(), services);
+        changes = new RowTable<>("changes", "change", changeColumns(exploration), services.queries(), services);
         changes.onRow(row -> exploration.inspect(new Focus.OfChange(row)), row -> links.record(row.locator()),
             row -> row.status() == Status.LOST);
         logs = ofLogs(services);
@@ -160,11 +162,14 @@ final class Tables {
                 .orderedBy(Comparator.comparingLong(PartitionEntry::messagesAtLeast)));
     }
 
-    private static List<Column<ChangeEntry>> changeColumns() {
+    private static List<Column<ChangeEntry>> changeColumns(Exploration exploration) {
+        long stalledAt = ChangeVerdicts.ongoingStall(exploration.explorer().analysis()).map(stall -> stall.record().offset())
+            .orElse(Long.MAX_VALUE);
         return List.of(
             Column.time("Time", row -> row.at().timestamp()),
             Column.number("Offset", row -> row.at().offset()),
-            Column.text("Status", row -> EntryWords.word(row.status())),
+            Column.text("Status", row -> !row.aside() && row.at().offset() >= stalledAt ? Standing.STALLED.word()
+                : EntryWords.word(row.status())),
             Column.text("Change", ChangeEntry::words));
     }
 

@@ -15,6 +15,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answer;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
@@ -45,12 +47,13 @@ final class VerdictBanner extends HBox {
      * @param check   the verdict of {@code check}, which stands on the right
      */
     VerdictBanner(Answers answers, ClusterAnswers cluster, Optional<QuorumTable> table, boolean differ, VerdictButtons check,
-        Timeline timeline) {
+        Timeline timeline, Analysis analysis) {
         getStyleClass().addAll("verdict", tone(answers));
         setId("verdict");
         HBox headline = new HBox(8, Paragraphs.whole(FactGrid.unmarked(answers.lead()), "headline"));
         headline.setAlignment(Pos.BASELINE_LEFT);
-        answers.triage().urgency().ifPresent(worst -> headline.getChildren().add(0, Paragraphs.badge(worst)));
+        answers.triage().diagnoses().stream().findFirst()
+            .ifPresent(first -> headline.getChildren().add(0, Paragraphs.badge(first, analysis)));
         FlowPane facts = new FlowPane(20, 2);
         if (answers.isOfRedactedCopy()) {
             facts.getChildren().add(fact("Files", "a redacted copy", "Credentials and messages were removed. It is no backup."));
@@ -66,7 +69,9 @@ final class VerdictBanner extends HBox {
         boolean applies = cluster.kip1262().state() != Readiness.State.NOT_NEEDED;
         table.ifPresent(known -> facts.getChildren().add(fact("Cluster id check",
             applies ? ClusterIdWords.result(known) : cluster.kip1262().asCheck().answer(), ClusterIdWords.summary(known))));
-        cluster.all().stream().filter(answer -> matters(answer) || differ && answer instanceof RecoverFrom)
+        // The last records of a healthy cluster are never proven, and nobody has to choose among its copies.
+        boolean isTroubled = answers.triage().urgency().filter(urgency -> urgency != Urgency.OVER).isPresent();
+        cluster.all().stream().filter(answer -> isTroubled && (matters(answer) || differ && answer instanceof RecoverFrom))
             .forEach(answer -> facts.getChildren().addAll(facts(answer)));
         Optional<HistoryCoverage> covered = table.map(QuorumTable::coverage).filter(any -> !any.examined().isEmpty());
         covered.ifPresent(coverage -> facts.getChildren().add(fact(
