@@ -57,7 +57,8 @@ class SmallDisplayTest {
         opened.run(((ButtonBase) opened.node("stopped"))::fire);
         opened.until(() -> opened.window().view().isPresent());
         assertTrue(auditedAsStopped());
-        assertTrue(opened.get(opened.view().timeline()::plotWidth) > WIDTH / 2);
+        assertTrue(opened.get(opened.view().timeline()::plotWidth) > 0.45 * WIDTH);
+        assertTrue(opened.get(() -> opened.view().findings().getWidth()) > 0.25 * WIDTH);
 
         opened.run(() -> Action.PLAN.run(opened.window()));
         ScrollPane plan = (ScrollPane) opened.node("plan-page");

@@ -34,8 +34,8 @@ public enum Symbol {
     /** A note, a change of the metadata, or the start or end of a process. */
     EVENT("event", "#57606a #434b54", "#a9bccd #bcc5cd"),
     INCIDENT("incident", "#fef6ee #d9772b", "#1e1915 #f0883e"),
-    STALL("stalled", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
     /** The following symbols always have a caption that explains them, and so no entry in the legend. */
+    STALL("", "#fbd9a8 #7a3d00", "#5c3a10 #ffd9a0"),
     PASSED("", "#c9e9cf #14461f", "#1c4a2a #d2f4da"),
     SPLIT("", "#b3202c #ffffff", "#ff8a80 #2b0605"),
     PLAIN("", "#e9edf1 #1f2328", "#272f39 #e6edf3"),

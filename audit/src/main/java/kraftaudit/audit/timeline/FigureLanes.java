@@ -104,7 +104,9 @@ final class FigureLanes {
             // Before the split, all sides had the same leaders.
             if (side.branch().isMain() || isSplit || !bars.isEmpty()) {
                 boolean isLast = i == periods.size() - 1 && (ledAtOnce || period.until() >= succession.get().time());
-                Figure figure = new LeaderFigure(period, isLast, isSplit && ledAtOnce && period.until() > splitAt,
+                boolean goesOnInSplit = period.until() == splitAt && i + 1 < periods.size()
+                    && periods.get(i + 1).leader().equals(period.leader());
+                Figure figure = new LeaderFigure(period, isLast, isSplit && ledAtOnce && !goesOnInSplit,
                     !isLast && troubles.spare(period.from(), period.until()));
                 bars.put(bar(figure, period.from(), period.until(), side.branch(), offsets), figure);
             }

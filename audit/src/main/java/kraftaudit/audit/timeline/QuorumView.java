@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.figures.BreakFigure;
@@ -61,9 +60,7 @@ public final class QuorumView {
             .filter(Lane::hasFigures).flatMap(lane -> lane.items().stream().flatMap(item -> lane.figure(item).stream()))
             .map(Figure::symbol);
         Stream<Symbol> ofOthers = used(layout, Planned.of(timeline, timeline.mainEnd())).flatMap(look -> Signs.of(look).stream());
-        Stream<Symbol> ofStalls = StallBars.of(timeline).stream().map(stall -> Symbol.STALL);
-        return Stream.of(ofFigures, ofOthers, ofStalls).flatMap(Function.identity()).distinct()
-            .filter(symbol -> !symbol.words().isEmpty()).sorted().toList();
+        return Stream.concat(ofFigures, ofOthers).distinct().filter(symbol -> !symbol.words().isEmpty()).sorted().toList();
     }
 
     /** The looks that follow the symbols in the legend, each with its meaning. */

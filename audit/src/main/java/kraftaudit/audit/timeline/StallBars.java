@@ -3,6 +3,7 @@ package kraftaudit.audit.timeline;
 import java.util.List;
 import kraftaudit.audit.figures.Ink;
 import kraftaudit.audit.figures.Symbol;
+import kraftaudit.audit.watermarks.Standing;
 
 /** Colours the lane of the committed voters where a voter change stalled, as the chart below it does. */
 final class StallBars {
@@ -12,7 +13,7 @@ final class StallBars {
     private StallBars() {
     }
 
-    static List<LogChart.Stalled> of(Timeline timeline) {
+    private static List<LogChart.Stalled> of(Timeline timeline) {
         return timeline.lanes().stream().flatMap(lane -> lane.chart().stream()).findFirst().map(LogChart::stalls)
             .orElse(List.of());
     }
@@ -28,10 +29,10 @@ final class StallBars {
                 Symbol.STALL.draw(ink, gutter + left, y + MARGIN, Math.max(LEAST_WIDTH, right - left), height - 2 * MARGIN);
             }
             // The bar of a stall that has not ended has its own label. The voters' label is at the left of theirs.
-            double words = Widths.of(Symbol.STALL.words(), Picture.LABEL_SIZE);
+            double words = Widths.of(Standing.STALLED.word(), Picture.LABEL_SIZE);
             if (!stall.isOngoing() && right - left > 3 * words) {
-                Symbol.STALL.caption(ink, gutter + right - words - 2 * LEAST_WIDTH, y + height / 2 + 4, Symbol.STALL.words(),
-                    words);
+                Symbol.STALL.caption(ink, gutter + right - words - 2 * LEAST_WIDTH, y + height / 2 + 4,
+                    Standing.STALLED.word(), words);
             }
         }
     }
