@@ -48,8 +48,8 @@ final class Layout {
 
         /** Null if the line has another form. */
         Head parse(String line) {
-            Matcher head = pattern.matcher(line);
-            if (!head.matches()) {
+            Matcher head = LimitedText.match(pattern, line);
+            if (head == null) {
                 return null;
             }
             return new Head(Entry.Origin.LOGGER, fields.contains(Kind.TIME) ? TimeFormats.of(head) : Stamp.NONE,
