@@ -13,6 +13,7 @@ import kraftaudit.written.Captures;
 import kraftaudit.written.Samples;
 import kraftaudit.written.Slow;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,14 @@ class TrustedLogsTest {
         assertEquals("", String.join("\n", passed));
     }
 
+    /** Every word of such a message looks like a part of the layout, and matching them all took minutes. */
+    @Test
+    @Timeout(60)
+    void aLogWhoseLinesBeginWithTheMessageIsUnread(@TempDir Path folder) throws IOException {
+        String verdict = OWN.with(folder.resolve("copies"), new DamagedForm(318)).run("check");
+        assertTrue(verdict.startsWith("INCOMPLETE") && verdict.contains("was not understood"), verdict);
+    }
+
     @Test
     void aLogWithoutItsLinesAboutAnElectionIsUnreadAndShowsNoKill(@TempDir Path folder) throws IOException {
         LoggedCapture renamed = OWN.with(folder.resolve("copies"), text -> text.replace("Completed transition", "Moved on"));
@@ -76,6 +85,7 @@ class TrustedLogsTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
         (?m)^.{12}12:44:(0[7-9]|1.|2[0-6]),.*\\n; ''; node2/logs/server.log lacks the lines from the end of
+        (?m)^.{12}12:44:(07,895|26,663).*\\n; ''; node2/logs/server.log lacks the lines of a voter change
         (?m)^(.{120}).+; $1; node1/logs/server.log lacks the ends of its long lines
         (?m)^(.{12}12:4(3|4:0[0-2]).*|.{601,})\\n; ''; node2/logs/server.log lacks the lines about the voters
         (?m)^(.{12}12:4(3|4:0[0-2]).*|(?!.*transition).*)\\n; ''; node2/logs/server.log lacks the lines about the voters

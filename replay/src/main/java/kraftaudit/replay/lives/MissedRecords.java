@@ -38,10 +38,9 @@ final class MissedRecords {
     private record Span(String file, Run firstRun, long from, long until, long highWatermark) {
         boolean covers(Participation part) {
             boolean isOfNode = firstRun.node == part.node() || firstRun.node == Context.NO_NODE;
-            boolean isOfCluster = firstRun.cluster == null || part.clusterId().map(firstRun.cluster::equals).orElse(true);
             // A follower logs a record only when it has fetched it, which can be much later.
             boolean hasReached = part.kind() != Participation.Kind.FETCHED_VOTERS || part.number() < highWatermark;
-            return isOfNode && isOfCluster && hasReached && from <= part.time() && part.time() <= until;
+            return isOfNode && part.isInClusterOf(firstRun) && hasReached && from <= part.time() && part.time() <= until;
         }
     }
 
@@ -97,8 +96,26 @@ final class MissedRecords {
                 holes.putIfAbsent(run.line.file(), MissedRecord.Kind.END_OF_LEADERSHIP);
             } else if (!namesVoters && hasReadVoters(run, clock)) {
                 holes.putIfAbsent(run.line.file(), MissedRecord.Kind.VOTERS_AT_START);
+            } else if (followsWithUnloggedVoters(run)) {
+                holes.putIfAbsent(run.line.file(), MissedRecord.Kind.VOTER_CHANGE);
             }
         }
+    }
+
+    /** A node follows the next leader before it drops a lost change, and that transition lists the voters of the change. */
+    private static boolean followsWithUnloggedVoters(Run run) {
+        Set<Integer> logged = Set.of();
+        for (RaftMessage message : run.raft.messages().toList()) {
+            if (message instanceof RaftMessage.Voters read) {
+                logged = Set.copyOf(read.voters().ids());
+            } else if (message instanceof RaftMessage.Truncated || message instanceof RaftMessage.Break) {
+                logged = Set.of();
+            } else if (message instanceof RaftMessage.Followed next && !logged.isEmpty()
+                && !logged.equals(Set.copyOf(next.voters()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A log whose lines were cut can name only the beginning of the cluster's id, and would be taken for another cluster's. */
@@ -117,7 +134,8 @@ final class MissedRecords {
         }
         long began = clock.time(run, run.first).utc().orElse(run.first.written() - FARTHEST_ZONE_MS);
         return run.raft.messages().anyMatch(RaftMessage.Dynamic.class::isInstance) || participations.stream()
-            .filter(part -> part.kind() == Participation.Kind.FETCHED_VOTERS && part.isOf(run))
+            .filter(part -> part.kind() == Participation.Kind.FETCHED_VOTERS && part.node() == run.node)
+            .filter(part -> part.isInClusterOf(run))
             .anyMatch(part -> part.time() < began || part.number() == FIRST_VOTERS);
     }
 

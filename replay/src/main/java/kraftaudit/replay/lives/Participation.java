@@ -22,8 +22,8 @@ import kraftaudit.replay.cluster.TextLogs.MissedRecord;
 record Participation(int node, Optional<String> clusterId, long time, Kind kind, long number) {
     enum Kind { WON_ELECTION, JOINED_EPOCH, WROTE_VOTERS, FETCHED_VOTERS }
 
-    boolean isOf(Run run) {
-        return run.node == node && (run.cluster == null || clusterId.map(run.cluster::equals).orElse(true));
+    boolean isInClusterOf(Run run) {
+        return run.cluster == null || clusterId.map(run.cluster::equals).orElse(true);
     }
 
     MissedRecord missed() {

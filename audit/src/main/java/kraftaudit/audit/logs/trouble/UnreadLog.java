@@ -41,7 +41,7 @@ public record UnreadLog(TextLogs.FileRead file) {
         TextLogs.MissedRecord record = file.missedRecord().orElseThrow();
         String lines = switch (record.kind()) {
             case ELECTION -> "the lines around the election";
-            case VOTER_CHANGE -> "the lines around the voter change";
+            case VOTER_CHANGE -> record.time().isPresent() ? "the lines around the voter change" : "the lines of a voter change";
             case VOTERS_AT_START -> "the lines about the voters that Kafka logs at each start";
             case END_OF_LEADERSHIP -> "the lines from the end of its controller's time as leader";
             case ENDS_OF_LINES -> "the ends of its long lines";
