@@ -23,6 +23,7 @@ import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.lineage.BreakWords;
 import kraftaudit.audit.lineage.Generations;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.members.Members;
 import kraftaudit.audit.nodefacts.NodeFacts;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
@@ -214,6 +215,7 @@ public final class Sources {
         }
         List<Integer> here = copies.stream().map(NodeCopy::id).toList();
         List<Integer> wanted = nodes.brokers().stream().filter(id -> !here.contains(id) && !hasNoFolders(id)
+            && !Members.of(analysis).otherIds().hasPartitions(id)
             || Stream.of(partly, listed, excerpts).anyMatch(incomplete -> incomplete.contains(id))).toList();
         boolean helps = trouble.isEmpty() || trouble.stream().anyMatch(this::needsFolders)
             || !Collections.disjoint(nodes.shutDown(), wanted);

@@ -68,6 +68,11 @@ public final class OtherClusterIds {
         return includes(node) && machines.of(node).filter(own -> own.hasRecords() || own.copy().hasFolders()).isPresent();
     }
 
+    /** Whether a node has another id, and the copies have partitions of it. */
+    public boolean hasPartitions(int node) {
+        return includes(node) && machines.of(node).orElseThrow().copy().hasFolders();
+    }
+
     /** Such as {@code a metadata log that ends at offset 30 and 1 partition (orders-0)}. */
     String holdings(int node) {
         Machine machine = machines.of(node).orElseThrow();
@@ -106,7 +111,7 @@ public final class OtherClusterIds {
             && folder.name().number() == partition.partition();
     }
 
-    /** The partitions that have no in-sync replica on any other broker. */
+    /** The partitions that have no in-sync replica on any broker with the right id. */
     List<Entity> dependingOn(int node) {
         return analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION))
             .filter(partition -> isLastReplica(partition.partitionState(), node)).toList();
@@ -119,8 +124,9 @@ public final class OtherClusterIds {
             && folder.topicId().filter(id -> whole.get().topicWithId(id).isEmpty()).isPresent());
     }
 
-    private static boolean isLastReplica(PartitionState partition, int node) {
-        return partition.replicas().has(node) && partition.isrCount() <= (partition.isr().has(node) ? 1 : 0);
+    /** A replica on another node with a wrong id does not count, because that node is formatted too. */
+    private boolean isLastReplica(PartitionState partition, int node) {
+        return partition.replicas().has(node) && partition.isr().stream().allMatch(this::includes);
     }
 
     /** Each id with its nodes, such as {@code A on nodes 1 and 2, B on node 3}. */
