@@ -35,6 +35,7 @@ import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.FolderName;
+import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.replay.cluster.Broker;
@@ -150,10 +151,14 @@ final class IdentityChecks {
         }
     }
 
-    private static Assessment withoutAnyRecord(Assessment assessment, OtherClusterIds ids) {
+    /** The brokers with the right id have to be started too, because they give up after a minute without a leader. */
+    private Assessment withoutAnyRecord(Assessment assessment, OtherClusterIds ids) {
+        List<Integer> waiting = analysis.nodes().stream().filter(one -> one.id() >= 0 && !ids.nodes().contains(one.id()))
+            .filter(one -> one.settings().map(ServerSettings::isBroker).orElse(true)).map(NodeCopy::id).toList();
         return assessment.saying("The nodes refuse each other, because their cluster ids differ: " + ids.all() + ".")
             .because("No copy has a metadata record, so the plan gives all nodes the id "
                 + Names.clusterId(ids.ofQuorum().orElseThrow()) + ".")
+            .needs(waiting.isEmpty() ? List.of() : List.of(Action.start(waiting)))
             .joining(List.of(RootCause.Shared.FAILED_ELECTIONS)).as(Assessment.Role.CAUSE);
     }
 
