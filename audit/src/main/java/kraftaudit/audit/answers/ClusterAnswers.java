@@ -29,13 +29,22 @@ import kraftaudit.replay.copy.VoterSet;
  * @param voters    committed voters over time, oldest first
  * @param findings  root cause first; none if no rule was applied
  * @param overview  incidents, routine and coverage
+ * @param isStray   whether these are only nodes with a wrong cluster id, which the diagnosis of their quorum covers
  */
 public record ClusterAnswers(String clusterId, int copies, CommittedVoters committedVoters, LastChange lastChange,
     RecoverFrom recoverFrom, PartitionLeaders partitionLeaders, Readiness kip1262, Undecided undecided, List<VotersSince> voters,
-    List<FindingLine> findings, Overview overview) {
+    List<FindingLine> findings, Overview overview, boolean isStray) {
     public ClusterAnswers {
         voters = List.copyOf(voters);
         findings = List.copyOf(findings);
+    }
+
+    /** For a cluster of its own. */
+    public ClusterAnswers(String clusterId, int copies, CommittedVoters committedVoters, LastChange lastChange,
+        RecoverFrom recoverFrom, PartitionLeaders partitionLeaders, Readiness kip1262, Undecided undecided,
+        List<VotersSince> voters, List<FindingLine> findings, Overview overview) {
+        this(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided, voters, findings,
+            overview, false);
     }
 
     /** For a cluster whose history was not examined. */
@@ -83,8 +92,10 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
     /** With what depends on the diagnoses and the plan. */
     ClusterAnswers under(Triage triage, ClusterReport report, Recovery recovery, List<Reformatted> reformatted) {
         List<Answer> brief = new Brief(this, report, recovery, triage, reformatted).rows();
+        boolean isCovered = Members.of(report.analysis()).isStray()
+            && triage.diagnoses().stream().noneMatch(diagnosis -> diagnosis.clusterId().equals(clusterId));
         return new ClusterAnswers(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262,
-            undecided, voters, findings, overview.under(triage.plan(), report.analysis(), brief));
+            undecided, voters, findings, overview.under(triage.plan(), report.analysis(), brief), isCovered);
     }
 
     /** All answers, in the order of every output. */

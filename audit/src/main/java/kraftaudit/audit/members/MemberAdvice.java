@@ -235,7 +235,7 @@ public final class MemberAdvice {
             String id = Names.clusterId(other.cluster().clusterIds().get(0));
             String reason = Rivals.topics(members.analysis()).isEmpty() ? "The quorum has no topics, but cluster " + id + " has."
                 : "Cluster " + id + " lists " + members.name(members.rivals().claimedBy(other)) + " among its voters, and has "
-                    + "topics that the quorum lacks (" + Names.some(Rivals.topics(other).stream().map(Entity::name)) + ").";
+                    + "topics of its own (" + Names.some(Rivals.topics(other).stream().map(Entity::name)) + ").";
             return note("Decide which cluster you want. " + reason + " If the controllers were formatted again by mistake, stop "
                 + "here, and run `kraft-audit recover` on only the copies of that cluster.");
         });

@@ -94,6 +94,12 @@ public final class Members {
         return isForeign() && Rivals.haveOtherIds(analysis, rivals.kept());
     }
 
+    /** Whether the plan of another cluster formats its nodes, and nothing suggests that this is the one to keep. */
+    public boolean isStray() {
+        return isOfOtherCluster() && rivals.perhapsReplaced().filter(other -> other == analysis).isEmpty()
+            && analysis.nodes().stream().allMatch(node -> of(rivals.kept()).formatsForClusterId(node.id()));
+    }
+
     public OtherClusterIds otherIds() {
         return otherIds;
     }

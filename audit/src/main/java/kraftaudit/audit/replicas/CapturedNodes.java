@@ -27,6 +27,7 @@ import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopies;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.settings.SettingsUse;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
@@ -111,10 +112,11 @@ public final class CapturedNodes {
             .thenComparingInt(one -> all(one).stream().mapToInt(NodeCopy::id).min().orElse(Integer.MAX_VALUE));
     }
 
-    /** The ids of the voters that a history's settings, quorum-state files and checkpoints name. */
+    /** The ids of the voters that a history's settings, quorum-state files, checkpoints and log name. */
     private Set<Integer> listedVoters(CaptureHistory cluster) {
         Set<Integer> ids = new HashSet<>();
         all(cluster).forEach(node -> node.settings().ifPresent(settings -> ids.addAll(settings.voterIds())));
+        cluster.main().flatMap(Branch::lastVoters).ifPresent(voters -> ids.addAll(voters.ids()));
         for (CopyHistory copy : cluster.copies()) {
             copy.scan().quorumState().flatMap(FileReading::value).ifPresent(state -> ids.addAll(state.currentVoters()));
             copy.bootstraps().forEach(bootstrap -> bootstrap.voters().ifPresent(voters -> ids.addAll(voters.ids())));
@@ -135,7 +137,9 @@ public final class CapturedNodes {
             if (node.settings().isPresent() && !controllers.isEmpty()) {
                 return !Collections.disjoint(node.settings().get().controllers(), controllers);
             }
-            return listedVoters(host).contains(node.id()) && !Collections.disjoint(listedVoters(guest), taken);
+            // A node that was formatted to join a dynamic quorum lists no voters.
+            Set<Integer> listed = listedVoters(guest);
+            return listedVoters(host).contains(node.id()) && (listed.isEmpty() || !Collections.disjoint(listed, taken));
         };
         return !all(guest).isEmpty()
             && all(guest).stream().allMatch(node -> !taken.contains(node.id()) && !node.hasFolders() && belongs.test(node));

@@ -49,9 +49,10 @@ public final class AnswersText {
         boolean tight = form != ScreenFit.Form.USUAL;
         Page page = new Page(style);
         TriageText.writeFirstScreen(page, answers, paths, facts, tight);
-        for (int i = 0; i < answers.clusters().size(); i++) {
-            ClusterAnswers cluster = answers.clusters().get(i);
-            page.heading(heading(answers, i) + Overview.period(cluster.overview().coverage()).map(period -> ", " + period)
+        List<ClusterAnswers> shown = answers.clusters().stream().filter(cluster -> !cluster.isStray()).toList();
+        for (int i = 0; i < shown.size(); i++) {
+            ClusterAnswers cluster = shown.get(i);
+            page.heading(heading(shown, i) + Overview.period(cluster.overview().coverage()).map(period -> ", " + period)
                 .orElse(""));
             List<List<String>> rows = new ArrayList<>();
             Optional<String> omitted = cluster.overview().changesRow().filter(any -> tight).map(Answer::question);
@@ -59,7 +60,7 @@ public final class AnswersText {
                 .forEach(answer -> rows.add(List.of(answer.question(),
                     answer.answer() + (answer.reason().isEmpty() ? "" : " (" + answer.reason() + ")"))));
             cluster.overview().routine().filter(any -> !tight).ifPresent(routine -> rows.add(List.of("Routine events", routine)));
-            rows.addAll(Sources.lines(sources(answers, i), true));
+            rows.addAll(Sources.lines(sources(answers, answers.clusters().indexOf(cluster)), true));
             page.table(2, ScreenFit.table(rows, form));
         }
         long notes = answers.triage().notes().stream().mapToLong(Finding::count).sum();
@@ -87,7 +88,7 @@ public final class AnswersText {
         Page page = new Page(style);
         TriageText.lead(page, answers);
         for (int i = 0; i < parts.size(); i++) {
-            page.heading(heading(answers, i));
+            page.heading(heading(answers.clusters(), i));
             answers(page, answers.clusters().get(i));
             TimelineText.events(page, timelines.get(i), Optional.of(parts.get(i)));
         }
@@ -104,7 +105,7 @@ public final class AnswersText {
         TriageText.write(page, answers, paths, true);
         for (int i = 0; i < answers.clusters().size(); i++) {
             ClusterAnswers cluster = answers.clusters().get(i);
-            page.heading(heading(answers, i));
+            page.heading(heading(answers.clusters(), i));
             page.line(2, 4, "Examined " + cluster.overview().examined());
             page.table(2, rows(cluster.all()));
             page.blank().table(2, Stream.concat(cluster.overview().facts().stream()
@@ -119,10 +120,9 @@ public final class AnswersText {
         }
     }
 
-    private static String heading(Answers answers, int index) {
-        String id = answers.clusters().get(index).clusterId();
-        return "Cluster " + (answers.clusters().size() > 1 ? (index + 1) + " of " + answers.clusters().size() + ": " : "")
-            + Names.clusterId(id);
+    private static String heading(List<ClusterAnswers> clusters, int index) {
+        return "Cluster " + (clusters.size() > 1 ? (index + 1) + " of " + clusters.size() + ": " : "")
+            + Names.clusterId(clusters.get(index).clusterId());
     }
 
     /** A row for each question. */

@@ -70,7 +70,8 @@ public final class TriageText {
     }
 
     private static String summary(Answers answers, Diagnosis diagnosis) {
-        boolean several = answers.clusters().stream().map(ClusterAnswers::clusterId).distinct().count() > 1;
+        boolean several = answers.clusters().stream().filter(cluster -> !cluster.isStray()).map(ClusterAnswers::clusterId)
+            .distinct().count() > 1;
         return (several && !diagnosis.clusterId().isEmpty() ? "Cluster " + diagnosis.clusterId() + ": " : "")
             + diagnosis.summary() + (diagnosis.rules().isEmpty() ? "" : " [" + String.join(" ", diagnosis.rules()) + "]");
     }
