@@ -312,7 +312,7 @@ final class RouteSteps {
             : "If Kafka is frozen or cut off, bring it back. If it is down, do not start it yet.";
         return Action.of(Type.CHECK, move.nodes(), "On " + name(move, move.nodes()) + ": " + first
             + " Run kraft-audit again on new copies, with --stopped=IDS for all nodes that are down, to learn whether a start "
-            + "keeps every message.");
+            + "keeps every message. That plan replaces any later steps.");
     }
 
     private Action stopTwin(int id, Machine twin) {
