@@ -244,7 +244,7 @@ final class LoggedTrouble {
     /** Whether somebody changed the stored settings of brokers after the node had last refused them. */
     private boolean isChangedSince(LogTrouble trouble) {
         LogEvent last = trouble.events().get(trouble.events().size() - 1);
-        if (!last.is("DYNAMIC_SETTING_REFUSED") || last.last().utc().isEmpty()) {
+        if (!last.is("DYNAMIC_SETTING_REFUSED") && !last.is("DYNAMIC_SETTING_IGNORED") || last.last().utc().isEmpty()) {
             return false;
         }
         return input.analysis().journal().changes().stream()
