@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real Kafka wrote these captures. The note in each says what was done to the cluster, and what brought it back. */
 class DecidingFactTest {
+    private static final String OTHER_ID = "BBBBBBBBQBbbbbbbbbbbbA";
 
     @Slow
     @ParameterizedTest(name = "{0}: {1}")
@@ -75,7 +76,7 @@ class DecidingFactTest {
         added-as-localhost-2 | localhost:23093 for controller 3 > kc3.dc1 > While all voters work, remove | No problem
         addresses-swapped-2 | Controller 6 > Why > answers at quorum-b:23093 > Restart controller 6 | do not show why
         second-site-own-id | DOWN Controller 3 cannot join > Stop controllers 3 and 4 > cluster.id=HTDEV9Fe > Start | Wait until
-        each-own-cluster-id | cluster ids differ > gives all nodes the id qjNF > Stop nodes 2 and 3 > Start nodes | Cluster 1 of
+        each-own-cluster-id | ids differ > gives all nodes the id qjNF > Stop nodes 2 and 3 > Start nodes 1 | Cluster 1 of
         broker-of-other-cluster | the quorum has AAAA > (orders-0) > Decide which cluster > move everything > id AAAA | fix.sh
         broker-edited-id | Broker 11 cannot join > (solo-0) > Move only its metadata > --cluster-id AAAA > Restart | fix.sh
         wrong-id-keeps-partitions | Node 3 cannot join > (solo-0 and tri-0) > Move only its metadata > Restart | move everything
@@ -113,6 +114,38 @@ class DecidingFactTest {
             "no other in-sync replica of solo-0 > stop here > back empty > move everything", "will not use");
     }
 
+    /** All in-sync replicas are on brokers 11 and 12. */
+    @Slow
+    @Test
+    void twoNodesWithAWrongIdDoNotRelyOnEachOthersReplicas(@TempDir Path folder) throws IOException {
+        Samples.copy(PackedCaptures.ofScreens("cordon-survives"), folder);
+        for (String node : List.of("kafka-11", "kafka-12")) {
+            Files.writeString(folder.resolve(node + "/data/meta.properties"), "cluster.id=" + OTHER_ID + "\n",
+                StandardOpenOption.APPEND);
+        }
+        Audits.assertInOrder(Ran.run("audit", folder.toString()).flat(),
+            "On broker 11 > Move only its metadata > On broker 12 > Move only its metadata", "move everything");
+    }
+
+    @Slow
+    @ParameterizedTest
+    @CsvSource({"wrong-id-keeps-partitions, Cluster 2 of 2", "wrong-id-keeps-partitions, add the complete log directories",
+        "standalone-own-id, Cluster 2 of 2"})
+    void aNodeThatThePlanFormatsIsNoSecondCluster(String name, String never) {
+        Audits.assertInOrder(Ran.run("audit", PackedCaptures.ofScreens(name).toString()).flat(), "cannot join", never);
+    }
+
+    /** It was formatted to join, so it lists no voters, and there is no server.properties. Only the quorum lists it. */
+    @Test
+    void aVoterWithANewDiskAndAnotherIdIsNoSecondCluster(@TempDir Path folder) throws IOException {
+        Samples.copy(Samples.folder("reconfiguration").resolve("node1"), folder.resolve("node1"));
+        Files.writeString(Files.createDirectories(folder.resolve("node2/__cluster_metadata-0")).resolveSibling("meta.properties"),
+            "version=1\nnode.id=2\ndirectory.id=qtVEhN7X4_IeR0h2s4hyyg\ncluster.id=" + OTHER_ID + "\n");
+        Files.createFile(folder.resolve("node2/__cluster_metadata-0/00000000000000000000.log"));
+        Audits.assertInOrder(Ran.run("audit", folder.toString()).flat(), "controller 2 has no metadata log",
+            "Cluster 2 of 2");
+    }
+
     /** Only two of the three voters work until controller 1 is back. */
     @Slow
     @Test
@@ -135,6 +168,18 @@ class DecidingFactTest {
         """)
     void aStepFitsTheStateOfItsNode(String name, String inOrder, String never, @TempDir Path folder) throws IOException {
         Audits.assertInOrder(Ran.run("audit", Audits.input(folder, name)).flat(), inOrder, never);
+    }
+
+    /** Kafka 4.4 logged these lines, and went on. */
+    @Slow
+    @Test
+    void anInvalidDynamicSettingStopsNoNode(@TempDir Path folder) throws IOException {
+        Samples.copy(PackedCaptures.ofScreens("cordon-survives"), folder);
+        Files.writeString(folder.resolve("kafka-12/logs/server.log"), "[2027-01-04 13:05:22,000] ERROR Dynamic broker config "
+            + "contains invalid values in: Set(log.cleaner.threads), these configs will be ignored "
+            + "(kafka.server.DynamicBrokerConfig)\norg.apache.kafka.common.config.ConfigException: Invalid value notanumber for "
+            + "configuration log.cleaner.threads: Not a number of type INT\n", StandardOpenOption.APPEND);
+        Audits.assertInOrder(Ran.run("audit", folder.toString()).flat(), "Broker 12 > invalid value, and is ignored", "DOWN");
     }
 
     @Test

@@ -12,7 +12,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.audit.Auditing;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.cli.Ran;
+import kraftaudit.audit.watermarks.Stall;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
 import kraftaudit.written.Captures;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
@@ -159,6 +164,20 @@ class StallCasesTest {
     void aBrokerThatAStallHasFencedIsPartOfItsDiagnosis() {
         assertHas(run("stall-fences-broker/copies", "audit").flat(), "OVER The quorum committed nothing for at least 1 min 17 s",
             "And At 2027-01-04 10:06:07Z, broker 11 was fenced, but the process kept running.");
+    }
+
+    /** The same incident, but with a broker that came back as a new process. */
+    @Test
+    void aBrokerThatCrashedDuringAStallIsNoPartOfIt() throws Exception {
+        Path copies = Captures.unpacked(Path.of("src/test/voters/stall-fences-broker.tar.xz"));
+        Analysis analysis = Auditing.audit(copies.resolve("stall-fences-broker/copies"), Auditing.DEFAULT).clusters().get(0)
+            .analysis();
+        Stall stall = StallOutages.of(analysis).get(0);
+        Incident fenced = analysis.unplanned().stream().filter(one -> StallOutages.fenced(stall, one)).findFirst().orElseThrow();
+        List<Episode> restarts = fenced.episodes().stream()
+            .map(one -> new Episode(one.type(), one.node(), one.partition(), 0, one.trigger(), one.began(), one.ended())).toList();
+        assertFalse(StallOutages.fenced(stall, new Incident(fenced.type(), restarts, fenced.until(), fenced.lasts(),
+            fenced.status(), fenced.offline(), fenced.belowMinIsr(), fenced.unclean(), fenced.alreadyDown(), fenced.before())));
     }
 
     @Test
