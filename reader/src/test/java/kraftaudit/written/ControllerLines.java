@@ -48,12 +48,17 @@ public final class ControllerLines {
 
     /** A node has read a voters record. */
     public static List<String> voters(int node, List<Integer> ids, long offset) {
+        return List.of("[RaftManager id=" + node + "] " + latestVoters(ids, offset)
+            + " (org.apache.kafka.raft.internals.KRaftControlRecordStateMachine)");
+    }
+
+    /** The same message without its context and logger. */
+    public static String latestVoters(List<Integer> ids, long offset) {
         String voters = ids.stream().map(id -> id + "=VoterNode(voterKey=ReplicaKey(id=" + id + ", directoryId="
             + WrittenVoter.directory(id, 1) + "), listeners=Endpoints(endpoints={ListenerName(CONTROLLER)=c" + id
             + ".example/<unresolved>:9093}), supportedKRaftVersion=SupportedVersionRange[min_version:0, max_version:1])")
             .collect(Collectors.joining(", "));
-        return List.of("[RaftManager id=" + node + "] Latest set of voters is VoterSet(voters={" + voters + "}) at offset "
-            + offset + " (org.apache.kafka.raft.internals.KRaftControlRecordStateMachine)");
+        return "Latest set of voters is VoterSet(voters={" + voters + "}) at offset " + offset;
     }
 
     public static List<String> checkpoint(int node, long endOffset, int epoch) {

@@ -5,9 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import kraftaudit.written.WrittenVoter;
+import kraftaudit.written.ControllerLines;
 
 /** A server.log for the day of the written metadata logs. Its lines are shortened from those of Kafka 4.1. */
 public final class WrittenServerLog {
@@ -51,10 +50,7 @@ public final class WrittenServerLog {
     }
 
     public WrittenServerLog readsVoters(String time, long offset, int... ids) {
-        String voters = IntStream.of(ids).mapToObj(id -> id + "=VoterNode(voterKey=ReplicaKey(id=" + id + ", directoryId="
-            + WrittenVoter.directory(id, 1) + "), listeners=Endpoints(endpoints={}), supportedKRaftVersion="
-            + "SupportedVersionRange[min_version:0, max_version:1])").collect(Collectors.joining(", "));
-        return raft(time, "Latest set of voters is VoterSet(voters={" + voters + "}) at offset " + offset);
+        return raft(time, ControllerLines.latestVoters(IntStream.of(ids).boxed().toList(), offset));
     }
 
     /** A line that says nothing about the quorum. */

@@ -2,10 +2,9 @@ package kraftaudit.audit.moment;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
+import kraftaudit.written.ControllerLines;
 import kraftaudit.written.NodeDirectory;
 import kraftaudit.written.NodeFiles;
-import kraftaudit.written.WrittenVoter;
 
 /** The lines of one controller's Raft client, in the form that Kafka 3.9 to 4.4 give them. Times are on the node's clock. */
 final class ServerLog {
@@ -35,11 +34,7 @@ final class ServerLog {
     }
 
     void readsVoters(long time, List<Integer> ids, long offset) {
-        String voters = ids.stream().map(id -> id + "=VoterNode(voterKey=ReplicaKey(id=" + id + ", directoryId="
-            + WrittenVoter.directory(id, 1) + "), listeners=Endpoints(endpoints={ListenerName(CONTROLLER)=c" + id
-            + ".example/<unresolved>:9093}), supportedKRaftVersion=SupportedVersionRange[min_version:0, max_version:1])")
-            .collect(Collectors.joining(", "));
-        line(time, "Latest set of voters is VoterSet(voters={" + voters + "}) at offset " + offset);
+        line(time, ControllerLines.latestVoters(ids, offset));
     }
 
     void learnsHighWatermark(long time, long highWatermark, int epoch) {
