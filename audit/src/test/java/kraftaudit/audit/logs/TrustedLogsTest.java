@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ class TrustedLogsTest {
     @Test
     void noDamageToTheFormOfALogTurnsAFailIntoAPass(@TempDir Path folder) throws IOException {
         List<String> passed = new ArrayList<>();
-        IntStream rare = IntStream.of(71, 82, 99, 101, 132, 157, 238, 243, 244, 252, 447, 497);
+        IntStream rare = IntStream.of(71, 82, 99, 101, 132, 157, 238, 243, 244, 252, 447, 453, 497);
         for (int seed : IntStream.concat(IntStream.range(0, Integer.getInteger("forms", 30)), rare).distinct().toArray()) {
             LoggedCapture failing = seed % 2 == 0 ? OWN : OF_PODS;
             DamagedForm form = new DamagedForm(seed);
@@ -101,6 +102,18 @@ class TrustedLogsTest {
         String verdict = HEALED
             .with(folder.resolve("copies"), text -> text.replaceAll(".*Latest set of voters.*\n", "")).run("check");
         assertTrue(verdict.startsWith("INCOMPLETE") && verdict.contains("server.log lacks the lines about the voters"), verdict);
+    }
+
+    /** Controller 1 joined epoch 6 between these lines. */
+    @ParameterizedTest
+    @CsvSource({"NOTES.txt, PASS", "server.log, INCOMPLETE"})
+    void notesThatQuoteAFewLinesNeedNotShowAnElection(String name, String verdict, @TempDir Path folder) throws IOException {
+        Samples.copy(Samples.folder("static-3.9"), folder);
+        String line = "[2026-11-29 20:%s] INFO [RaftManager id=1] High watermark set to Optional[LogOffsetMetadata(offset=%d, "
+            + "metadata=Optional.empty)] for the first time for epoch %d (org.apache.kafka.raft.FollowerState)";
+        Files.write(folder.resolve(name), List.of(line.formatted("08:43,629", 2, 5), line.formatted("09:04,349", 49, 6)));
+        String said = new LoggedCapture(folder).run("check");
+        assertTrue(said.startsWith(verdict), said);
     }
 
     @Test

@@ -7,8 +7,8 @@ public final class QuorumPhrases {
     public static final String TRANSITION = "Completed transition to ";
     public static final String LATEST_VOTERS = "Latest set of voters is ";
     public static final String RAFT_CLIENT = "RaftManager id=";
-    /** As the logger of an entry, and not in a stack frame. */
-    private static final List<String> STATE_LOGGER = List.of("raft.QuorumState)", "raft.QuorumState\"");
+    /** The logger of an entry, or its context as the value of a field. A stack frame has neither. */
+    private static final List<String> FIELDS = List.of("raft.QuorumState)", "raft.QuorumState\"", "\"RaftManager");
     private static final List<String> CONTEXTS = List.of("[RaftManager ", "[QuorumController ", "[SnapshotGenerator ");
 
     private QuorumPhrases() {
@@ -34,6 +34,6 @@ public final class QuorumPhrases {
     /** Whether a text has the message, the context or the logger of such an entry. */
     public static boolean areIn(String text) {
         return hasContextInside(" " + text) || text.contains(RAFT_CLIENT) || hasMessage(text, 0)
-            || STATE_LOGGER.stream().anyMatch(text::contains);
+            || FIELDS.stream().anyMatch(text::contains);
     }
 }

@@ -8,13 +8,19 @@ import kraftaudit.replay.cluster.TextLogs;
 
 /** A text log whose unread part could show a lost voter change or a restore. */
 public record UnreadLog(TextLogs.FileRead file) {
+    private static final int LONGEST_NOTE = 50;
     private static final Pattern SERVER_LOG = Pattern.compile("(?s)(.*/)?server\\.log[^/]*");
 
     /** A journal also has lines that are not understood, but they are those of other programs. */
     public static List<UnreadLog> among(List<TextLogs.FileRead> files) {
         return files.stream().filter(file -> file.failure().isPresent() || file.unreadOfQuorum() > 0
-            || file.missedRecord().isPresent() || file.hasMuchUnread() && SERVER_LOG.matcher(file.name()).matches())
-            .map(UnreadLog::new).toList();
+            || file.missedRecord().isPresent() && !isNote(file)
+            || file.hasMuchUnread() && SERVER_LOG.matcher(file.name()).matches()).map(UnreadLog::new).toList();
+    }
+
+    /** Somebody's notes can quote a few lines. They cover no time, but nobody expects them to. */
+    private static boolean isNote(TextLogs.FileRead file) {
+        return file.lines() <= LONGEST_NOTE && (file.name().endsWith(".txt") || file.name().endsWith(".md"));
     }
 
     /** Sentences on why files that were given have no usable lines about the quorum; empty if all have. */
