@@ -175,7 +175,8 @@ class StallCasesTest {
         Stall stall = StallOutages.of(analysis).get(0);
         Incident fenced = analysis.unplanned().stream().filter(one -> StallOutages.fenced(stall, one)).findFirst().orElseThrow();
         List<Episode> restarts = fenced.episodes().stream()
-            .map(one -> new Episode(one.type(), one.node(), one.partition(), 0, one.trigger(), one.began(), one.ended())).toList();
+            .map(one -> new Episode(one.type(), one.node(), one.partition(), 0, one.trigger(), one.began(), one.ended()))
+            .toList();
         assertFalse(StallOutages.fenced(stall, new Incident(fenced.type(), restarts, fenced.until(), fenced.lasts(),
             fenced.status(), fenced.offline(), fenced.belowMinIsr(), fenced.unclean(), fenced.alreadyDown(), fenced.before())));
     }
