@@ -74,11 +74,18 @@ class LauncherFirstStartTest extends LauncherProject {
         Path pause = pipe("FAKE_PAUSE");
         environment.put("FAKE_READS_INPUT", "1");
         Process command = start(project, environment, PACKAGE, "audit");
-        Files.writeString(pause, "");
-        command.getOutputStream().close();
-        assertEquals(0, ended(command));
-        killBackground();
-        assertEquals(List.of(), cached());
+        try (OutputStream first = Files.newOutputStream(pause)) {
+            // The second pause gets its own pipe, so that it cannot be mistaken for the first.
+            Files.delete(pause);
+            pipe("FAKE_PAUSE");
+        }
+        // The launcher has seen that the command still runs. It is held until the files have been listed.
+        try (OutputStream second = Files.newOutputStream(pause)) {
+            command.getOutputStream().close();
+            assertEquals(0, ended(command));
+            assertEquals(List.of(), cached());
+        }
+        awaitBackground();
     }
 
     @Test
