@@ -120,21 +120,31 @@ final class Terms {
      * reported what it got before its last fetch.
      */
     Optional<Bounds.AtLeast> acknowledgedAtEnd() {
-        long end = branch.held().endOffset();
+        long logEnd = branch.held().endOffset();
+        long openChange = watermarks.verdicts().firstUncommitted();
+        return acknowledgedUpTo(logEnd).filter(bound -> bound.highWatermark() <= openChange)
+            .or(() -> openChange < logEnd ? acknowledgedUpTo(openChange) : Optional.empty());
+    }
+
+    /**
+     * @param end that of the log, or the offset of a change that is not committed. A follower that has this change does not
+     *            count, because it may have fetched only under the new voters
+     */
+    private Optional<Bounds.AtLeast> acknowledgedUpTo(long end) {
         OptionalInt epoch = branch.held().lastEpoch();
         Optional<VoterSet> voters = votersAt(end);
-        if (epoch.isEmpty() || voters.isEmpty()) {
+        if (epoch.isEmpty() || voters.isEmpty() || !branch.held().epochAt(end - 1).equals(epoch)) {
             return Optional.empty();
         }
         OptionalInt leader = evidence.leaderOf(epoch);
         boolean isOnlyVoter = voters.get().voters().size() == 1 && leader.isEmpty();
         long acknowledged = voters.get().reachedByMajority(voter -> isOnlyVoter || leader.equals(OptionalInt.of(voter.id())) ? end
-            : copiesOf(voter).mapToLong(copy -> beforeLastFetch(copy, epoch.getAsInt())).max().orElse(0)).orElse(0);
+            : copiesOf(voter).filter(copy -> copy.held().sharedEnd(branch.held()) <= end)
+                .mapToLong(copy -> beforeLastFetch(copy, epoch.getAsInt())).max().orElse(0)).orElse(0);
         // An earlier acknowledgement was counted among other voters, or for another leader.
         long first = Math.max(branch.held().atOrAbove(end - 1).baseOffset(), branch.state().voters().at(end - 1).offset());
-        boolean followsOpenChange = watermarks.verdicts().firstUncommitted() < acknowledged;
-        return acknowledged > first && !followsOpenChange
-            ? Optional.of(new Bounds.Reached(acknowledged, Bounds.END, Bounds.Basis.ACKNOWLEDGEMENTS)) : Optional.empty();
+        return acknowledged > first ? Optional.of(new Bounds.Reached(acknowledged, Bounds.END, Bounds.Basis.ACKNOWLEDGEMENTS))
+            : Optional.empty();
     }
 
     private long beforeLastFetch(CopyHistory follower, int epoch) {

@@ -25,7 +25,7 @@ import kraftaudit.reader.batch.Sorted;
  * evidence                                          the high watermark was                          rests on
  * a checkpoint, a later write, a later change       at least H by T                                 PROOF
  * a line that names it                              at least H by that line                         TEXT_LOG
- * a majority holds a later batch of the same leader at least the end of the earlier batch           ACKNOWLEDGEMENTS
+ * a majority holds a later batch of the same leader at least the earlier batch, by their next fetch ACKNOWLEDGEMENTS
  * the only voter wrote a batch                      at least its end, once it was flushed           ACKNOWLEDGEMENTS
  * the leader still wrote at T                       at least what it wrote 3 fetch timeouts earlier FETCH_TIMEOUT
  * the log ended at H at T                           at most H at T                                  Raft
