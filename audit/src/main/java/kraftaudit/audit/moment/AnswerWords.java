@@ -211,7 +211,8 @@ public final class AnswerWords {
         } else if (bound instanceof Bounds.Trailing trailing) {
             boolean isAssumed = trailing.term().timeout() < trailing.term().longest();
             return keepsUp + " (fetch timeout " + TimeWords.lasted(trailing.term().timeout())
-                + (isAssumed ? ", Kafka's default; add server.properties to confirm it)" : ")");
+                + (isAssumed ? ", Kafka's default, but " + TimeWords.lasted(trailing.term().longest())
+                    + " for a leader's last records; add server.properties to confirm it)" : ")");
         }
         if (bound instanceof Commit.ByMajority) {
             return "the followers fetched again right after they had logged the voter change";

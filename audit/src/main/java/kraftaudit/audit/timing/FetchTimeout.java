@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.SettingValue;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.traces.RaftMessage;
 
@@ -30,8 +31,11 @@ public record FetchTimeout(long millis, boolean isAssumed) {
         if (own.isPresent()) {
             return new FetchTimeout(own.getAsLong(), false);
         }
-        List<Integer> others = analysis.settings().entrySet().stream().filter(node -> node.getValue().isController())
-            .map(Map.Entry::getKey).toList();
+        Stream<Integer> configured = analysis.settings().entrySet().stream().filter(node -> node.getValue().isController())
+            .map(Map.Entry::getKey);
+        Stream<Integer> voters = analysis.cluster().main().flatMap(Branch::lastVoters).stream()
+            .flatMap(set -> set.ids().stream());
+        List<Integer> others = Stream.concat(configured, voters).distinct().toList();
         return longest(analysis, others).stream().mapToObj(millis -> new FetchTimeout(millis, true)).findFirst().orElse(GENEROUS);
     }
 
